@@ -1,8 +1,11 @@
 package dev.carabiner.internal.binary;
 
+import dev.carabiner.internal.vertx.Buffers;
 import io.vertx.core.buffer.Buffer;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -14,11 +17,21 @@ import java.util.function.Function;
  */
 public final class BinaryReader {
     private final Buffer buffer;
+
+    // The memory of the buffer, which would check its bounds in several layers for each byte.
+    private final byte[] bytes;
+    private final int offset;
+    private final int end;
+
     private int position;
     private int format = Format.NEWEST;
 
     public BinaryReader(Buffer buffer) {
         this.buffer = buffer;
+        ByteBuffer view = Buffers.view(buffer);
+        this.bytes = view.array();
+        this.offset = view.arrayOffset() + view.position();
+        this.end = view.remaining();
     }
 
     /**
@@ -34,7 +47,7 @@ public final class BinaryReader {
     /** As {@link #readFormat}, for what {@link BinaryWriter#marked} has begun. */
     public void readMark(String what) {
         need(1);
-        boolean marked = (buffer.getByte(position) & Format.MARK) != 0;
+        boolean marked = (bytes[offset + position] & Format.MARK) != 0;
         use(marked ? tag() - Format.MARK : Format.LAST_UNMARKED, what);
     }
 
@@ -52,7 +65,7 @@ public final class BinaryReader {
 
     public int tag() {
         need(1);
-        return buffer.getByte(position++) & 0xFF;
+        return bytes[offset + position++] & 0xFF;
     }
 
     public long number() {
@@ -86,7 +99,7 @@ public final class BinaryReader {
     public String text() {
         int length = smallNumber();
         need(length);
-        String value = new String(buffer.getBytes(position, position + length), StandardCharsets.UTF_8);
+        String value = length == 0 ? "" : new String(bytes, offset + position, length, StandardCharsets.UTF_8);
         position += length;
         return value;
     }
@@ -102,12 +115,12 @@ public final class BinaryReader {
         return uuid.toString();
     }
 
-    /** Returns bytes that share the memory of what is read. */
+    /** Returns a copy, which may live longer than the input. */
     public Buffer bytes() {
         int length = smallNumber();
         need(length);
         position += length;
-        return buffer.slice(position - length, position);
+        return Buffers.wrap(Arrays.copyOfRange(bytes, offset + position - length, offset + position), length);
     }
 
     public <T> Optional<T> optional(Function<BinaryReader, T> read) {
@@ -126,25 +139,24 @@ public final class BinaryReader {
 
     /** Reads all that is left. The result shares the memory of the input. */
     public Buffer rest() {
-        Buffer rest = buffer.slice(position, buffer.length());
-        position = buffer.length();
+        Buffer rest = buffer.slice(position, end);
+        position = end;
         return rest;
     }
 
     /** Whether there is nothing more to read. */
     public boolean isAtEnd() {
-        return position == buffer.length();
+        return position == end;
     }
 
     public void end() {
-        if (position != buffer.length()) {
-            throw new IllegalArgumentException(
-                    "byte " + position + ": " + (buffer.length() - position) + " bytes too many");
+        if (position != end) {
+            throw new IllegalArgumentException("byte " + position + ": " + (end - position) + " bytes too many");
         }
     }
 
-    private void need(int bytes) {
-        if (buffer.length() - position < bytes) {
+    private void need(int count) {
+        if (end - position < count) {
             throw new IllegalArgumentException("byte " + position + ": ends too early");
         }
     }

@@ -1,11 +1,12 @@
 package dev.carabiner.internal.binary;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.carabiner.internal.vertx.Buffers;
 import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.BiConsumer;
 
 /**
@@ -14,16 +15,21 @@ import java.util.function.BiConsumer;
  */
 public final class BinaryWriter {
     private static final int UUID_LENGTH = 36;
+    private static final int UUID_BYTES = 16;
+    private static final int NUMBER_BYTES_LIMIT = 10;
 
-    private final Buffer buffer;
     private final int format;
+
+    // An array, because a buffer checks its bounds in several layers for each byte.
+    private byte[] bytes;
+    private int length;
 
     public BinaryWriter(int expectedBytes) {
         this(expectedBytes, Format.NEWEST);
     }
 
     private BinaryWriter(int expectedBytes, int format) {
-        this.buffer = Buffer.buffer(expectedBytes);
+        this.bytes = new byte[expectedBytes];
         this.format = format;
     }
 
@@ -48,25 +54,33 @@ public final class BinaryWriter {
         return format;
     }
 
+    /** Returns what was written. Write nothing more afterwards. */
     public Buffer toBuffer() {
-        return buffer;
+        return Buffers.wrap(bytes, length);
+    }
+
+    /** Returns a copy of what was written, which takes no more memory than it needs. */
+    public byte[] toArray() {
+        return Arrays.copyOf(bytes, length);
     }
 
     @CanIgnoreReturnValue
     public BinaryWriter tag(int value) {
-        buffer.appendByte((byte) value);
+        reserve(1);
+        bytes[length++] = (byte) value;
         return this;
     }
 
     /** Writes any long; small non-negative ones are short. */
     @CanIgnoreReturnValue
     public BinaryWriter number(long value) {
+        reserve(NUMBER_BYTES_LIMIT);
         long rest = value;
         while ((rest & ~0x7FL) != 0) {
-            buffer.appendByte((byte) ((rest & 0x7F) | 0x80));
+            bytes[length++] = (byte) ((rest & 0x7F) | 0x80);
             rest >>>= 7;
         }
-        buffer.appendByte((byte) rest);
+        bytes[length++] = (byte) rest;
         return this;
     }
 
@@ -77,42 +91,55 @@ public final class BinaryWriter {
 
     @CanIgnoreReturnValue
     public BinaryWriter text(String value) {
-        byte[] bytes = value.getBytes(StandardCharsets.UTF_8);
-        number(bytes.length);
-        buffer.appendBytes(bytes);
+        byte[] encoded = value.getBytes(StandardCharsets.UTF_8);
+        number(encoded.length);
+        reserve(encoded.length);
+        System.arraycopy(encoded, 0, bytes, length, encoded.length);
+        length += encoded.length;
         return this;
     }
 
     /** Writes the id of a member, in 17 bytes if it is a UUID. */
     @CanIgnoreReturnValue
     public BinaryWriter id(String value) {
-        Optional<UUID> uuid = uuid(value);
-        flag(uuid.isPresent());
-        if (uuid.isEmpty()) {
-            return text(value);
+        int start = length;
+        if (flag(true).tryUuid(value)) {
+            return this;
         }
-        buffer.appendLong(uuid.get().getMostSignificantBits())
-                .appendLong(uuid.get().getLeastSignificantBits());
-        return this;
+        length = start;
+        return flag(false).text(value);
     }
 
-    private static Optional<UUID> uuid(String text) {
-        if (text.length() != UUID_LENGTH || text.charAt(8) != '-') {
-            return Optional.empty();
+    /** Takes only the form that a UUID prints. Other texts for it would come back changed. */
+    private boolean tryUuid(String text) {
+        if (text.length() != UUID_LENGTH) {
+            return false;
         }
-        try {
-            // Other texts can stand for the same UUID, and would come back changed.
-            return Optional.of(UUID.fromString(text))
-                    .filter(uuid -> uuid.toString().equals(text));
-        } catch (IllegalArgumentException another) {
-            return Optional.empty();
+        reserve(UUID_BYTES);
+        for (int at = 0; at < UUID_LENGTH; at += 2) {
+            if ((at == 8 || at == 13 || at == 18 || at == 23) && text.charAt(at++) != '-') {
+                return false;
+            }
+            int pair = (digit(text.charAt(at)) << 4) | digit(text.charAt(at + 1));
+            if (pair < 0) {
+                return false;
+            }
+            bytes[length++] = (byte) pair;
         }
+        return true;
+    }
+
+    /** Negative for anything but a hexadecimal digit in lower case. */
+    private static int digit(char c) {
+        return c >= '0' && c <= '9' ? c - '0' : c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
     }
 
     @CanIgnoreReturnValue
     public BinaryWriter bytes(Buffer value) {
         number(value.length());
-        buffer.appendBuffer(value);
+        reserve(value.length());
+        value.getBytes(0, value.length(), bytes, length);
+        length += value.length();
         return this;
     }
 
@@ -132,7 +159,16 @@ public final class BinaryWriter {
     @CanIgnoreReturnValue
     public <T> BinaryWriter list(Collection<T> values, BiConsumer<BinaryWriter, T> write) {
         number(values.size());
-        values.forEach(value -> write.accept(this, value));
+        for (T value : values) {
+            write.accept(this, value);
+        }
         return this;
+    }
+
+    /** Makes room for so many bytes at once, which is cheaper than growing in steps. */
+    public void reserve(int more) {
+        if (bytes.length - length < more) {
+            bytes = Arrays.copyOf(bytes, Math.max(2 * bytes.length, length + more + NUMBER_BYTES_LIMIT));
+        }
     }
 }

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
  * the value. Not safe for use by several threads.
  */
 public final class GrowingBytes {
+    /** Room for some continuations of a short value, which would otherwise move several times. */
+    private static final int SPARE_BYTES = 1 << 10;
+
     /** What this value and its continuations are written to, one behind the other. */
     private final @Nullable Buffer memory;
 
@@ -32,7 +35,8 @@ public final class GrowingBytes {
     public GrowingBytes plus(Buffer more) {
         Buffer shared = memory;
         if (shared == null || shared.length() != value.length()) {
-            shared = Buffer.buffer(2 * (value.length() + more.length())).appendBuffer(value);
+            shared = Buffer.buffer(2 * value.length() + more.length() + SPARE_BYTES)
+                    .appendBuffer(value);
         }
         shared.appendBuffer(more);
         return new GrowingBytes(shared, shared.slice(0, shared.length()));

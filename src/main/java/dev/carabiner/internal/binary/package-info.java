@@ -6,7 +6,8 @@
  * schema would not make changes safer. Its readers skip fields that they do not know, and a member that skips a
  * part of a lock loses it. So each change needs a new number in {@link Format} anyway.
  *
- * <p>May use buffers of Vert.x. Entry classes: {@link BinaryWriter} and {@link BinaryReader}.
+ * <p>May use {@code vertx} and buffers of Vert.x. Entry classes: {@link BinaryWriter} and
+ * {@link BinaryReader}.
  */
 @NullMarked
 @CheckReturnValue

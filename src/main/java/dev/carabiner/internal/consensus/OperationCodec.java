@@ -6,6 +6,9 @@ import java.util.OptionalLong;
 
 /** Writes and reads operations. */
 final class OperationCodec {
+    /** Since this format, an entry names the voter that asked for it. */
+    static final int FIRST_WITH_REQUESTERS = 3;
+
     private static final int BEGIN = 0;
     private static final int WRITE = 1;
     private static final int READ = 2;
@@ -36,7 +39,7 @@ final class OperationCodec {
         } else if (operation instanceof Operation.Forget forget) {
             out.tag(FORGET).text(forget.member());
         } else if (operation instanceof Operation.Requested requested) {
-            if (out.format() >= 3) { // Older members wait for the answer of the leader.
+            if (out.format() >= FIRST_WITH_REQUESTERS) { // Older members wait for the answer of the leader.
                 out.tag(REQUESTED).tag(requested.voter()).number(requested.call());
             }
             write(out, requested.operation());
@@ -61,11 +64,9 @@ final class OperationCodec {
     private static Operation read(BinaryReader in, int kind) {
         return switch (kind) {
             case BEGIN -> new Operation.Begin();
-            // A copy, for an entry lives longer than the message in which it came.
-            case WRITE -> new Operation.Write(in.text(), version(in), in.bytes().copy());
+            case WRITE -> new Operation.Write(in.text(), version(in), in.bytes());
             case READ -> new Operation.Read(in.text());
-            case EXTEND ->
-                new Operation.Extend(in.text(), version(in), in.bytes().copy());
+            case EXTEND -> new Operation.Extend(in.text(), version(in), in.bytes());
             case READ_IF_CHANGED -> new Operation.Read(in.text(), version(in));
             case SEAL -> new Operation.Seal(in.list(BinaryReader::text), in.text());
             case COUNT -> count(in);

@@ -5,6 +5,7 @@ import dev.carabiner.internal.binary.BinaryWriter;
 import dev.carabiner.internal.binary.GrowingBytes;
 import io.vertx.core.buffer.Buffer;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Registers {
     private static final GrowingBytes NOTHING = GrowingBytes.of(Buffer.buffer());
 
-    private final TreeMap<String, Entry> entries = new TreeMap<>();
+    private final Map<String, Entry> entries = new HashMap<>();
     private Counters counters = new Counters();
 
     private record Entry(Version version, GrowingBytes value) {}
@@ -85,13 +86,18 @@ final class Registers {
     Registers renewed(Generation generation) {
         Registers copy = copy();
         long[] index = {0};
-        copy.entries.replaceAll(
-                (name, entry) -> new Entry(new Version(generation.number(), index[0]--), entry.value()));
+        inOrder()
+                .forEach((name, entry) ->
+                        copy.entries.put(name, new Entry(new Version(generation.number(), index[0]--), entry.value())));
         return copy;
     }
 
+    private Map<String, Entry> inOrder() {
+        return new TreeMap<>(entries);
+    }
+
     void write(BinaryWriter out) {
-        out.list(entries.entrySet(), (to, entry) -> {
+        out.list(inOrder().entrySet(), (to, entry) -> {
             OperationCodec.write(to.text(entry.getKey()), entry.getValue().version());
             to.bytes(entry.getValue().value().toBuffer());
         });
@@ -100,11 +106,8 @@ final class Registers {
 
     static Registers read(BinaryReader in) {
         Registers registers = new Registers();
-        for (Map.Entry<String, Entry> entry : in.list(from -> Map.entry(
-                from.text(),
-                new Entry(
-                        OperationCodec.version(from),
-                        GrowingBytes.of(from.bytes().copy()))))) {
+        for (Map.Entry<String, Entry> entry : in.list(from ->
+                Map.entry(from.text(), new Entry(OperationCodec.version(from), GrowingBytes.of(from.bytes()))))) {
             registers.entries.put(entry.getKey(), entry.getValue());
         }
         registers.counters = Counters.read(in);
@@ -123,6 +126,6 @@ final class Registers {
 
     @Override
     public String toString() {
-        return entries + " " + counters;
+        return inOrder() + " " + counters;
     }
 }

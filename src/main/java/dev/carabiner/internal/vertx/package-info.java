@@ -1,8 +1,7 @@
 /**
  * Implements the ports of {@code cluster.ports} on a real Vert.x (clocks, timers), brings answers
- * from one of its contexts to another, and measures how late its event loops run. {@link Contexts},
- * {@link Channels}, {@link Codecs} and {@link SigningKeys} are all that this project uses of the
- * internal interface of Vert.x. A new version of Vert.x may change that without notice.
+ * from one of its contexts to another, and measures how late its event loops run. No other package
+ * uses the internal interface of Vert.x, which a new version may change without notice.
  *
  * <p>May use {@code dev.carabiner}, {@code cluster.ports}, {@code ring} and Vert.x.
  *

@@ -13,12 +13,11 @@ import dev.carabiner.internal.lock.LockName;
 import dev.carabiner.internal.lock.Ticket;
 import java.util.List;
 import java.util.function.Function;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The compact form of the values that shards and messages share. */
 final class BinaryLocks {
-    private static final Pattern COMMIT_ID = Pattern.compile("(.+):([1-9]\\d{0,17})");
+    /** Any number of so many digits fits into a long. */
+    private static final int DIGIT_LIMIT = 18;
 
     private BinaryLocks() {}
 
@@ -72,12 +71,24 @@ final class BinaryLocks {
 
     /** Writes the id of a commit: as the id of the member and a number, if it consists of those. */
     static void writeCommitId(BinaryWriter out, String commitId) {
-        Matcher parts = COMMIT_ID.matcher(commitId);
-        if (parts.matches()) {
-            out.flag(true).id(parts.group(1)).number(Long.parseLong(parts.group(2)));
+        int colon = commitId.lastIndexOf(':');
+        if (colon > 0 && isNumber(commitId, colon + 1)) {
+            out.flag(true)
+                    .id(commitId.substring(0, colon))
+                    .number(Long.parseLong(commitId, colon + 1, commitId.length(), 10));
         } else {
             out.flag(false).text(commitId);
         }
+    }
+
+    /** Whether the rest of a text is a positive number, exactly as a long prints. */
+    private static boolean isNumber(String text, int from) {
+        for (int at = from; at < text.length(); at++) {
+            if (text.charAt(at) < (at == from ? '1' : '0') || text.charAt(at) > '9') {
+                return false;
+            }
+        }
+        return from < text.length() && text.length() - from <= DIGIT_LIMIT;
     }
 
     static String readCommitId(BinaryReader in) {

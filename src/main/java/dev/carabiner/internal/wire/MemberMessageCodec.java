@@ -28,6 +28,8 @@ public final class MemberMessageCodec {
     private static final int WATCHING = 7;
     private static final int CHANGED = 8;
 
+    private static final int BYTES_A_COMMAND = 112;
+
     private MemberMessageCodec() {}
 
     /** Writes a message in this format. */
@@ -118,6 +120,7 @@ public final class MemberMessageCodec {
 
         @Override
         public BinaryWriter ask(MemberMessage.Ask message) {
+            out.reserve(BYTES_A_COMMAND * message.items().size());
             return head(ASK, message)
                     .id(message.coordinator())
                     .number(message.ackedBelow())

@@ -76,7 +76,7 @@ public final class ShardStateCodec {
 
     /** Returns the format in which a shard is written. */
     public static int formatOf(Buffer bytes) {
-        return new BinaryReader(bytes).tag();
+        return bytes.getUnsignedByte(0);
     }
 
     private static Map.Entry<LockName, List<HeldLease>> readLock(BinaryReader in) {

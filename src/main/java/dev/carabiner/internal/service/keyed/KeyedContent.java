@@ -28,8 +28,8 @@ interface KeyedContent {
     /** Returns how many bytes the body takes, if it came from another member; otherwise 0. */
     int bytes();
 
-    /** Appends this content, as the last part of a frame. */
-    void appendTo(BinaryWriter out);
+    /** Appends this content, as the last part of a frame, and returns the frame. */
+    Buffer finish(BinaryWriter out);
 
     /**
      * Returns this content for a receiver on the same member. What that changes does not reach the
@@ -69,9 +69,11 @@ interface KeyedContent {
         }
 
         @Override
-        public void appendTo(BinaryWriter out) {
+        public Buffer finish(BinaryWriter out) {
             new Carried.Form(codec.systemCodecID(), codec.name()).appendTo(out, headers);
-            codec.encodeToWire(out.toBuffer(), body);
+            Buffer message = out.toBuffer();
+            codec.encodeToWire(message, body);
+            return message;
         }
 
         @Override
@@ -132,9 +134,9 @@ interface KeyedContent {
         }
 
         @Override
-        public void appendTo(BinaryWriter out) {
+        public Buffer finish(BinaryWriter out) {
             form.appendTo(out, headers);
-            out.toBuffer().appendBuffer(encoded);
+            return out.toBuffer().appendBuffer(encoded);
         }
 
         @Override

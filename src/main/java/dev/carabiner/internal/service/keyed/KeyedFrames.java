@@ -43,14 +43,12 @@ final class KeyedFrames {
                 .flag(envelope.forwarded())
                 .flag(envelope.send())
                 .number(envelope.timeoutMillis());
-        content.appendTo(out);
-        return out.toBuffer();
+        return content.finish(out);
     }
 
     static Buffer reply(Tag tag, KeyedContent content) {
         BinaryWriter out = tag.begin(REPLY);
-        content.appendTo(out);
-        return out.toBuffer();
+        return content.finish(out);
     }
 
     static Buffer failure(Tag tag, int code, @Nullable String text) {
