@@ -14,7 +14,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Consumer;
 
 /**
  * The part of one member in keeping the registers. Finds or forms the group, takes a seat where the
@@ -354,19 +353,31 @@ public final class Consensus {
     }
 
     private void serve(String from, Packet.Call call) {
-        Consumer<Answer> answer = outcome -> send(from, new Packet.Reply(call.id(), outcome));
         if (call.operation() instanceof Operation.Forget gone && gone.member().equals(from)) {
             others.liveness().heard(from, Intent.GOES, true, now());
         }
         seatIn(call.group(), call.generation())
                 .ifPresentOrElse(
-                        here -> here.propose(requested(here.generation(), from, call), answer),
-                        () -> answer.accept(new Answer.Refused(Answer.Reason.NO_LEADER)));
+                        here -> propose(here, from, call),
+                        () -> send(from, new Packet.Reply(call.id(), new Answer.Refused(Answer.Reason.NO_LEADER))));
     }
 
-    private static Operation requested(Generation generation, String from, Packet.Call call) {
+    private void propose(Seat here, String from, Packet.Call call) {
+        Operation operation = requested(here.generation(), from, call);
+        here.propose(operation, answer -> {
+            if (!entriesNameRequesters() || !here.isKnownToRequester(operation, answer)) {
+                send(from, new Packet.Reply(call.id(), answer));
+            }
+        });
+    }
+
+    private boolean entriesNameRequesters() {
+        return contacts.format() >= OperationCodec.FIRST_WITH_REQUESTERS;
+    }
+
+    private Operation requested(Generation generation, String from, Packet.Call call) {
         int place = generation.voters().indexOf(from);
-        return place < 0 || call.operation().isInternal()
+        return place < 0 || !entriesNameRequesters() || call.operation().isInternal()
                 ? call.operation()
                 : new Operation.Requested(place, call.id(), call.operation());
     }

@@ -13,6 +13,7 @@ import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteRequest;
 import io.microraft.model.message.VoteResponse;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -20,7 +21,12 @@ import java.util.List;
  * never sent.
  */
 final class RaftMessages {
-    static final RaftModelFactory MODEL = new DefaultRaftModelFactory();
+    static final RaftModelFactory MODEL = new DefaultRaftModelFactory() {
+        @Override
+        public LogEntry.LogEntryBuilder createLogEntryBuilder() {
+            return new SeatEntry();
+        }
+    };
 
     private static final int APPEND = 1;
     private static final int APPENDED = 2;
@@ -37,6 +43,11 @@ final class RaftMessages {
             out.tag(APPEND).number(append.getTerm());
             out.number(append.getPreviousLogTerm()).number(append.getPreviousLogIndex());
             out.number(append.getCommitIndex()).number(append.getFlowControlSequenceNumber());
+            int bytes = 0;
+            for (LogEntry entry : append.getLogEntries()) {
+                bytes += OperationCodec.bytes((Operation) entry.getOperation());
+            }
+            out.reserve(bytes);
             out.list(append.getLogEntries(), (to, entry) -> {
                 to.number(entry.getTerm());
                 OperationCodec.write(to, (Operation) entry.getOperation());
@@ -107,53 +118,52 @@ final class RaftMessages {
         };
     }
 
-    /** Creates an append without entries. It says that all up to this index is committed. */
-    static RaftMessage committed(String group, Voter leader, int term, long index) {
-        return MODEL.createAppendEntriesRequestBuilder()
-                .setGroupId(group)
-                .setSender(leader)
-                .setTerm(term)
-                .setPreviousLogTerm(term)
-                .setPreviousLogIndex(index)
-                .setCommitIndex(index)
-                .setLogEntries(List.of())
-                .setQuerySequenceNumber(0)
-                .setFlowControlSequenceNumber(0)
+    /**
+     * Returns an append of the same leader, with all of its log behind an index.
+     *
+     * @param log of that leader, which must still lead
+     */
+    static AppendEntriesRequest rest(AppendEntriesRequest like, SeatLog log, long previousIndex) {
+        return builder(like)
+                .setPreviousLogTerm(log.termAt(previousIndex))
+                .setPreviousLogIndex(previousIndex)
+                .setCommitIndex(log.lastApplied())
+                .setLogEntries(log.after(previousIndex))
                 .build();
     }
 
-    /** Returns the request with as many of its entries as fit, one at least. */
-    static RaftMessage cut(AppendEntriesRequest append, int maxBytes) {
+    /** Returns a copy of the request with as many of its entries as fit, one at least. */
+    static AppendEntriesRequest cut(AppendEntriesRequest append, int maxBytes) {
         int bytes = 0;
-        int fitting = 0;
+        List<LogEntry> fitting = new ArrayList<>();
         for (LogEntry entry : append.getLogEntries()) {
             bytes += OperationCodec.bytes((Operation) entry.getOperation());
-            if (bytes > maxBytes && fitting > 0) {
-                return append(
-                        append, append.getCommitIndex(), append.getLogEntries().subList(0, fitting));
+            if (bytes > maxBytes && !fitting.isEmpty()) {
+                break;
             }
-            fitting++;
+            fitting.add(entry);
         }
-        return append;
+        return builder(append).setLogEntries(fitting).build();
     }
 
     /** Returns the request with this commit index. */
     static RaftMessage committing(AppendEntriesRequest append, long index) {
-        return index == append.getCommitIndex() ? append : append(append, index, append.getLogEntries());
+        return index == append.getCommitIndex()
+                ? append
+                : builder(append).setCommitIndex(index).build();
     }
 
-    private static RaftMessage append(AppendEntriesRequest like, long commitIndex, List<LogEntry> entries) {
+    private static AppendEntriesRequest.AppendEntriesRequestBuilder builder(AppendEntriesRequest like) {
         return MODEL.createAppendEntriesRequestBuilder()
                 .setGroupId(like.getGroupId())
                 .setSender(like.getSender())
                 .setTerm(like.getTerm())
                 .setPreviousLogTerm(like.getPreviousLogTerm())
                 .setPreviousLogIndex(like.getPreviousLogIndex())
-                .setCommitIndex(commitIndex)
+                .setCommitIndex(like.getCommitIndex())
                 .setQuerySequenceNumber(like.getQuerySequenceNumber())
                 .setFlowControlSequenceNumber(like.getFlowControlSequenceNumber())
-                .setLogEntries(entries)
-                .build();
+                .setLogEntries(like.getLogEntries());
     }
 
     private static RaftMessage append(BinaryReader in, String group, Voter sender, int term) {

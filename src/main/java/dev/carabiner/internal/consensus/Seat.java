@@ -61,14 +61,13 @@ final class Seat {
      */
     private static final int REFUSAL_LIMIT = 50;
 
-    private static final int MAX_APPEND_BYTES = 512 << 10;
     /** How many bytes of operations may be under way. */
     private static final long MAX_PENDING_BYTES = 32 << 20;
     /**
      * The entry with which a new group begins to serve. A member that has it never takes part in
      * another group instead.
      */
-    private static final long OPENING = 2;
+    static final long OPENING = 2;
 
     private final Generation generation;
     private final Voter self;
@@ -79,11 +78,10 @@ final class Seat {
     private final Callbacks callbacks;
     private final RaftNode node;
     private final RegisterStateMachine stateMachine;
-    private final LogTail tail;
+    private final SeatLog log;
+    private final Replication replication;
     private final Map<String, Long> silentNanos = new HashMap<>();
     private final Map<String, Integer> refusals = new HashMap<>();
-    /** When this seat sent the last append to each voter. */
-    private final Map<String, Long> appendedNanos = new HashMap<>();
 
     private long leaderHeardNanos;
     private long leavesFirstUntilNanos;
@@ -153,7 +151,8 @@ final class Seat {
                         executor.afterwards(() -> callbacks.answered(own.call(), answer));
                     }
                 });
-        this.tail = new LogTail(stateMachine::lastApplied);
+        this.log = new SeatLog(stateMachine::lastApplied);
+        this.replication = new Replication(generation, log, environment, callbacks::send);
         this.node = RaftNode.newBuilder()
                 .setGroupId(generation.toString())
                 .setLocalEndpoint(this.self)
@@ -171,18 +170,20 @@ final class Seat {
                         .build())
                 .setExecutor(executor)
                 .setStateMachine(stateMachine)
-                .setStore(tail)
+                .setStore(log)
                 .setModelFactory(RaftMessages.MODEL)
                 .setRandom(SeatClock.wide(environment.random()))
                 .setClock(clock)
                 .setRaftNodeReportListener(report -> {
                     int term = report.getTerm().getTerm();
-                    if (report.getRole() == RaftRole.LEADER && term != ledTerm) {
+                    if (report.getRole() != RaftRole.LEADER) {
+                        replication.end();
+                    } else if (term != ledTerm) {
                         ledTerm = term;
                         ledLast = true;
                         environment.listener().leads(self, generation, term);
                         executor.afterwards(() -> {
-                            ledIndex = tail.lastIndex();
+                            ledIndex = log.lastIndex();
                             callbacks.leads();
                         });
                     }
@@ -190,10 +191,7 @@ final class Seat {
                 .setTransport(new Transport() {
                     @Override
                     public void send(RaftEndpoint target, RaftMessage message) {
-                        String to = ((Voter) target).id();
-                        if (!isNeedless(to, message)) {
-                            post(to, message);
-                        }
+                        post(((Voter) target).id(), message);
                     }
 
                     @Override
@@ -242,29 +240,11 @@ final class Seat {
         if (message instanceof VoteResponse vote && vote.isGranted()) {
             ledLast = false;
         }
-        callbacks.send(
-                to,
-                message instanceof AppendEntriesRequest append ? RaftMessages.cut(append, MAX_APPEND_BYTES) : message);
-    }
-
-    /**
-     * Whether an append only tells how far the log is committed. MicroRaft sends one to each voter
-     * after each commit, and waits for no answer. The next append tells the same, or else the next
-     * heartbeat. So there are half as many messages.
-     */
-    private boolean isNeedless(String to, RaftMessage message) {
-        if (!(message instanceof AppendEntriesRequest append)) {
-            return false;
+        if (message instanceof AppendEntriesRequest append) {
+            replication.offer(to, append, clock.agedNanos());
+        } else {
+            callbacks.send(to, message);
         }
-        long now = clock.agedNanos();
-        boolean soon = now - appendedNanos.getOrDefault(to, now - HEARTBEAT.toNanos()) < HEARTBEAT.toNanos() / 2;
-        // The others wait for the first entries of a generation.
-        boolean bare = append.getLogEntries().isEmpty() && append.getCommitIndex() > OPENING;
-        boolean needless = soon && bare && append.getFlowControlSequenceNumber() == 0;
-        if (!needless) {
-            appendedNanos.put(to, now);
-        }
-        return needless;
     }
 
     private boolean leavesFoundingToFirst() {
@@ -306,6 +286,9 @@ final class Seat {
             }
             node.handle(RaftMessages.committing(append, committed(append)));
         } else {
+            if (message instanceof AppendEntriesSuccessResponse appended) {
+                replication.matched(from, appended.getLastLogIndex());
+            }
             node.handle(message);
             count(from, message);
         }
@@ -329,7 +312,7 @@ final class Seat {
                 && last > OPENING
                 && !entries.isEmpty()
                 && entries.get(entries.size() - 1).getTerm() == append.getTerm();
-        return isMajority && !tail.hasSeal() && !LogTail.hasSeal(entries) ? last : append.getCommitIndex();
+        return isMajority && !log.hasSeal() && !SeatLog.hasSeal(entries) ? last : append.getCommitIndex();
     }
 
     private static boolean isAnswer(RaftMessage message) {
@@ -454,6 +437,7 @@ final class Seat {
         }
         pendingBytes += bytes;
         sealing = operation instanceof Operation.Seal;
+        replication.proposes(operation);
         boolean[] returned = {false};
         var unused = node.<Answer>replicate(operation).whenComplete((outcome, failure) -> {
             pendingBytes -= bytes;
@@ -466,19 +450,30 @@ final class Seat {
         returned[0] = true;
     }
 
+    /**
+     * Whether the voter that asked for an operation has found this answer in its own log already:
+     * see {@link #committed}.
+     */
+    boolean isKnownToRequester(Operation operation, Answer answer) {
+        return generation.majority() == 2
+                && !sealing
+                && answer instanceof Answer.Applied applied
+                && replication.requesterHas(operation, applied.at().index());
+    }
+
     /** Whether the group has begun to serve. */
     boolean isOpen() {
-        return !generation.isFirst() || stateMachine.lastApplied() >= OPENING;
+        return stateMachine.lastApplied() >= OPENING || !generation.isFirst();
     }
 
     /** Whether the group may have begun to serve with the help of this seat. */
     boolean mayHaveServed() {
-        return !generation.isFirst() || tail.lastIndex() >= OPENING;
+        return !generation.isFirst() || log.lastIndex() >= OPENING;
     }
 
     /** Returns the registers with all entries that may be committed. */
     Registers withTail() {
-        return stateMachine.with(tail.unapplied());
+        return stateMachine.with(log.unapplied());
     }
 
     /**
@@ -487,7 +482,7 @@ final class Seat {
      */
     Stream<String> successors() {
         // If this seat was the last to lead, it alone can have committed a seal.
-        return tail.unapplied().values().stream()
+        return log.unapplied().values().stream()
                 .filter(entry -> entry instanceof Operation.Seal && !ledLast)
                 .flatMap(seal -> ((Operation.Seal) seal).voters().stream());
     }
@@ -530,25 +525,11 @@ final class Seat {
                     }
                 }
                 case SEALED -> {
-                    tellCommitted();
+                    replication.finish();
                     callbacks.sealed(stateMachine.seal(), stateMachine.now());
                 }
             }
         });
-    }
-
-    /**
-     * Tells the others that all entries are committed. This seat ends now, and they would have to
-     * ask for the registers otherwise.
-     */
-    private void tellCommitted() {
-        if (isLeader()) {
-            // A leader commits nothing before an entry of its own term, so the last one is of
-            // that term.
-            RaftMessage committed = RaftMessages.committed(
-                    generation.toString(), self, node.getTerm().getTerm(), stateMachine.lastApplied());
-            others().forEach(voter -> post(voter.id(), committed));
-        }
     }
 
     /** Ends this seat for good. Operations under way are answered as unknown. */
@@ -556,6 +537,7 @@ final class Seat {
         if (!ended) {
             var unused = node.terminate();
             ended = true;
+            replication.end();
             executor.end();
         }
     }

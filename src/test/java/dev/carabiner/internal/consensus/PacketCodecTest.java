@@ -115,11 +115,9 @@ class PacketCodecTest {
     void append_thatIsTooLong_isCutToWhatFits() {
         AppendEntriesRequest all = (AppendEntriesRequest) append(100).message();
 
-        assertThat(((AppendEntriesRequest) RaftMessages.cut(all, 1_000)).getLogEntries())
-                .hasSizeBetween(10, 20);
-        assertThat(((AppendEntriesRequest) RaftMessages.cut(all, 1)).getLogEntries())
-                .hasSize(1);
-        assertThat(RaftMessages.cut(all, 1 << 20)).isSameAs(all);
+        assertThat(RaftMessages.cut(all, 1_000).getLogEntries()).hasSizeBetween(10, 20);
+        assertThat(RaftMessages.cut(all, 1).getLogEntries()).hasSize(1);
+        assertThat(RaftMessages.cut(all, 1 << 20)).usingRecursiveComparison().isEqualTo(all);
     }
 
     @Test

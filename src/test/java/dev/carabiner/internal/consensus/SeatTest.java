@@ -235,10 +235,27 @@ class SeatTest {
     }
 
     private void followersHave(long lastIndex) {
+        time.pass(Replication.CATCH_UP_DELAY);
         long request = appends().get(appends().size() - 1).getFlowControlSequenceNumber();
         sent.clear();
         seat.receive("b", appended("b", 1, lastIndex, request));
         seat.receive("c", appended("c", 1, lastIndex, request));
+    }
+
+    @Test
+    void append_thatWaitsWhenAnotherLeaderReplacesTheLog_neverLeaves() {
+        seat.start("a");
+        seat.receive("b", voted("b", 1));
+        followersHave(1);
+        seat.propose(new Operation.Read("r"), answer -> {});
+        followersHave(2);
+        seat.propose(new Operation.Read("r"), answer -> {});
+        sent.clear();
+
+        seat.receive("b", append(2, 1, 2, 2, 0));
+        time.pass(Replication.CATCH_UP_DELAY);
+
+        assertThat(appends()).isEmpty();
     }
 
     @Test

@@ -46,6 +46,16 @@ final class ConsensusMutants {
                     failing("internal.binary.GrowingBytesTest#plus_twiceOnOneValue_givesTwoValues"),
                     edit("internal.binary.GrowingBytes", "|| shared.length() != value.length()", "")),
             Mutant.of(
+                    "a leader that was replaced sends what it held back",
+                    "An append carries only entries from the log of its leader.",
+                    failing("internal.consensus.SeatTest#append_thatWaitsWhenAnotherLeaderReplacesTheLog_neverLeaves"),
+                    edit(SEAT, "replication.end(); } else if", "} else if")),
+            Mutant.of(
+                    "the second follower gets no entries",
+                    "A follower that fails delays a commit by a moment only.",
+                    failing("internal.consensus.ReplicationTest#follower_thatFallsSilent_delaysOneCommitOnly"),
+                    edit("internal.consensus.Replication", "follower.held && !catchingUp", "false")),
+            Mutant.of(
                     "answers of earlier terms count",
                     "An answer counts only in the term in which it was asked for.",
                     failing("internal.consensus.SeatTest#answer_ofAnEarlierTerm_countsForNoEntryThatHasReplacedIt"),
@@ -59,7 +69,7 @@ final class ConsensusMutants {
                     "one of five commits what the leader and it have",
                     "An entry is committed when a majority has it.",
                     failing("internal.consensus.SeatTest#follower_oneOfFive_waitsForTheCommitOfTheLeader"),
-                    edit(SEAT, "generation.majority() == 2", "generation.majority() <= 3")),
+                    edit(SEAT, "= generation.majority() == 2", "= generation.majority() <= 3")),
             Mutant.of(
                     "a follower commits entries of an earlier term",
                     "Only entries of the present term are committed by counting.",
@@ -70,7 +80,7 @@ final class ConsensusMutants {
                     "a follower commits a seal",
                     "A leader that has not committed its seal knows that no other generation has begun.",
                     failing("internal.consensus.SeatTest#follower_withASeal_waitsForTheCommitOfTheLeader"),
-                    edit(SEAT, "isMajority && !tail.hasSeal() && !LogTail.hasSeal(entries)", "isMajority")),
+                    edit(SEAT, "isMajority && !log.hasSeal() && !SeatLog.hasSeal(entries)", "isMajority")),
             Mutant.of(
                     "a follower that missed its leader once elects no other",
                     "After two time-outs, MicroRaft is taken to the next term.",
@@ -175,7 +185,7 @@ final class ConsensusMutants {
                     failing("internal.consensus.SeatTest#firstGeneration_servesOnlyWhenAMajorityKnowsThatItHasBegun"),
                     edit(
                             SEAT,
-                            "return !generation.isFirst() || stateMachine.lastApplied() >= OPENING;",
+                            "return stateMachine.lastApplied() >= OPENING || !generation.isFirst();",
                             "return true;")),
             Mutant.of(
                     "too few voters serve",

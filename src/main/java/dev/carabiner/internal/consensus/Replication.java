@@ -1,0 +1,239 @@
+package dev.carabiner.internal.consensus;
+
+import dev.carabiner.internal.cluster.ports.Ticker;
+import dev.carabiner.internal.cluster.ports.Timers;
+import io.microraft.model.message.AppendEntriesRequest;
+import io.microraft.model.message.RaftMessage;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when the appends of a leader leave. MicroRaft sends an entry to all
+ * followers at once, and then nothing until they answer. Messages are most of what a commit costs,
+ * so this class sends fewer:
+ *
+ * <ul>
+ *   <li>An append leaves at the end of the turn of the event loop, with all entries of that turn.
+ *   <li>Where the leader and one follower are a majority, only one follower gets an entry at once:
+ *       the one that asked for it, or else the one with the shorter round trip. For the other
+ *       one it waits up to {@link #CATCH_UP_DELAY}, and leaves with later entries. A follower that
+ *       fails therefore delays a commit by that time.
+ *   <li>An append that only tells how far the log is committed is left out. The next append tells
+ *       the same, or else the next heartbeat.
+ * </ul>
+ *
+ * <p>Raft bears messages that are late or lost, and a leader may send any part of its log. But the
+ * entries must be those of the leader: the seat calls {@link #end} before another leader can change
+ * its log.
+ */
+final class Replication {
+    static final Duration CATCH_UP_DELAY = Duration.ofMillis(5);
+
+    /** How many entries may wait. The next leader needs a round trip for each that a follower lacks. */
+    static final int HELD_LIMIT = 32;
+
+    private static final int APPEND_BYTES_LIMIT = 512 << 10;
+
+    /** How many appends a follower gets at the end of a generation. They fit into its queue. */
+    private static final int LAST_APPENDS_LIMIT = 8;
+
+    private final Generation generation;
+    private final SeatLog log;
+    private final Timers timers;
+    private final Ticker ticker;
+    private final BiConsumer<String, RaftMessage> send;
+
+    // Owned by the context of the member.
+    private final Map<String, Follower> followers = new LinkedHashMap<>();
+    private @Nullable Follower quickest;
+
+    /** The last entry for whose commit the leader itself waits. */
+    private long awaitedIndex;
+
+    private boolean flushing;
+    private boolean catchingUp;
+
+    private static final class Follower {
+        private final String id;
+
+        /** What MicroRaft sent last. */
+        private AppendEntriesRequest append;
+
+        /** Whether that append has not left yet. */
+        private boolean held;
+
+        private long appendedNanos;
+        private long sentIndex;
+        private long matchIndex;
+        private long roundTripNanos;
+
+        /** When the oldest append without an answer left. */
+        private OptionalLong unansweredNanos = OptionalLong.empty();
+
+        /** The last entry that this follower should get without a delay. */
+        private long urgentIndex;
+
+        Follower(String id, AppendEntriesRequest append) {
+            this.id = id;
+            this.append = append;
+        }
+
+        /** Returns how long its last answer took, or the next one, if that takes longer already. */
+        long delayNanos(long nowNanos) {
+            return Math.max(roundTripNanos, nowNanos - unansweredNanos.orElse(nowNanos));
+        }
+    }
+
+    Replication(
+            Generation generation,
+            SeatLog log,
+            ConsensusEnvironment environment,
+            BiConsumer<String, RaftMessage> send) {
+        this.generation = generation;
+        this.log = log;
+        this.timers = environment.timers();
+        this.ticker = environment.ticker();
+        this.send = send;
+    }
+
+    /** Takes an append that MicroRaft sends. */
+    void offer(String to, AppendEntriesRequest append, long nowNanos) {
+        Follower follower = followers.computeIfAbsent(to, id -> new Follower(id, append));
+        if (tellsOnlyTheCommit(append) && nowNanos - follower.appendedNanos < Seat.HEARTBEAT.toNanos() / 2) {
+            return;
+        }
+        follower.appendedNanos = nowNanos;
+        follower.append = append;
+        follower.held = !append.getLogEntries().isEmpty() && follower.matchIndex >= Seat.OPENING;
+        if (follower.held) {
+            flushSoon();
+        } else {
+            post(follower, append);
+        }
+    }
+
+    private static boolean tellsOnlyTheCommit(AppendEntriesRequest append) {
+        // The others wait for the first entries of a generation.
+        return append.getLogEntries().isEmpty()
+                && append.getCommitIndex() > Seat.OPENING
+                && append.getFlowControlSequenceNumber() == 0;
+    }
+
+    /** Notes that an operation is about to become the next entry. */
+    void proposes(Operation operation) {
+        long index = log.lastIndex() + 1;
+        Follower requester = requesterOf(operation);
+        if (operation.isInternal()) {
+            followers.values().forEach(follower -> follower.urgentIndex = index);
+        } else if (requester != null) {
+            requester.urgentIndex = index;
+        } else {
+            awaitedIndex = index;
+        }
+        flushSoon();
+    }
+
+    /** Notes that a follower has all entries up to an index. */
+    void matched(String from, long index) {
+        Follower follower = followers.get(from);
+        if (follower != null) {
+            follower.matchIndex = Math.max(follower.matchIndex, index);
+            long now = ticker.nanoTime();
+            follower.unansweredNanos.ifPresent(since -> follower.roundTripNanos = now - since);
+            follower.unansweredNanos = OptionalLong.empty();
+            if (quickest == null || follower.delayNanos(now) < quickest.delayNanos(now)) {
+                quickest = follower;
+                flushSoon();
+            }
+        }
+    }
+
+    /** Whether the follower that asked for an operation has acknowledged its entry. */
+    boolean requesterHas(Operation operation, long index) {
+        Follower requester = requesterOf(operation);
+        return requester != null && requester.matchIndex >= index;
+    }
+
+    /** Returns the follower that asked for an operation, if it has answered in this term. */
+    private @Nullable Follower requesterOf(Operation operation) {
+        Follower follower = operation instanceof Operation.Requested requested
+                ? followers.get(generation.voters().get(requested.voter()))
+                : null;
+        return follower != null && follower.matchIndex >= Seat.OPENING ? follower : null;
+    }
+
+    private void flushSoon() {
+        if (!flushing) {
+            flushing = true;
+            Timers.Timer unused = timers.after(Duration.ZERO, this::flush);
+        }
+    }
+
+    private void flush() {
+        flushing = false;
+        for (Follower follower : followers.values()) {
+            if (follower.held && isNeeded(follower)) {
+                release(follower);
+            } else if (follower.held && !catchingUp) {
+                catchingUp = true;
+                Timers.Timer unused = timers.after(CATCH_UP_DELAY, this::catchUp);
+            }
+        }
+    }
+
+    private boolean isNeeded(Follower follower) {
+        return generation.majority() > 2
+                || log.lastIndex() - follower.sentIndex >= HELD_LIMIT
+                || follower.urgentIndex > log.lastApplied()
+                || (follower == quickest && awaitedIndex > log.lastApplied());
+    }
+
+    private void catchUp() {
+        catchingUp = false;
+        for (Follower follower : followers.values()) {
+            if (follower.held) {
+                release(follower);
+            }
+        }
+    }
+
+    private void release(Follower follower) {
+        follower.held = false;
+        post(follower, RaftMessages.rest(follower.append, log, follower.append.getPreviousLogIndex()));
+    }
+
+    /**
+     * Sends each follower the rest of the log, up to some megabytes, and tells it how far that is
+     * committed. Call this when the generation is sealed: a follower without the seal has to ask for
+     * all registers.
+     */
+    void finish() {
+        for (Follower follower : followers.values()) {
+            int appends = 0;
+            do {
+                post(follower, RaftMessages.rest(follower.append, log, follower.sentIndex));
+            } while (follower.sentIndex < log.lastApplied() && ++appends < LAST_APPENDS_LIMIT);
+        }
+    }
+
+    private void post(Follower follower, AppendEntriesRequest append) {
+        AppendEntriesRequest fitting = RaftMessages.cut(append, APPEND_BYTES_LIMIT);
+        follower.sentIndex =
+                fitting.getPreviousLogIndex() + fitting.getLogEntries().size();
+        if (follower.unansweredNanos.isEmpty()) {
+            follower.unansweredNanos = OptionalLong.of(ticker.nanoTime());
+        }
+        send.accept(follower.id, fitting);
+    }
+
+    /** Drops all that belongs to the term, because the seat does not lead any more. */
+    void end() {
+        followers.clear();
+        quickest = null;
+        awaitedIndex = 0;
+    }
+}
