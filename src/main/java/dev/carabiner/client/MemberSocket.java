@@ -102,6 +102,7 @@ final class MemberSocket {
             return;
         }
         silence.heard(System.nanoTime());
+        Channels.joinWrites(Channels.of(socket).channel());
         listener.opened(this);
     }
 

@@ -4,7 +4,10 @@ import io.vertx.core.buffer.Buffer;
 
 /** Cuts what arrives on a connection into frames. Any other input ends in a {@link BadFrame}. */
 final class FrameReader {
-    private Buffer rest = Buffer.buffer();
+    /** Never written to. */
+    private static final Buffer NOTHING = Buffer.buffer(0);
+
+    private Buffer rest = NOTHING;
     private int maxContent;
 
     /** Takes the frames. */
@@ -53,12 +56,12 @@ final class FrameReader {
                 break;
             }
             if (!sink.frame(all.getByte(at + 4) & 0xFF, all.slice(at + Frames.HEAD, end))) {
-                rest = Buffer.buffer();
+                rest = NOTHING;
                 return;
             }
             at = end;
         }
         // A frame that is not complete yet keeps its buffer, so a long one is copied only once.
-        rest = at == 0 ? all : all.getBuffer(at, all.length());
+        rest = at == all.length() ? NOTHING : at == 0 ? all : all.getBuffer(at, all.length());
     }
 }

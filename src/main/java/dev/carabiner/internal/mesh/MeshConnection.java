@@ -2,6 +2,7 @@ package dev.carabiner.internal.mesh;
 
 import dev.carabiner.internal.binary.Format;
 import dev.carabiner.internal.vertx.Channels;
+import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
@@ -32,6 +33,12 @@ final class MeshConnection {
      * where urgent messages overtake it.
      */
     private static final int UNDER_WAY_LIMIT = 128 << 10;
+
+    /**
+     * How often a write lets other tasks go first. A request passes some tasks on its way from the
+     * coordinator to the consensus, and what they send should share one system call.
+     */
+    private static final int FLUSH_ROUNDS = 5;
 
     /** The traffic that frames of each kind carry. */
     private static final @Nullable Traffic[] TRAFFIC = new Traffic[Frames.MORE];
@@ -309,7 +316,7 @@ final class MeshConnection {
         }
         if (!flushing) {
             flushing = true;
-            context.runOnContext(turn -> {
+            Contexts.afterPendingTasks(context, FLUSH_ROUNDS, () -> {
                 flushing = false;
                 flush();
             });
@@ -323,7 +330,7 @@ final class MeshConnection {
         }
         writing = true;
         while (isOpen() && !queue.isEmpty() && underWayBytes < UNDER_WAY_LIMIT) {
-            Buffer out = Buffer.buffer(1024);
+            Buffer out = Buffer.buffer((int) Math.min(queue.bytes(), WRITE_LIMIT));
             queue.takeInto(out, WRITE_LIMIT);
             int bytes = out.length();
             underWayBytes += bytes;

@@ -12,6 +12,7 @@ import java.util.Map;
  */
 final class SendQueue {
     private final Map<Traffic, Backlog> backlogs = new EnumMap<>(Traffic.class);
+    private long bytes;
 
     private static final class Backlog {
         private final Deque<Buffer> messages = new ArrayDeque<>();
@@ -34,27 +35,33 @@ final class SendQueue {
         }
         backlog.messages.add(message);
         backlog.bytes += message.length();
+        bytes += Frames.HEAD + message.length();
         return true;
     }
 
     boolean isEmpty() {
-        return backlogs.values().stream().allMatch(backlog -> backlog.messages.isEmpty());
+        return bytes == 0;
+    }
+
+    /** Returns how many bytes wait, with the head of one frame for each message. */
+    long bytes() {
+        return bytes;
     }
 
     /**
      * Removes the most urgent frames, and appends them to {@code out}, until it has at least this
      * many bytes or nothing is left.
      */
-    void takeInto(Buffer out, int bytes) {
+    void takeInto(Buffer out, int wanted) {
         for (Traffic traffic : Traffic.values()) {
             Backlog backlog = backlog(traffic);
-            while (out.length() < bytes && !backlog.messages.isEmpty()) {
+            while (out.length() < wanted && !backlog.messages.isEmpty()) {
                 takeFrame(backlog, traffic.kind(), out);
             }
         }
     }
 
-    private static void takeFrame(Backlog backlog, int kind, Buffer out) {
+    private void takeFrame(Backlog backlog, int kind, Buffer out) {
         Buffer message = backlog.messages.getFirst();
         int left = message.length() - backlog.sent;
         int length = Math.min(left, Frames.MAX_CONTENT);
@@ -63,6 +70,7 @@ final class SendQueue {
         if (length == left) {
             backlog.messages.removeFirst();
             backlog.bytes -= message.length();
+            bytes -= Frames.HEAD + message.length();
             backlog.sent = 0;
         }
     }

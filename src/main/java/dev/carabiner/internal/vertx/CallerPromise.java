@@ -75,7 +75,7 @@ public final class CallerPromise<T> implements Completable<T> {
     @Override
     public void complete(T result, @Nullable Throwable failure) {
         try {
-            caller.runOnContext(back -> tell(result, failure));
+            Wakeups.runOn(caller, () -> tell(result, failure));
         } catch (RejectedExecutionException ended) {
             tell(result, failure);
         }

@@ -1,6 +1,8 @@
 package dev.carabiner.internal.vertx;
 
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.handler.flush.FlushConsolidationHandler;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.WebSocketBase;
 import io.vertx.core.http.impl.HttpServerConnection;
@@ -26,6 +28,22 @@ public final class Channels {
     /** Returns the channel of a connection that a server has accepted. */
     public static ChannelHandlerContext of(HttpConnection connection) {
         return ((HttpServerConnection) connection).channelHandlerContext();
+    }
+
+    /**
+     * Lets all messages of one turn of the event loop share one system call. Vert.x does so only
+     * for those that are written while it reads.
+     */
+    public static void joinWrites(Channel channel) {
+        ChannelHandlerContext handler = channel.pipeline().lastContext();
+        if (handler != null) { // A channel that has closed has none.
+            handler.pipeline()
+                    .addBefore(
+                            handler.name(),
+                            null,
+                            new FlushConsolidationHandler(
+                                    FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES, true));
+        }
     }
 
     /** Whether an event in the pipeline of a channel says that its server or client shuts down. */

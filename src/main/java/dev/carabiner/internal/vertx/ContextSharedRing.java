@@ -36,7 +36,10 @@ public final class ContextSharedRing implements SharedRing {
 
     @Override
     public void hint(long version) {
-        home.runOnContext(ignored -> ring.hint(version));
+        // Each message between members brings a hint. Only news is worth waking another thread.
+        if (version > ring.view().version()) {
+            home.runOnContext(ignored -> ring.hint(version));
+        }
     }
 
     @Override

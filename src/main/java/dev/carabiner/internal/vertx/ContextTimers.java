@@ -2,8 +2,12 @@ package dev.carabiner.internal.vertx;
 
 import dev.carabiner.internal.cluster.ports.Timers;
 import io.vertx.core.Context;
+import io.vertx.core.Handler;
 import io.vertx.core.internal.ContextInternal;
 import java.time.Duration;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Timers of one Vert.x context. Set them from any thread; the tasks run on that context. Cancel
@@ -18,28 +22,38 @@ public final class ContextTimers implements Timers {
 
     @Override
     public Timer after(Duration delay, Runnable task) {
+        Task timer = new Task(task);
         if (delay.isNegative() || delay.isZero()) {
-            Turn turn = new Turn(task);
-            context.runOnContext(now -> turn.run());
-            return turn;
+            context.runOnContext(timer);
+        } else {
+            // A lock sets and cancels some ten timers. Those of Vert.x do the same as this, and
+            // also enter each into one map that all threads share.
+            timer.scheduled =
+                    context.nettyEventLoop().schedule(timer, TimeUnit.NANOSECONDS.convert(delay), TimeUnit.NANOSECONDS);
         }
-        // Round up: a task must never run early.
-        long millis = Math.max(1, delay.plusNanos(999_999).toMillis());
-        long id = context.setTimer(millis, fired -> task.run());
-        return () -> context.owner().cancelTimer(id);
+        return timer;
     }
 
-    /** A task that waits in the queue of the context. */
-    private static final class Turn implements Timer {
+    /** A task that waits for its time, or in the queue of the context. */
+    private final class Task implements Timer, Runnable, Handler<Void> {
         private final Runnable task;
+
         // Owned by the context.
+        private @Nullable ScheduledFuture<?> scheduled;
         private boolean cancelled;
 
-        Turn(Runnable task) {
+        Task(Runnable task) {
             this.task = task;
         }
 
-        void run() {
+        /** Runs on the event loop, which is not the thread of a worker context. */
+        @Override
+        public void run() {
+            context.emit(this);
+        }
+
+        @Override
+        public void handle(Void now) {
             if (!cancelled) {
                 task.run();
             }
@@ -48,6 +62,9 @@ public final class ContextTimers implements Timers {
         @Override
         public void cancel() {
             cancelled = true;
+            if (scheduled != null) {
+                scheduled.cancel(false);
+            }
         }
     }
 }

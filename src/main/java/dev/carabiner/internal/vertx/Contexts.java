@@ -1,5 +1,6 @@
 package dev.carabiner.internal.vertx;
 
+import io.netty.util.concurrent.SingleThreadEventExecutor;
 import io.vertx.core.Closeable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -83,6 +84,24 @@ public final class Contexts {
     /** Calls the handler on the context: at once if the caller is on its thread, else later. */
     public static <T> void emit(Context context, T event, Handler<T> handler) {
         of(context).emit(event, handler);
+    }
+
+    /**
+     * Runs a task on an event-loop context after the tasks that wait there, and after those that
+     * they add. The caller must be on its thread.
+     *
+     * @param rounds how often the task lets others go first, so that a busy loop runs it too
+     */
+    public static void afterPendingTasks(Context context, int rounds, Runnable task) {
+        context.runOnContext(now -> {
+            if (rounds > 0
+                    && of(context).nettyEventLoop() instanceof SingleThreadEventExecutor loop
+                    && loop.pendingTasks() > 0) {
+                afterPendingTasks(context, rounds - 1, task);
+            } else {
+                task.run();
+            }
+        });
     }
 
     /** Calls the handler at once, as the work of this context. The caller must be on its thread. */

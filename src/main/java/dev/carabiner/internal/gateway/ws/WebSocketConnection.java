@@ -11,6 +11,7 @@ import dev.carabiner.internal.service.operations.Session;
 import dev.carabiner.internal.service.operations.Session.Close;
 import dev.carabiner.internal.timing.PeerSilence;
 import dev.carabiner.internal.trace.RequestId;
+import dev.carabiner.internal.vertx.Channels;
 import dev.carabiner.internal.wire.RequestFrame;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
@@ -105,6 +106,7 @@ final class WebSocketConnection {
         this.output = new SocketOutput(socket, channel, backpressure);
         this.principal = principal;
         principal.enter((event, data) -> context.runOnContext(ignored -> push(event, data)));
+        Channels.joinWrites(channel);
         socket.frameHandler(this::onFrame);
         socket.exceptionHandler(this::onException);
         subprotocol.greeting(principal.isKnown()).ifPresent(this::send);

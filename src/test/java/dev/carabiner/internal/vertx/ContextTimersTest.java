@@ -1,0 +1,35 @@
+package dev.carabiner.internal.vertx;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.internal.cluster.ports.Timers;
+import io.vertx.core.Context;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+@ExtendWith(VertxExtension.class)
+class ContextTimersTest {
+    @Test
+    void after_runsOnTheContextAndNotEarly_unlessCancelled(Vertx vertx) throws TimeoutException {
+        Context context = Contexts.create(vertx);
+        Timers timers = new ContextTimers(context);
+        Duration delay = Duration.ofMillis(20);
+        Promise<Context> ran = Promise.promise();
+        long beganNanos = System.nanoTime();
+        context.runOnContext(now -> {
+            timers.after(Duration.ZERO, () -> ran.fail("cancelled")).cancel();
+            timers.after(Duration.ofMillis(1), () -> ran.fail("cancelled")).cancel();
+            Timers.Timer unusedForEver = timers.after(Duration.ofMillis(Long.MAX_VALUE), () -> ran.fail("early"));
+            Timers.Timer unused = timers.after(delay, () -> ran.complete(Vertx.currentContext()));
+        });
+
+        assertThat(ran.future().await(30, TimeUnit.SECONDS)).isSameAs(context);
+        assertThat(Duration.ofNanos(System.nanoTime() - beganNanos)).isGreaterThanOrEqualTo(delay);
+    }
+}
