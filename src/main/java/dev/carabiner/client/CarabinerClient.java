@@ -88,7 +88,8 @@ public final class CarabinerClient {
         warnOfOpenCredential(options);
         Context owner = vertx.getOrCreateContext();
         SocketLink link = new SocketLink(vertx, options, credentials, new Random());
-        CarabinerClient client = new CarabinerClient(link, LinkedLocks.over(vertx, link, options.holder()));
+        CarabinerClient client =
+                new CarabinerClient(link, LinkedLocks.at(vertx, link.context(), link, options.holder()));
         Closeable closing = done -> client.close().onComplete(done);
         if (!Contexts.tryOnClose(owner, closing)) {
             // The client would not learn that Vert.x has closed, and the timers that limit

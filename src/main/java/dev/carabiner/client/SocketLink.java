@@ -92,6 +92,11 @@ final class SocketLink implements LockLink {
         return opened.future();
     }
 
+    /** The context on which the link does its work. */
+    Context context() {
+        return context;
+    }
+
     /** The member that the client is connected to; empty while there is none. From any thread. */
     Optional<Address> member() {
         return member;

@@ -10,6 +10,7 @@ import dev.carabiner.Registration;
 import dev.carabiner.Standstill;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -469,8 +470,8 @@ final class SocketLinkIT {
             }
         });
         second.answer((socket, request) -> FakeMember.fail(socket, request, "lost"));
-        Lease lease =
-                TestCluster.await(LinkedLocks.over(vertx, openedToBoth(), "").acquire("a", LockOptions.defaults()));
+        Lease lease = TestCluster.await(LinkedLocks.at(vertx, Contexts.create(vertx), openedToBoth(), "")
+                .acquire("a", LockOptions.defaults()));
 
         assertThat(TestCluster.await(lease.release().map("released"))).isEqualTo("released");
         assertThat(second.asked("lock.release")).hasSize(1);

@@ -7,6 +7,7 @@ import dev.carabiner.internal.service.operations.Operations;
 import dev.carabiner.internal.service.operations.Session;
 import dev.carabiner.internal.trace.RequestId;
 import dev.carabiner.internal.trace.RequestIds;
+import dev.carabiner.internal.wire.LeaseCall;
 import dev.carabiner.internal.wire.Op;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -59,7 +60,7 @@ public final class ObservedOperations implements Operations {
     }
 
     /** Observes the work as one call of that operation, however many calls it makes. */
-    public Future<JsonObject> told(RequestId request, String op, Supplier<Future<JsonObject>> work) {
+    public <T> Future<T> told(RequestId request, String op, Supplier<Future<T>> work) {
         long began = System.nanoTime();
         return work.get().onComplete(outcome -> answered(request, op, System.nanoTime() - began, outcome));
     }
@@ -78,7 +79,7 @@ public final class ObservedOperations implements Operations {
         return cause instanceof OperationFailure failure ? failure.code() : ErrorCode.INTERNAL;
     }
 
-    private void answered(RequestId request, String name, long nanos, AsyncResult<JsonObject> outcome) {
+    private void answered(RequestId request, String name, long nanos, AsyncResult<?> outcome) {
         Optional<Op> op = Op.find(name);
         if (outcome.succeeded()) {
             op.ifPresent(known -> observer.succeeded(gateway, known, nanos));
@@ -118,6 +119,11 @@ public final class ObservedOperations implements Operations {
             long began = System.nanoTime();
             return Failures.call(session, request, op, args)
                     .onComplete(outcome -> answered(request, op, System.nanoTime() - began, outcome));
+        }
+
+        @Override
+        public Future<LeaseCall.Result> call(RequestId request, LeaseCall call) {
+            return told(request, call.op().label(), () -> session.call(request, call));
         }
 
         @Override

@@ -5,12 +5,10 @@ import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
 import dev.carabiner.internal.cluster.ports.Timers;
 import dev.carabiner.internal.timing.Backoff;
-import dev.carabiner.internal.wire.Op;
+import dev.carabiner.internal.wire.LeaseCall;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -93,7 +91,7 @@ final class Acquisition {
         if (left.compareTo(wait) > 0) {
             askAfter(bound.soonerThan(wait));
         }
-        link.call(Op.LOCK_ACQUIRE.label(), args(wait))
+        link.call(request(wait))
                 .onComplete(answer -> context.run(() -> {
                     if (answer.succeeded()) {
                         granted(asked, sentNanos, answer.result());
@@ -103,21 +101,19 @@ final class Acquisition {
                 }));
     }
 
-    private JsonObject args(Duration wait) {
+    private LeaseCall request(Duration wait) {
         // At least 1 in a repeat after the end of the wait: with 0 it would be another request.
         long waitMillis = options.waiting().isZero() ? 0 : Math.max(1, wait.toMillis());
-        JsonObject args = name.toJson()
-                .put("ttl", options.ttl().toMillis())
-                .put("wait", waitMillis)
-                .put("mode", options.mode().name().toLowerCase(Locale.ROOT))
-                .put("holder", options.holder().isEmpty() ? holder : options.holder());
-        return options.mode() == LockOptions.Mode.PERMIT
-                ? args.put("permits", options.permits()).put("limit", options.limit())
-                : args;
+        return new LeaseCall.Acquire(
+                name.lock(),
+                name.leaseId(),
+                options,
+                waitMillis,
+                options.holder().isEmpty() ? holder : options.holder());
     }
 
-    private void granted(LeaseName granted, long sentNanos, JsonObject answer) {
-        long token = answer.getLong("token");
+    private void granted(LeaseName granted, long sentNanos, LeaseCall.Result answer) {
+        long token = answer.token();
         if (granted.equals(name) && delivered.equals(OptionalLong.of(token))) {
             return; // This answers a repeat, which counts as a renewal; the caller has the lease already.
         }
@@ -130,8 +126,8 @@ final class Acquisition {
         }
         cancelTimer();
         lastAttempt++; // From now on, ignore failures of earlier requests.
-        long from = LeaseClock.grantedNanos(sentNanos, answer.getLong("waited"));
-        LinkedLease.Terms terms = new LinkedLease.Terms(token, from, answer.getLong("ttl"));
+        long from = LeaseClock.grantedNanos(sentNanos, answer.waitedMillis());
+        LinkedLease.Terms terms = new LinkedLease.Terms(token, from, answer.ttlMillis());
         long ttlNanos = Duration.ofMillis(terms.ttlMillis()).toNanos();
         if (leftNanos(terms) >= ttlNanos / 2) {
             deliver(terms);
@@ -159,14 +155,14 @@ final class Acquisition {
     private void confirm(long token, long giveUpNanos) {
         long sentNanos = context.nanoTime();
         LeaseName asked = name;
-        link.call(Op.LOCK_RENEW.label(), name.toJson(token))
+        link.call(name.renew(token))
                 .onComplete(answer -> context.run(() -> {
                     if (over || !asked.equals(name)) {
                         return;
                     }
                     if (answer.succeeded()) {
                         LinkedLease.Terms terms = new LinkedLease.Terms(
-                                token, sentNanos, answer.result().getLong("ttl"));
+                                token, sentNanos, answer.result().ttlMillis());
                         if (leftNanos(terms) > 0) {
                             deliver(terms);
                         } else {

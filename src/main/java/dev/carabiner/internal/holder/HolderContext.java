@@ -24,6 +24,14 @@ interface HolderContext extends HolderClock {
     <T> Promise<T> promise();
 
     /**
+     * The same, for a promise that only this context completes. The future may show it only once the
+     * context of the caller has run.
+     */
+    default <T> Promise<T> answer() {
+        return promise();
+    }
+
+    /**
      * The context of the caller; equal for all calls from one verticle, whichever request they are
      * part of. From any thread.
      */

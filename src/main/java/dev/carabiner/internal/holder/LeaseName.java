@@ -1,5 +1,6 @@
 package dev.carabiner.internal.holder;
 
+import dev.carabiner.internal.wire.LeaseCall;
 import io.vertx.core.json.JsonObject;
 import java.util.UUID;
 
@@ -15,9 +16,12 @@ record LeaseName(String lock, String leaseId) {
         return new JsonObject().put("lock", lock).put("leaseId", leaseId);
     }
 
-    /** The name as arguments of an operation on one particular grant. */
-    JsonObject toJson(long token) {
-        return toJson().put("token", token);
+    LeaseCall renew(long token) {
+        return new LeaseCall.Renew(lock, leaseId, token);
+    }
+
+    LeaseCall release(long token) {
+        return new LeaseCall.Release(lock, leaseId, token);
     }
 
     @Override

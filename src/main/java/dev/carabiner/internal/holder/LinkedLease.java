@@ -3,10 +3,8 @@ package dev.carabiner.internal.holder;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
 import dev.carabiner.internal.cluster.ports.Timers;
-import dev.carabiner.internal.wire.Op;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -121,7 +119,7 @@ final class LinkedLease implements Lease {
 
     @Override
     public Future<Void> release() {
-        Promise<Void> promise = context.promise();
+        Promise<Void> promise = context.answer();
         context.run(() -> {
             releaseHere().onComplete(promise);
         });
@@ -170,10 +168,10 @@ final class LinkedLease implements Lease {
     private Future<Void> sendRenewal() {
         long sentNanos = context.nanoTime();
         Promise<Void> promise = Promise.promise();
-        link.call(Op.LOCK_RENEW.label(), name.toJson(granted.token()))
+        link.call(name.renew(granted.token()))
                 .onComplete(answer -> context.run(() -> {
                     if (answer.succeeded()) {
-                        renewed(sentNanos, answer.result());
+                        renewed(sentNanos, answer.result().ttlMillis());
                     } else if (ServiceErrors.code(answer.cause()) == ErrorCode.LOST) {
                         lose(Loss.GONE);
                     }
@@ -190,8 +188,7 @@ final class LinkedLease implements Lease {
         return promise.future();
     }
 
-    private void renewed(long sentNanos, JsonObject answer) {
-        long ttl = answer.getLong("ttl");
+    private void renewed(long sentNanos, long ttl) {
         long until = LeaseClock.untilNanos(sentNanos, ttl);
         // Answers can overtake each other, but none may bring the end nearer.
         if (stage == Stage.HELD && until - untilNanos > 0) {

@@ -60,19 +60,12 @@ public final class LinkedLocks implements Locks {
     }
 
     /**
-     * Creates the locks of a holder over a link, with timers on a context of their own.
+     * Creates the locks of a holder over a link.
      *
+     * @param home the context that serves the link, so that a request wakes one thread and not two
      * @param link used for these locks only; no other listener is registered on it
      * @param holderText shown to people as the holder, unless {@link LockOptions#holder} is set; at
      *     most 256 characters
-     */
-    public static LinkedLocks over(Vertx vertx, LockLink link, String holderText) {
-        return new LinkedLocks(new OwnContext(vertx), link, holderText);
-    }
-
-    /**
-     * The same, on the context {@code home} that serves the link. So a request wakes one thread
-     * and not two.
      */
     public static LinkedLocks at(Vertx vertx, Context home, LockLink link, String holderText) {
         return new LinkedLocks(new OwnContext(vertx, home), link, holderText);
@@ -146,7 +139,7 @@ public final class LinkedLocks implements Locks {
 
     @Override
     public Future<Lease> acquire(String name, LockOptions options) {
-        Promise<Lease> promise = context.promise();
+        Promise<Lease> promise = context.answer();
         context.run(() -> {
             Optional<Acquisition> unused = begin(name, options, promise);
         });

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.holder;
 
+import dev.carabiner.internal.wire.LeaseCall;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.function.BiConsumer;
@@ -24,6 +25,11 @@ public interface LockLink {
      *     seconds more.
      */
     Future<JsonObject> call(String op, JsonObject args);
+
+    /** The same, for the operations that each lease needs. A link inside a member uses no JSON. */
+    default Future<LeaseCall.Result> call(LeaseCall call) {
+        return call(call.op().label(), call.toJson()).map(call::resultOf);
+    }
 
     /**
      * Registers a listener for events. It gets the name of each event, such as {@code lock.lost},

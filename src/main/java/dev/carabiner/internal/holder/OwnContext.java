@@ -1,6 +1,7 @@
 package dev.carabiner.internal.holder;
 
 import dev.carabiner.internal.cluster.ports.Timers;
+import dev.carabiner.internal.vertx.BatchedPromise;
 import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Closeable;
@@ -24,10 +25,6 @@ final class OwnContext implements HolderContext {
      * a new one.
      */
     private final Context outside;
-
-    OwnContext(Vertx vertx) {
-        this(vertx, Contexts.create(vertx));
-    }
 
     /** @param context an event-loop context that belongs to no verticle */
     OwnContext(Vertx vertx, Context context) {
@@ -56,6 +53,11 @@ final class OwnContext implements HolderContext {
     @Override
     public <T> Promise<T> promise() {
         return Contexts.promise(vertx.getOrCreateContext());
+    }
+
+    @Override
+    public <T> Promise<T> answer() {
+        return new BatchedPromise<>(vertx.getOrCreateContext());
     }
 
     @Override

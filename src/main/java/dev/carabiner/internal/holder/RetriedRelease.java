@@ -7,7 +7,6 @@ import dev.carabiner.internal.timing.Backoff;
 import dev.carabiner.internal.wire.Op;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.function.Supplier;
 
@@ -47,7 +46,7 @@ public final class RetriedRelease {
 
     /** Begins to release a lease. */
     static RetriedRelease release(HolderContext context, LockLink link, LeaseName name, long token, long ttlMillis) {
-        return begin(context, ttlMillis, () -> call(context, link, Op.LOCK_RELEASE, name.toJson(token)));
+        return begin(context, ttlMillis, () -> on(context, link.call(name.release(token))));
     }
 
     /**
@@ -55,12 +54,12 @@ public final class RetriedRelease {
      * the grant.
      */
     static RetriedRelease cancel(HolderContext context, LockLink link, LeaseName name, long ttlMillis) {
-        return begin(context, ttlMillis, () -> call(context, link, Op.LOCK_CANCEL, name.toJson()));
+        return begin(context, ttlMillis, () -> on(context, link.call(Op.LOCK_CANCEL.label(), name.toJson())));
     }
 
-    private static Future<JsonObject> call(HolderContext context, LockLink link, Op op, JsonObject args) {
-        Promise<JsonObject> here = Promise.promise();
-        link.call(op.label(), args).onComplete((result, failure) -> context.run(() -> here.complete(result, failure)));
+    private static <T> Future<T> on(HolderContext context, Future<T> answer) {
+        Promise<T> here = Promise.promise();
+        answer.onComplete((result, failure) -> context.run(() -> here.complete(result, failure)));
         return here.future();
     }
 

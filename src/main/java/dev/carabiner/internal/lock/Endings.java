@@ -33,7 +33,9 @@ final class Endings {
             stale.add(stalest.get());
             stalest = soft.waits.leastRecentlyReclaimed();
         }
-        grantNextBehind(stale);
+        if (!stale.isEmpty()) {
+            grantNextBehind(stale);
+        }
     }
 
     /**
@@ -300,8 +302,8 @@ final class Endings {
 
     private List<LockReply.Broken.Lease> brokenBefore(LockCommand.Break command) {
         List<LockReply.Broken.Lease> before = new ArrayList<>();
-        for (LeaseTombstone ended : soft.tombstones.all()) {
-            if (ended.end() == LeaseTombstone.End.BROKEN && ended.key().lock().equals(command.lock())) {
+        for (LeaseTombstone ended : soft.tombstones.broken()) {
+            if (ended.key().lock().equals(command.lock())) {
                 ended.token()
                         .filter(command.tokens()::contains)
                         .ifPresent(token -> before.add(new LockReply.Broken.Lease(token, ended.holder())));

@@ -13,7 +13,7 @@ public record LeaseId(String value) {
             throw new IllegalArgumentException(
                     "leaseId: " + value.length() + " characters (expected: 1 to " + MAX_LENGTH + ")");
         }
-        if (!value.codePoints().allMatch(LeaseId::isPrintable)) {
+        if (!Ascii.isPrintable(value) && !value.codePoints().allMatch(LeaseId::isPrintable)) {
             throw new IllegalArgumentException("leaseId: a character that does not print (expected: printable only)");
         }
     }

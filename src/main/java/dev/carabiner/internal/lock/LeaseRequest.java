@@ -21,6 +21,9 @@ public record LeaseRequest(
         String holder,
         String metadata,
         String subject) {
+    /** The metadata of a request that has none. */
+    public static final String NO_METADATA = "{}";
+
     /** The longest subject, in bytes of UTF-8. The register stores it with each lease. */
     public static final int MAX_SUBJECT_BYTES = 256;
 

@@ -31,8 +31,8 @@ public record LeaseTombstone(
     private static final int COORDINATORS = 16;
 
     /**
-     * How many bytes one tombstone takes besides its texts: measured with compressed pointers,
-     * rounded up.
+     * How many bytes one tombstone takes besides its texts, at most: measured with compressed
+     * pointers, rounded up.
      */
     private static final int OBJECTS_BYTES = 320;
 

@@ -15,11 +15,12 @@ public record LockName(String value) implements Comparable<LockName> {
     public static final int MAX_BYTES = 512;
 
     public LockName {
-        int bytes = utf8Length(value);
+        boolean ascii = Ascii.isPrintable(value);
+        int bytes = ascii ? value.length() : utf8Length(value);
         if (bytes < 1 || bytes > MAX_BYTES) {
             throw new IllegalArgumentException("lock: " + bytes + " bytes of UTF-8 (expected: 1 to " + MAX_BYTES + ")");
         }
-        if (value.codePoints().anyMatch(Character::isISOControl)) {
+        if (!ascii && value.codePoints().anyMatch(Character::isISOControl)) {
             throw new IllegalArgumentException("lock: a control character (expected: none)");
         }
         if (value.equals(".") || value.equals("..")) {

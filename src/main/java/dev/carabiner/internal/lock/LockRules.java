@@ -32,12 +32,18 @@ public final class LockRules {
         Commands cases = new Commands(batch, admission, renewals, endings);
         // Breaks come first, since they apply only to grants that the register held before this
         // batch. Commands that arrived together may be applied in any order.
-        commands.stream().filter(LockRules::isBreak).forEach(command -> carryOut(command, cases, batch));
+        boolean reclaims = false;
+        for (LockCommand command : commands) {
+            reclaims |= command instanceof LockCommand.Reclaim;
+            if (isBreak(command)) {
+                carryOut(command, cases, batch);
+            }
+        }
         soft.tombstones.dropOld(now.nanos());
         endings.expireDue();
         // Reclaims in this batch may have arrived in time and only waited for the batch. So apply
         // them before the reclaim period ends.
-        if (commands.stream().noneMatch(LockCommand.Reclaim.class::isInstance)) {
+        if (!reclaims) {
             endReclaimPeriod(batch, admission);
         }
         grants.grantDeferred(); // They have waited for the room that has just become free.

@@ -32,7 +32,9 @@ public record ShardState(
     public ShardState {
         // Not Map.copyOf: entries must be read in the order in which they were written, which keeps
         // simulations repeatable.
-        remainingMillis = Collections.unmodifiableMap(new LinkedHashMap<>(remainingMillis));
+        remainingMillis = remainingMillis.isEmpty()
+                ? Map.of()
+                : Collections.unmodifiableMap(new LinkedHashMap<>(remainingMillis));
         check(owner.isPresent() || epoch > 0, "a shard without an owner has had one");
         check(owner.isEmpty() || remainingMillis.isEmpty(), "an owned shard has no remaining times");
     }

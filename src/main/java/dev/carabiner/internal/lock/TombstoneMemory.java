@@ -1,6 +1,5 @@
 package dev.carabiner.internal.lock;
 
-import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -28,8 +27,8 @@ public final class TombstoneMemory {
         }
     }
 
-    void freed(LeaseTombstone ended) {
-        bytes -= ended.bytes();
+    void freed(int size) {
+        bytes -= size;
     }
 
     void left(Tombstones shard) {
@@ -39,10 +38,16 @@ public final class TombstoneMemory {
     /** The shard with the oldest tombstone. There is one as long as any byte is taken. */
     private Tombstones oldest(long nowNanos) {
         // Compare by age: the origin of a monotonic clock is arbitrary, and it may wrap.
-        return shards.stream()
-                .filter(shard -> shard.oldest().isPresent())
-                .max(Comparator.comparingLong(
-                        shard -> nowNanos - shard.oldest().orElseThrow().atNanos()))
-                .orElseThrow(() -> new IllegalStateException("tombstones: " + bytes + " bytes in no shard"));
+        Tombstones oldest = null;
+        for (Tombstones shard : shards) {
+            if (!shard.isEmpty()
+                    && (oldest == null || nowNanos - shard.oldestNanos() > nowNanos - oldest.oldestNanos())) {
+                oldest = shard;
+            }
+        }
+        if (oldest == null) {
+            throw new IllegalStateException("tombstones: " + bytes + " bytes in no shard");
+        }
+        return oldest;
     }
 }

@@ -1,22 +1,73 @@
 package dev.carabiner.internal.lock;
 
-import java.util.Collection;
-import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Optional;
 
 /** The tombstones of one shard, in the order in which the leases and waits ended. */
 final class Tombstones {
     private final TombstoneMemory memory;
     // Owned by the lane of the shard.
-    private final LinkedHashMap<LeaseKey, LeaseTombstone> byKey = new LinkedHashMap<>();
+    private final LinkedHashMap<String, Flat> byKey = new LinkedHashMap<>();
+
+    /** Kept here, because each step asks for it, and the oldest tombstone is in no cache. */
+    private long oldestNanos;
+
+    /**
+     * A tombstone in three objects instead of eleven. Each lease leaves one, so copying them is most
+     * of what the garbage collector of a busy member does.
+     *
+     * @param key the lock and the lease id
+     * @param token that of {@link FencingToken#NONE} if there is none
+     */
+    private record Flat(
+            String key,
+            String subject,
+            LeaseTombstone.End end,
+            long token,
+            String holder,
+            List<InvocationId> invocations,
+            long atNanos,
+            int bytes) {
+        /** No name of a lock has a control character. */
+        private static final String SEPARATOR = "\n";
+
+        static String keyOf(LeaseKey key) {
+            return key.lock().value().concat(SEPARATOR).concat(key.leaseId().value());
+        }
+
+        static Flat of(LeaseTombstone ended) {
+            return new Flat(
+                    keyOf(ended.key()),
+                    ended.subject(),
+                    ended.end(),
+                    ended.token().orElse(FencingToken.NONE).value(),
+                    ended.holder(),
+                    ended.invocations(),
+                    ended.atNanos(),
+                    ended.bytes());
+        }
+
+        LeaseTombstone toTombstone() {
+            int split = key.indexOf(SEPARATOR);
+            return new LeaseTombstone(
+                    new LeaseKey(new LockName(key.substring(0, split)), new LeaseId(key.substring(split + 1))),
+                    subject,
+                    end,
+                    Optional.of(new FencingToken(token)).filter(some -> !some.equals(FencingToken.NONE)),
+                    holder,
+                    invocations,
+                    atNanos);
+        }
+    }
 
     Tombstones(TombstoneMemory memory) {
         this.memory = memory;
     }
 
     Optional<LeaseTombstone> find(LeaseKey key) {
-        return Optional.ofNullable(byKey.get(key));
+        return Optional.ofNullable(byKey.get(Flat.keyOf(key))).map(Flat::toTombstone);
     }
 
     /**
@@ -32,44 +83,64 @@ final class Tombstones {
      * the oldest are dropped.
      */
     void add(LeaseTombstone ended) {
-        LeaseTombstone before = byKey.remove(ended.key()); // Keeps the map in the order of time.
+        Flat flat = Flat.of(ended);
+        Flat before = byKey.remove(flat.key()); // Keeps the map in the order of time.
         if (before != null) {
-            memory.freed(before);
+            memory.freed(before.bytes());
         }
-        byKey.put(ended.key(), ended);
+        byKey.put(flat.key(), flat);
+        if (before != null || byKey.size() == 1) {
+            findOldest();
+        }
         memory.taken(this, ended);
     }
 
     /** Drops the tombstones that have reached {@link LockLimits#TOMBSTONE_LIFETIME}. */
     void dropOld(long nowNanos) {
-        Optional<LeaseTombstone> oldest = oldest();
-        while (oldest.isPresent() && nowNanos - oldest.get().atNanos() >= LockLimits.TOMBSTONE_LIFETIME.toNanos()) {
+        while (!isEmpty() && nowNanos - oldestNanos >= LockLimits.TOMBSTONE_LIFETIME.toNanos()) {
             dropOldest();
-            oldest = oldest();
         }
     }
 
-    Optional<LeaseTombstone> oldest() {
-        return byKey.isEmpty()
-                ? Optional.empty()
-                : Optional.of(byKey.values().iterator().next());
+    boolean isEmpty() {
+        return byKey.isEmpty();
     }
 
+    /** When the oldest tombstone was made. There must be one. */
+    long oldestNanos() {
+        return oldestNanos;
+    }
+
+    /** There must be one. */
     void dropOldest() {
-        oldest().ifPresent(ended -> {
-            byKey.remove(ended.key());
-            memory.freed(ended);
-        });
+        Iterator<Flat> oldestFirst = byKey.values().iterator();
+        memory.freed(oldestFirst.next().bytes());
+        oldestFirst.remove();
+        findOldest();
     }
 
-    /** A view, oldest first. */
-    Collection<LeaseTombstone> all() {
-        return Collections.unmodifiableCollection(byKey.values());
+    private void findOldest() {
+        if (!isEmpty()) {
+            oldestNanos = byKey.values().iterator().next().atNanos();
+        }
+    }
+
+    /** A copy, oldest first. */
+    List<LeaseTombstone> all() {
+        return byKey.values().stream().map(Flat::toTombstone).toList();
+    }
+
+    /** Those of broken leases, oldest first. */
+    List<LeaseTombstone> broken() {
+        return byKey.values().stream()
+                .filter(flat -> flat.end() == LeaseTombstone.End.BROKEN)
+                .map(Flat::toTombstone)
+                .toList();
     }
 
     /** Drops all tombstones, because this ownership of the shard has ended. */
     void clear() {
-        byKey.values().forEach(memory::freed);
+        byKey.values().forEach(flat -> memory.freed(flat.bytes()));
         byKey.clear();
         memory.left(this);
     }

@@ -43,7 +43,7 @@ final class SendQueue {
         return bytes == 0;
     }
 
-    /** Returns how many bytes wait, with the head of one frame for each message. */
+    /** Returns the size of all messages that have not left whole, each with the head of a frame. */
     long bytes() {
         return bytes;
     }

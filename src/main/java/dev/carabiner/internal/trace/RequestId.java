@@ -19,7 +19,12 @@ public record RequestId(String text) {
 
     /** Whether this text is a valid id. */
     public static boolean isUsable(String text) {
-        return !text.isEmpty() && text.length() <= MAX && text.chars().allMatch(RequestId::isPrintable);
+        for (int at = 0; at < text.length(); at++) {
+            if (!isPrintable(text.charAt(at))) {
+                return false;
+            }
+        }
+        return !text.isEmpty() && text.length() <= MAX;
     }
 
     /**
@@ -28,7 +33,9 @@ public record RequestId(String text) {
      */
     public RequestId of(String request) {
         StringBuilder joined = new StringBuilder(text).append('/');
-        request.chars().forEach(c -> joined.append(isPrintable(c) ? (char) c : '?'));
+        for (int at = 0; at < request.length(); at++) {
+            joined.append(isPrintable(request.charAt(at)) ? request.charAt(at) : '?');
+        }
         joined.setLength(Math.min(joined.length(), MAX));
         return new RequestId(joined.toString());
     }

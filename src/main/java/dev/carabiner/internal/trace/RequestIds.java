@@ -24,7 +24,7 @@ public final class RequestIds {
 
     /** An id that this instance has not created before. */
     public RequestId next() {
-        return new RequestId(prefix + Long.toString(last.incrementAndGet(), BASE));
+        return new RequestId(prefix.concat(Long.toHexString(last.incrementAndGet())));
     }
 
     /** The id that the client sent, or a new one if it sent none or an invalid one. */

@@ -2,6 +2,7 @@ package dev.carabiner.internal.wire;
 
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.LeaseId;
+import dev.carabiner.internal.lock.LeaseRequest;
 import dev.carabiner.internal.lock.LockMode;
 import dev.carabiner.internal.lock.LockName;
 import io.vertx.core.json.JsonObject;
@@ -31,7 +32,7 @@ public record AcquireArgs(
         int limit,
         Optional<LeaseId> leaseId,
         String holder,
-        JsonObject metadata,
+        String metadata,
         boolean releaseOnClose) {
     /** The greatest {@code limit}. */
     public static final int MAX_LIMIT = 1_000_000;
@@ -70,7 +71,7 @@ public record AcquireArgs(
                 limit,
                 args.optionalLeaseId(),
                 args.label("holder").orElse(""),
-                metadata(args),
+                args.object("metadata").map(AcquireArgs::encoded).orElse(LeaseRequest.NO_METADATA),
                 args.choice("onClose", OnClose.values(), choice -> choice.label).orElse(OnClose.KEEP)
                         == OnClose.RELEASE);
     }
@@ -105,8 +106,7 @@ public record AcquireArgs(
         }
     }
 
-    private static JsonObject metadata(Arguments args) {
-        JsonObject metadata = args.object("metadata").orElseGet(JsonObject::new);
+    private static String encoded(JsonObject metadata) {
         String encoded = metadata.encode();
         // Encode to bytes here, so that a lone surrogate, which has no UTF-8 form, is found now and
         // not in a register.
@@ -118,6 +118,6 @@ public record AcquireArgs(
         if (!new String(bytes, StandardCharsets.UTF_8).equals(encoded)) {
             throw BadRequests.because("metadata", "an unpaired surrogate", "valid Unicode");
         }
-        return metadata;
+        return encoded;
     }
 }

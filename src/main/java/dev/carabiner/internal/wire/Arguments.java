@@ -2,6 +2,7 @@ package dev.carabiner.internal.wire;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.lock.Ascii;
 import dev.carabiner.internal.lock.FencingToken;
 import dev.carabiner.internal.lock.LeaseId;
 import dev.carabiner.internal.lock.LockName;
@@ -13,12 +14,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The arguments of one request, read strictly. Each reader returns the value, or empty if the field
  * is missing, or throws the {@code bad_request} for the caller.
  */
 final class Arguments {
+    private static final int LABEL_LIMIT = 256;
+
     private final JsonObject json;
 
     private Arguments(JsonObject json) {
@@ -59,6 +63,14 @@ final class Arguments {
         return checked(LockName::new, name);
     }
 
+    /** The same, for a name that did not come as JSON. */
+    static LockName lock(@Nullable String name) {
+        if (name == null) {
+            throw BadRequests.of("lock", null, "a string");
+        }
+        return checked(LockName::new, text("lock", name, LockName.MAX_BYTES));
+    }
+
     Optional<LeaseId> optionalLeaseId() {
         return text("leaseId", LeaseId.MAX_LENGTH).map(id -> checked(LeaseId::new, id));
     }
@@ -76,37 +88,43 @@ final class Arguments {
         if (!(value instanceof String text)) {
             throw BadRequests.of(field, value, "a string");
         }
+        return Optional.of(text(field, text, maxLength));
+    }
+
+    private static String text(String field, String text, int maxLength) {
         if (text.length() > maxLength) {
             throw BadRequests.because(field, text.length() + " characters", "at most " + maxLength);
         }
-        if (text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
+        if (!Ascii.isPrintable(text) && text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
             // A lone surrogate has no UTF-8 form: a register would return a different text from the
             // one stored.
             throw BadRequests.because(field, "an unpaired surrogate", "valid Unicode");
         }
-        return Optional.of(text);
+        return text;
     }
 
     /** Text for people: no control characters, at most 256 UTF-16 units. */
     Optional<String> label(String field) {
-        Optional<String> text = text(field, 256);
-        if (text.isPresent() && text.get().codePoints().anyMatch(Character::isISOControl)) {
+        return text(field, LABEL_LIMIT).map(text -> label(field, text));
+    }
+
+    /** The same, for a value that did not come as JSON. */
+    static String label(String field, String text) {
+        if (!Ascii.isPrintable(text(field, text, LABEL_LIMIT))
+                && text.codePoints().anyMatch(Character::isISOControl)) {
             throw BadRequests.because(field, "a control character", "none");
         }
         return text;
     }
 
     Optional<Long> integer(String field, long min, long max) {
-        if (!has(field)) {
-            return Optional.empty();
-        }
-        Object value = json.getValue(field);
-        String expected = "an integer, " + min + " to " + max;
-        long number = WholeNumber.of(value).orElseThrow(() -> BadRequests.of(field, value, expected));
-        if (number < min || number > max) {
-            throw BadRequests.of(field, value, expected);
-        }
-        return Optional.of(number);
+        return has(field) ? Optional.of(integer(field, json.getValue(field), min, max)) : Optional.empty();
+    }
+
+    static long integer(String field, @Nullable Object value, long min, long max) {
+        return WholeNumber.of(value)
+                .filter(number -> number >= min && number <= max)
+                .orElseThrow(() -> BadRequests.of(field, value, "an integer, " + min + " to " + max));
     }
 
     /** The fencing token of the grant that the request refers to. */
@@ -138,16 +156,15 @@ final class Arguments {
     }
 
     Optional<Duration> millis(String field, Duration min, Duration max) {
-        if (!has(field)) {
-            return Optional.empty();
-        }
-        Object value = json.getValue(field);
-        String expected = "an integer, milliseconds, " + min.toMillis() + " to " + max.toMillis();
-        long millis = WholeNumber.of(value).orElseThrow(() -> BadRequests.of(field, value, expected));
-        if (millis < min.toMillis() || millis > max.toMillis()) {
-            throw BadRequests.of(field, value, expected);
-        }
-        return Optional.of(Duration.ofMillis(millis));
+        return has(field) ? Optional.of(millis(field, json.getValue(field), min, max)) : Optional.empty();
+    }
+
+    static Duration millis(String field, @Nullable Object value, Duration min, Duration max) {
+        return WholeNumber.of(value)
+                .filter(millis -> millis >= min.toMillis() && millis <= max.toMillis())
+                .map(Duration::ofMillis)
+                .orElseThrow(() -> BadRequests.of(
+                        field, value, "an integer, milliseconds, " + min.toMillis() + " to " + max.toMillis()));
     }
 
     <E extends Enum<E>> Optional<E> choice(String field, E[] choices, Function<E, String> label) {

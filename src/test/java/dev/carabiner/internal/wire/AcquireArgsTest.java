@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class AcquireArgsTest {
-    private static final LockBounds BOUNDS =
+    static final LockBounds BOUNDS =
             new LockBounds(Duration.ofSeconds(30), Duration.ofMillis(100), Duration.ofHours(24), Duration.ofHours(1));
 
     @Test
@@ -35,7 +35,7 @@ class AcquireArgsTest {
                         1,
                         Optional.empty(),
                         "",
-                        new JsonObject(),
+                        "{}",
                         false));
     }
 
@@ -54,7 +54,7 @@ class AcquireArgsTest {
                         1_000_000,
                         Optional.of(new LeaseId("a b")),
                         "billing-7",
-                        new JsonObject("{\"k\":[1,{\"d\":null}]}"),
+                        "{\"k\":[1,{\"d\":null}]}",
                         true));
     }
 
@@ -147,7 +147,7 @@ class AcquireArgsTest {
 
         assertThat(AcquireArgs.parse(new JsonObject().put("lock", "a").put("metadata", fits), BOUNDS)
                         .metadata())
-                .isEqualTo(fits);
+                .isEqualTo(fits.encode());
         assertThat(refusal(new JsonObject().put("lock", "a").put("metadata", tooLong)))
                 .hasMessage("metadata: 1025 bytes of JSON (expected: at most 1024 bytes)");
     }

@@ -24,7 +24,7 @@ final class CoordinatorMutants {
                     edit(
                             ROUTER,
                             "abandon(); promise.complete(new Answered(reply, sent));",
-                            "long latest = sentNanos.values().stream().mapToLong(at -> at).max().orElse(sent);"
+                            "long latest = lastSentNanos;"
                                     + " abandon(); promise.complete(new Answered(reply, Math.max(sent, latest)));")),
             Mutant.of(
                     "a repeat takes the answer to an earlier request",

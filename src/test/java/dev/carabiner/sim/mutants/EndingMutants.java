@@ -28,7 +28,10 @@ final class EndingMutants {
             Mutant.of(
                     "no tombstones",
                     "A late copy of a request whose lease has ended revives nothing.",
-                    edit("internal.lock.Tombstones", "byKey.put(ended.key(), ended); memory.taken(this, ended);", "")),
+                    edit(
+                            "internal.lock.Tombstones",
+                            "Flat flat = Flat.of(ended);",
+                            "Flat flat = Flat.of(ended); if (true) { return; }")),
             Mutant.of(
                     "tombstones last a second",
                     "Tombstones last a minute.",
@@ -119,12 +122,18 @@ final class EndingMutants {
                     "the newest tombstones are dropped first",
                     "The memory of ended leases is bounded, and what ended last is remembered longest.",
                     failing("internal.lock.TombstoneMemoryTest#add_beyondTheLimit_dropsTheOldestOfAllShards"),
-                    edit("internal.lock.TombstoneMemory", ".max(Comparator", ".min(Comparator")),
+                    edit(
+                            "internal.lock.TombstoneMemory",
+                            "shard.oldestNanos() > nowNanos",
+                            "shard.oldestNanos() < nowNanos")),
             Mutant.of(
                     "tombstones of a lost shard take memory for ever",
                     "A member that has given a shard up remembers as much of its other shards as before.",
                     failing("internal.lock.TombstoneMemoryTest#clear_givesItsBytesBack"),
-                    edit("internal.lock.Tombstones", "byKey.values().forEach(memory::freed);", "")),
+                    edit(
+                            "internal.lock.Tombstones",
+                            "byKey.values().forEach(flat -> memory.freed(flat.bytes()));",
+                            "")),
             Mutant.of(
                     "a repeated break looks for holders again",
                     "A break ends the leases that were held when it was asked for, however often it is repeated.",

@@ -205,7 +205,7 @@ final class ScriptedLock {
                         Duration.ofMillis(lease.until - now),
                         Instant.now().getEpochSecond(),
                         0,
-                        lease.request.metadata()))
+                        new JsonObject(lease.request.metadata())))
                 .stream()
                 .toList();
         return new LockDocument(

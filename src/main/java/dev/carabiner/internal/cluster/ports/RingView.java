@@ -21,7 +21,12 @@ public record RingView(long version, int format, List<Member> members, HashRing 
 
     /** The member of this name, in any state. */
     public Optional<Member> member(String name) {
-        return members.stream().filter(member -> member.name().equals(name)).findFirst();
+        for (Member member : members) {
+            if (member.name().equals(name)) {
+                return Optional.of(member);
+            }
+        }
+        return Optional.empty();
     }
 
     /** The active member that owns the key; empty while the ring is empty. */

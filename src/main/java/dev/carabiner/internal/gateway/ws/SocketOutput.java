@@ -117,6 +117,7 @@ final class SocketOutput {
         if (!socket.isClosed()) {
             socket.close(code, reason).onFailure(gone -> {});
             // After a corrupted frame, Vert.x closes the channel as soon as this method returns.
+            // Only what was flushed still leaves then.
             channel.flush();
         }
     }

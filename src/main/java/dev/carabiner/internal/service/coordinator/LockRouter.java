@@ -16,16 +16,17 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends commands to the owners of their shards, and repeats each one until an answer comes or the
@@ -58,10 +59,14 @@ public final class LockRouter {
     private final BiConsumer<String, MemberMessage> send;
 
     // Owned by the coordination context.
-    private final TreeMap<Long, Call> open = new TreeMap<>();
+    /** By their numbers, which rise: the first is the lowest. */
+    private final Map<Long, Attempt> open = new LinkedHashMap<>();
+
     private final Set<Call> calls = new LinkedHashSet<>();
     private final Map<String, List<Ask.Asked>> outbox = new LinkedHashMap<>();
     private final CurrentRequest current = new CurrentRequest();
+    private final Map<Integer, Optional<String>> owners = new HashMap<>();
+    private @Nullable RingView ownersView;
     private boolean flushing;
     private boolean closed;
     private long lastNumber;
@@ -89,6 +94,8 @@ public final class LockRouter {
         }
     }
 
+    private record Attempt(Call call, long sentNanos) {}
+
     /** One command on its way to its owner, with all its attempts. */
     public final class Call {
         private final int shard;
@@ -97,7 +104,7 @@ public final class LockRouter {
         private final BooleanSupplier isWanted;
         private final Optional<RequestId> request = current.id();
         private final Promise<Answered> promise = Promise.promise();
-        private final TreeMap<Long, Long> sentNanos = new TreeMap<>();
+        private final List<Long> attempts = new ArrayList<>(1);
         private Optional<String> owner = Optional.empty();
         private long lastSentNanos;
         private Optional<Timers.Timer> timer = Optional.empty();
@@ -125,8 +132,8 @@ public final class LockRouter {
         void abandon() {
             timer.ifPresent(Timers.Timer::cancel);
             timer = Optional.empty();
-            sentNanos.keySet().forEach(open::remove);
-            sentNanos.clear();
+            attempts.forEach(open::remove);
+            attempts.clear();
             calls.remove(this);
         }
 
@@ -145,12 +152,12 @@ public final class LockRouter {
 
         private void sendTo(String to, long now) {
             long number = ++lastNumber;
-            while (sentNanos.size() >= OPEN_ATTEMPTS) {
-                open.remove(sentNanos.pollFirstEntry().getKey());
+            while (attempts.size() >= OPEN_ATTEMPTS) {
+                open.remove(attempts.remove(0));
             }
-            sentNanos.put(number, now);
+            attempts.add(number);
             lastSentNanos = now;
-            open.put(number, this);
+            open.put(number, new Attempt(this, now));
             post(to, new Ask.Asked(shard, command.apply(new AttemptId(memberId, number)), request));
         }
 
@@ -161,12 +168,11 @@ public final class LockRouter {
             timer = Optional.of(timers.after(pause.compareTo(left) < 0 ? pause : left, this::attempt));
         }
 
-        private void answered(long number, LockReply reply) {
-            Long sent = sentNanos.remove(number);
-            open.remove(number);
+        private void answered(Long number, long sent, LockReply reply) {
+            attempts.remove(number);
             if (reply instanceof LockReply.Moved moved) {
                 moved(moved.ringVersion());
-            } else if (sent != null) {
+            } else {
                 abandon();
                 promise.complete(new Answered(reply, sent));
             }
@@ -250,9 +256,9 @@ public final class LockRouter {
     /** Takes replies to attempts. Replies to closed attempts come too late, and are ignored. */
     public void answered(List<MemberMessage.Answer.Answered> replies) {
         for (MemberMessage.Answer.Answered reply : replies) {
-            Call call = open.get(reply.number());
-            if (call != null) {
-                call.answered(reply.number(), reply.reply());
+            Attempt attempt = open.remove(reply.number());
+            if (attempt != null) {
+                attempt.call().answered(reply.number(), attempt.sentNanos(), reply.reply());
             }
         }
     }
@@ -282,8 +288,15 @@ public final class LockRouter {
     }
 
     /** Returns the member that owns the shard according to the ring. */
+    @SuppressWarnings("ReferenceEquality") // A view is immutable, and comparing two costs more than a lookup.
     Optional<String> ownerOf(int shard) {
-        return ring.view().owner(Shards.key(shard)).map(member -> member.id());
+        RingView view = ring.view();
+        if (view != ownersView) {
+            ownersView = view;
+            owners.clear();
+        }
+        return owners.computeIfAbsent(
+                shard, absent -> view.owner(Shards.key(shard)).map(member -> member.id()));
     }
 
     /**
@@ -302,7 +315,8 @@ public final class LockRouter {
         flushing = false;
         Map<String, List<Ask.Asked>> ready = new LinkedHashMap<>(outbox);
         outbox.clear();
-        long ackedBelow = open.isEmpty() ? lastNumber + 1 : open.firstKey();
+        long ackedBelow =
+                open.isEmpty() ? lastNumber + 1 : open.keySet().iterator().next();
         for (List<Ask.Asked> asked : ready.values()) {
             // A command that expects no reply counts as open, like any other, until it is sent.
             for (Ask.Asked item : asked) {

@@ -4,6 +4,8 @@ import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.holder.LockLink;
 import dev.carabiner.internal.service.operations.Operations;
 import dev.carabiner.internal.service.operations.Session;
+import dev.carabiner.internal.trace.RequestIds;
+import dev.carabiner.internal.wire.LeaseCall;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -13,6 +15,7 @@ import java.util.function.BiConsumer;
 /** Calls the member in this process, as one of its callers. */
 public final class InProcessLink implements LockLink {
     private final List<BiConsumer<String, JsonObject>> listeners = new CopyOnWriteArrayList<>();
+    private final RequestIds ids = new RequestIds();
     private final Session session;
 
     public InProcessLink(Operations operations, Caller caller) {
@@ -23,6 +26,11 @@ public final class InProcessLink implements LockLink {
     @Override
     public Future<JsonObject> call(String op, JsonObject args) {
         return session.call(op, args);
+    }
+
+    @Override
+    public Future<LeaseCall.Result> call(LeaseCall call) {
+        return session.call(ids.next(), call);
     }
 
     @Override

@@ -3,7 +3,7 @@
  *
  * <p>May use {@code dev.carabiner}, {@code config}, {@code ring}, {@code lock}, {@code wire},
  * {@code access}, {@code holder}, {@code vertx}, {@code cluster.ports}, {@code cluster.membership},
- * {@code cluster.hazelcast}, {@code cluster.registers}, {@code mesh}, {@code service},
+ * {@code cluster.hazelcast}, {@code cluster.registers}, {@code mesh}, {@code trace}, {@code service},
  * {@code service.coordinator}, {@code service.locks}, {@code service.operations},
  * {@code service.shareddata}, {@code service.keyed} and Vert.x.
  *

@@ -64,7 +64,7 @@ final class LockOperations {
                 args.limit(),
                 args.ttl().toMillis(),
                 args.holder(),
-                args.metadata().encode(),
+                args.metadata(),
                 subject);
     }
 

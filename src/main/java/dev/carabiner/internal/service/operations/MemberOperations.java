@@ -25,6 +25,7 @@ import dev.carabiner.internal.wire.ClusterDocument;
 import dev.carabiner.internal.wire.DiffArgs;
 import dev.carabiner.internal.wire.DrainArgs;
 import dev.carabiner.internal.wire.LeaseArgs;
+import dev.carabiner.internal.wire.LeaseCall;
 import dev.carabiner.internal.wire.ListArgs;
 import dev.carabiner.internal.wire.LockArgs;
 import dev.carabiner.internal.wire.LockBounds;
@@ -42,8 +43,10 @@ import dev.carabiner.internal.wire.WatchArgs;
 import dev.carabiner.internal.wire.WelcomeDocument;
 import dev.carabiner.ring.HashRing;
 import dev.carabiner.ring.MovedRange;
+import io.vertx.core.Completable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger;
@@ -129,14 +132,36 @@ public final class MemberOperations implements Operations {
         home.runOnContext(now -> task.run());
     }
 
+    boolean isHome() {
+        return Vertx.currentContext() == home;
+    }
+
     Future<JsonObject> call(MemberSession session, RequestId request, String op, JsonObject args) {
         CallerPromise<JsonObject> answer = CallerPromise.here(vertx);
-        return answer.completedBy(home, () -> {
-            session.begin();
-            locks.request().during(request, () -> carryOut(session, op, args)).onComplete((result, failure) -> {
-                answer.complete(result, failure == null ? null : asFailure(request, op, failure));
-                session.end();
-            });
+        return answer.completedBy(
+                home, () -> serve(session, request, op, () -> checkAndCarryOut(session, Op.parse(op), args), answer));
+    }
+
+    /** Carries out a call that is made on the coordination context, by a caller with all scopes. */
+    Future<LeaseCall.Result> call(MemberSession session, RequestId request, LeaseCall call) {
+        Promise<LeaseCall.Result> answer = Promise.promise();
+        serve(session, request, call.op().label(), () -> call.match(new SessionCalls(session, bounds)), answer);
+        return answer.future();
+    }
+
+    private <T> void serve(
+            MemberSession session, RequestId request, String op, Supplier<Future<T>> work, Completable<T> answer) {
+        session.begin();
+        Future<T> outcome;
+        try {
+            session.requireServing();
+            outcome = locks.request().during(request, work);
+        } catch (RuntimeException refused) {
+            outcome = Future.failedFuture(refused);
+        }
+        outcome.onComplete((result, failure) -> {
+            answer.complete(result, failure == null ? null : asFailure(request, op, failure));
+            session.end();
         });
     }
 
@@ -171,23 +196,19 @@ public final class MemberOperations implements Operations {
         }));
     }
 
-    private Future<JsonObject> carryOut(MemberSession session, String op, JsonObject args) {
-        try {
-            session.requireServing();
-            Op known = Op.parse(op);
-            return AuditLog.noted(session.caller(), known, args, () -> {
-                Access.check(session.caller(), known, args);
-                return carryOut(session, known, args);
-            });
-        } catch (RuntimeException refused) {
-            return Future.failedFuture(refused);
-        }
+    private Future<JsonObject> checkAndCarryOut(MemberSession session, Op op, JsonObject args) {
+        return AuditLog.noted(session.caller(), op, args, () -> {
+            Access.check(session.caller(), op, args);
+            return carryOut(session, op, args);
+        });
     }
 
     private Future<JsonObject> carryOut(MemberSession session, Op op, JsonObject args) {
         Principal principal = session.caller().principal();
         return switch (op) {
-            case LOCK_ACQUIRE -> session.acquire(AcquireArgs.parse(args, bounds));
+            case LOCK_ACQUIRE ->
+                session.acquire(AcquireArgs.parse(args, bounds))
+                        .map(grant -> LockOperations.granted(grant).toJson());
             case LOCK_RENEW ->
                 session.leases().renew(RenewArgs.parse(args, bounds), principal).map(Renewed::toJson);
             case LOCK_RELEASE ->

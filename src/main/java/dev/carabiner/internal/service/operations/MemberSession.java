@@ -10,6 +10,7 @@ import dev.carabiner.internal.service.coordinator.LockCoordinator;
 import dev.carabiner.internal.service.locks.LockMember;
 import dev.carabiner.internal.trace.RequestId;
 import dev.carabiner.internal.wire.AcquireArgs;
+import dev.carabiner.internal.wire.LeaseCall;
 import dev.carabiner.internal.wire.LockEvents;
 import dev.carabiner.internal.wire.LockFailures;
 import io.vertx.core.Future;
@@ -65,6 +66,14 @@ final class MemberSession implements Session {
     @Override
     public Future<JsonObject> call(RequestId request, String op, JsonObject args) {
         return operations.call(this, request, op, args);
+    }
+
+    @Override
+    public Future<LeaseCall.Result> call(RequestId request, LeaseCall call) {
+        // The way through JSON changes the context, and checks the scopes.
+        return operations.isHome() && caller.scopes().isAdmin()
+                ? operations.call(this, request, call)
+                : Session.super.call(request, call);
     }
 
     @Override
@@ -148,7 +157,7 @@ final class MemberSession implements Session {
     }
 
     /** Acquires a lease for this session. Used on the coordination context. */
-    Future<JsonObject> acquire(AcquireArgs args) {
+    Future<Grant> acquire(AcquireArgs args) {
         if (closed) {
             return Future.failedFuture(LockFailures.unavailable("the session is closed"));
         }
@@ -161,11 +170,10 @@ final class MemberSession implements Session {
         if (args.leaseId().isEmpty()) {
             nameless.add(grant);
         }
-        return grant.andThen(outcome -> {
-                    waits.remove(grant);
-                    nameless.remove(grant);
-                })
-                .map(granted -> LockOperations.granted(granted).toJson());
+        return grant.onComplete(outcome -> {
+            waits.remove(grant);
+            nameless.remove(grant);
+        });
     }
 
     /** Returns the leases of this session. Used on the coordination context. */

@@ -2,6 +2,7 @@ package dev.carabiner.internal.service.operations;
 
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.trace.RequestId;
+import dev.carabiner.internal.wire.LeaseCall;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 
@@ -26,6 +27,11 @@ public interface Session {
      */
     default Future<JsonObject> call(RequestId request, String op, JsonObject args) {
         return call(op, args);
+    }
+
+    /** The same, for a holder in this process, whose requests need not become JSON. */
+    default Future<LeaseCall.Result> call(RequestId request, LeaseCall call) {
+        return call(request, call.op().label(), call.toJson()).map(call::resultOf);
     }
 
     /**

@@ -57,7 +57,7 @@ final class Commit {
         this.register = register;
         this.expected = expected;
         this.content = content;
-        this.beganNanos = context.now().nanos();
+        this.beganNanos = context.nowNanos();
     }
 
     /** What stands in the register before the write, and which locks the write changes. */
@@ -136,7 +136,7 @@ final class Commit {
     private void resolved(Optional<StoredShard> found) {
         noteResolved();
         if (found.isEmpty()) {
-            context.observer().commitLost(context.now().nanos() - beganNanos);
+            context.observer().commitLost(context.nowNanos() - beganNanos);
         }
         outcome.complete(found);
     }

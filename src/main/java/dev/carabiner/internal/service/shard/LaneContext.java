@@ -19,6 +19,7 @@ import java.time.Duration;
 /** What all lanes of one member share. */
 public final class LaneContext {
     private final String memberId;
+    private final String commitPrefix;
     private final Ticker ticker;
     private final Timers timers;
     private final SharedRing ring;
@@ -44,6 +45,7 @@ public final class LaneContext {
             LaneOutput output,
             RequestLogContext logContext) {
         this.memberId = ports.memberId();
+        this.commitPrefix = memberId + ":";
         this.ticker = ports.ticker();
         this.timers = ports.timers();
         this.observer = ports.observer();
@@ -65,11 +67,15 @@ public final class LaneContext {
 
     /** A new commit id, unique to one write: member ids are new in every life of a member. */
     String nextCommitId() {
-        return memberId + ":" + ++commits;
+        return commitPrefix.concat(Long.toString(++commits));
     }
 
     Now now() {
         return new Now(ticker.nanoTime(), ticker.wallMillis());
+    }
+
+    long nowNanos() {
+        return ticker.nanoTime();
     }
 
     Timers timers() {

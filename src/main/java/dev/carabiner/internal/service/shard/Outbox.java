@@ -83,17 +83,23 @@ public final class Outbox implements LaneOutput {
     private void flush() {
         flushing = false;
         long version = ring.view().version();
-        Map<String, List<MemberMessage.Answer.Answered>> readyAnswers = new LinkedHashMap<>(answers);
-        Map<String, List<Push>> readyPushes = new LinkedHashMap<>(pushes);
-        Map<String, List<LockChange>> readyChanges = new LinkedHashMap<>(changes);
-        answers.clear();
-        pushes.clear();
-        changes.clear();
+        Map<String, List<MemberMessage.Answer.Answered>> readyAnswers = takeAll(answers);
+        Map<String, List<Push>> readyPushes = takeAll(pushes);
+        Map<String, List<LockChange>> readyChanges = takeAll(changes);
         readyAnswers.forEach((to, items) -> send.accept(to, new MemberMessage.Answer(version, items)));
         readyPushes.forEach((to, items) -> send.accept(to, new MemberMessage.Pushed(version, items)));
         // Send changes after the answers: then a client that reads a lock and later hears of a
         // change never takes the older for the newer.
         readyChanges.forEach((to, items) -> send.accept(to, new MemberMessage.Changed(version, items)));
+    }
+
+    private static <T> Map<String, T> takeAll(Map<String, T> waiting) {
+        if (waiting.isEmpty()) {
+            return Map.of();
+        }
+        Map<String, T> taken = new LinkedHashMap<>(waiting);
+        waiting.clear();
+        return taken;
     }
 
     @Override

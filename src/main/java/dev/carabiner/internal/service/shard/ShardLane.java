@@ -57,6 +57,11 @@ public final class ShardLane {
     private final HandoverInbox handed = new HandoverInbox();
     private Optional<Timers.Timer> due = Optional.empty();
 
+    /** Wakes the lane at its next deadline, or before. */
+    private Optional<Timers.Timer> alarm = Optional.empty();
+
+    private long alarmNanos;
+
     public ShardLane(LaneContext context, int shard, Register register) {
         this.context = context;
         this.shard = shard;
@@ -160,7 +165,7 @@ public final class ShardLane {
         Serving now = serving;
         if (now != null && !busy && !closed) {
             batchSize = 0;
-            batchNanos = context.now().nanos();
+            batchNanos = context.nowNanos();
             confirm(now, nothing(now));
         }
     }
@@ -210,6 +215,7 @@ public final class ShardLane {
     public void close() {
         closed = true;
         cancelDue();
+        cancelAlarm();
         if (claim != null) {
             claim.close();
         }
@@ -234,18 +240,27 @@ public final class ShardLane {
 
     private boolean isDue(Serving now) {
         OptionalLong next = now.soft().nextDueNanos();
-        return next.isPresent() && context.now().nanos() - next.getAsLong() >= 0;
+        return next.isPresent() && context.nowNanos() - next.getAsLong() >= 0;
     }
 
+    /** Keeps an alarm that comes early enough: nearly each commit moves the next deadline back. */
     private void scheduleDue(Serving now) {
-        cancelDue();
         OptionalLong next = now.soft().nextDueNanos();
-        if (next.isPresent()) {
-            long nanos = next.getAsLong() - context.now().nanos();
+        if (next.isPresent() && (alarm.isEmpty() || next.getAsLong() - alarmNanos < 0)) {
+            cancelAlarm();
+            alarmNanos = next.getAsLong();
             // Round up, or the timer could fire a moment early and spin.
-            Duration delay = Duration.ofMillis(nanos / 1_000_000 + 1);
-            due = Optional.of(context.timers().after(delay, this::pump));
+            Duration delay = Duration.ofMillis((alarmNanos - context.nowNanos()) / 1_000_000 + 1);
+            alarm = Optional.of(context.timers().after(delay, () -> {
+                alarm = Optional.empty();
+                pump();
+            }));
         }
+    }
+
+    private void cancelAlarm() {
+        alarm.ifPresent(Timers.Timer::cancel);
+        alarm = Optional.empty();
     }
 
     private void cancelDue() {
@@ -256,7 +271,7 @@ public final class ShardLane {
     private void runBatch(Serving now) {
         List<LockCommand> commands = inbox.next(context.limits().batch());
         batchSize = commands.size();
-        batchNanos = context.now().nanos();
+        batchNanos = context.nowNanos();
         LockStep step;
         try {
             step = context.rules().step(now.state(), now.soft(), commands, context.now());
@@ -339,7 +354,7 @@ public final class ShardLane {
 
     private void confirmed(Serving now, LockStep step) {
         serving = now;
-        context.rules().confirmed(now.soft(), step, context.now().nanos());
+        context.rules().confirmed(now.soft(), step, context.nowNanos());
         tellObserver(step);
         for (LockStep.Answer answer : step.answers()) {
             context.output().answer(answer.to(), answer.reply());
@@ -352,7 +367,7 @@ public final class ShardLane {
     private void tellObserver(LockStep step) {
         LockObserver observer = context.observer();
         Confirmation by = step.changed() ? Confirmation.COMMIT : Confirmation.READ;
-        observer.confirmed(by, batchSize, context.now().nanos() - batchNanos);
+        observer.confirmed(by, batchSize, context.nowNanos() - batchNanos);
         step.changes().forEach(change -> observer.leaseChanged(change.cause()));
     }
 
@@ -405,6 +420,7 @@ public final class ShardLane {
             serving = null;
         }
         cancelDue();
+        cancelAlarm();
         answerSuccessor(Optional.empty());
         List<AttemptId> all = new ArrayList<>(unanswered);
         all.addAll(inbox.drain());

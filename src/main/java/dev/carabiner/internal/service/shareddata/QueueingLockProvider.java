@@ -5,6 +5,7 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.cluster.ports.LockProvider;
 import dev.carabiner.internal.cluster.ports.Timers;
 import dev.carabiner.internal.lock.LockName;
+import dev.carabiner.internal.vertx.BatchedPromise;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.VertxTimers;
 import io.vertx.core.Context;
@@ -22,6 +23,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
@@ -30,8 +32,8 @@ import java.util.function.Supplier;
  * on in the order in which they came. If the start fails, they are told why, and the next caller
  * has it tried again.
  *
- * <p>All callers go through one context, even those that come later. If they were passed on
- * directly, one could overtake others that are still in line.
+ * <p>Later callers are passed on directly, which saves a change of thread. But while any caller is
+ * still on its way through the line, they follow it there, or they could overtake it.
  */
 public final class QueueingLockProvider implements LockProvider {
     /**
@@ -53,6 +55,12 @@ public final class QueueingLockProvider implements LockProvider {
      * Callers that have no answer yet. The code that removes a caller from this set must answer it.
      */
     private final Set<Caller> unanswered = ConcurrentHashMap.newKeySet();
+
+    /** How many callers are on their way to the context of the queue. */
+    private final AtomicInteger entering = new AtomicInteger();
+
+    /** The service, from when the line is empty until this member leaves. */
+    private volatile Optional<MemberLocks> direct = Optional.empty();
 
     // Owned by the context of the queue.
     private final Queue<Caller> callers = new ArrayDeque<>();
@@ -106,11 +114,22 @@ public final class QueueingLockProvider implements LockProvider {
         } catch (IllegalArgumentException misnamed) {
             return Future.failedFuture(misnamed);
         }
-        Promise<Lock> promise = Contexts.promise(vertx); // Of the caller's context: the caller gets its answer there.
+        Promise<Lock> promise = new BatchedPromise<>(vertx.getOrCreateContext());
         Caller caller = new Caller(lock, timeout.toMillis(), promise);
+        unanswered.add(caller); // First, so that a leave which begins now finds it.
+        Optional<MemberLocks> service = direct;
         try {
-            queueContext.runOnContext(now -> enter(caller));
+            if (service.isPresent() && entering.get() == 0) {
+                pass(service.get(), caller);
+            } else {
+                entering.incrementAndGet();
+                queueContext.runOnContext(now -> {
+                    enter(caller);
+                    entering.decrementAndGet();
+                });
+            }
         } catch (RejectedExecutionException closed) {
+            unanswered.remove(caller);
             return Future.failedFuture(closed(lock));
         }
         return promise.future();
@@ -121,7 +140,6 @@ public final class QueueingLockProvider implements LockProvider {
     }
 
     private void enter(Caller caller) {
-        unanswered.add(caller);
         if (over || (leaving && !starting)) {
             fail(caller, closed(caller.lock));
             return;
@@ -156,6 +174,7 @@ public final class QueueingLockProvider implements LockProvider {
     private void started(MemberLocks joined) {
         locks = Optional.of(joined);
         takeAll().forEach(caller -> pass(joined, caller));
+        direct = leaving ? Optional.empty() : locks;
     }
 
     private void notStarted(Throwable cause) {
@@ -253,6 +272,7 @@ public final class QueueingLockProvider implements LockProvider {
         try {
             queueContext.runOnContext(now -> {
                 leaving = true;
+                direct = Optional.empty();
                 depart.get()
                         .onComplete(departed -> queueContext.runOnContext(then -> {
                             over = true;

@@ -71,8 +71,8 @@ public final class SharedDataLocks implements MemberLocks {
             return;
         }
         LeaseKey key = new LeaseKey(lock, new LeaseId(UUID.randomUUID().toString()));
-        LeaseRequest request =
-                new LeaseRequest(key, LockMode.EXCLUSIVE, 1, 1, LEASE_TTL.toMillis(), holder, "{}", subject);
+        LeaseRequest request = new LeaseRequest(
+                key, LockMode.EXCLUSIVE, 1, 1, LEASE_TTL.toMillis(), holder, LeaseRequest.NO_METADATA, subject);
         locks.acquire(request, waitMillis)
                 .onSuccess(grant -> take(grant, caller))
                 .onFailure(caller::fail);

@@ -17,7 +17,10 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.shareddata.Lock;
 import io.vertx.junit5.VertxExtension;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -60,6 +63,26 @@ final class QueueingLockProviderTest {
         assertThatThrownBy(() -> caller.await(10, TimeUnit.SECONDS))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("lock: a (expected: an open Vert.x)");
+    }
+
+    @Test
+    void acquire_whileEarlierCallersAreStillInLine_doesNotOvertakeThem() throws Exception {
+        BlockingQueue<String> asked = new LinkedBlockingQueue<>();
+        start.complete((lock, waitMillis) -> {
+            // "b" and "c" come while the service starts, and "d" once it serves, before "c" is passed on.
+            if (lock.value().equals("a")) {
+                var unused = Future.all(locks.acquire("b", LONG), locks.acquire("c", LONG));
+            } else if (lock.value().equals("b")) {
+                var unused = locks.acquire("d", LONG);
+            }
+            asked.add(lock.value());
+            return Promise.<Lock>promise().future();
+        });
+        var unused = locks.acquire("a", LONG);
+
+        for (String expected : List.of("a", "b", "c", "d")) {
+            assertThat(asked.poll(10, TimeUnit.SECONDS)).isEqualTo(expected);
+        }
     }
 
     @Test
