@@ -232,6 +232,9 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
             var unused = closeMesh();
         });
         registrationRepair = Optional.of(entries.keep(vertx(), hazelcast, getNodeId(), this::getNodeInfo));
+        if (bus.isOn()) {
+            UnknownParticipants.watch(hazelcast.getCluster(), mesh.get(), registers()::mayRemoveOthers);
+        }
         if (!meshDiscovers) {
             MeshNodes.follow(vertx(), mesh.get(), this::getNodes, this::getNodeInfo);
         }
