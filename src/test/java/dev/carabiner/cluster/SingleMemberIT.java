@@ -83,23 +83,31 @@ class SingleMemberIT {
     }
 
     @Test
-    void register_beyondTheLast_failsEachCall() {
+    void register_beyondTheLast_cannotBeRead() {
         assertThatThrownBy(() -> await(register(9).read()))
                 .hasRootCauseMessage("register: shard/9 (expected: ring or shard/0 to shard/8)");
     }
 
     @Test
-    void registers_askedForAnythingElse_refuse() {
+    void registers_openedByAnApplication_canOnlyBeRead() {
         AsyncMap<String, Buffer> map = await(vertx.sharedData().<String, Buffer>getAsyncMap("carabiner.registers"));
+        Buffer before = await(map.get("ring"));
+        Buffer forged = Buffer.buffer("forged");
 
         for (Future<?> call : List.of(
-                map.put("ring", Buffer.buffer("x")),
+                map.put("ring", forged),
+                map.putIfAbsent("ring", forged),
+                map.replace("ring", forged),
+                map.replaceIfPresent("ring", Buffer.buffer("ring"), forged),
                 map.remove("ring"),
                 map.clear(),
-                map.size(),
-                map.replace("ring", Buffer.buffer("x")))) {
-            assertThatThrownBy(() -> await(call)).hasRootCauseInstanceOf(UnsupportedOperationException.class);
+                map.size())) {
+            assertThatThrownBy(() -> await(call))
+                    .rootCause()
+                    .isInstanceOf(UnsupportedOperationException.class)
+                    .hasMessageEndingWith("(expected: get; only Carabiner writes the registers)");
         }
+        assertThat(await(map.get("ring"))).isEqualTo(before);
     }
 
     @Test

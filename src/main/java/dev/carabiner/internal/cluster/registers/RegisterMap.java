@@ -14,12 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The registers as the async map {@code carabiner.registers}. It supports reads and
- * conditional writes; no call blocks or borrows a worker. All other operations fail with an
- * UnsupportedOperationException, for they would change a register without stating its
- * previous value.
- *
- * <p>A write that fails may have been applied, or may still be.
+ * The registers as the async map {@code carabiner.registers}, which any application can open. It
+ * supports {@code get}, which neither blocks nor borrows a worker. All other operations fail with
+ * an UnsupportedOperationException, for one wrong write could grant a lock twice.
  */
 public final class RegisterMap implements AsyncMap<String, Buffer> {
     /** The name of the async map that holds the registers. */
@@ -46,25 +43,6 @@ public final class RegisterMap implements AsyncMap<String, Buffer> {
         return names.contains(key) ? registers.register(key).read() : unknown(key);
     }
 
-    /**
-     * Writes the value if the register was never written. Answers null if it did, else the
-     * current value.
-     */
-    @Override
-    public Future<@Nullable Buffer> putIfAbsent(String key, Buffer value) {
-        return names.contains(key)
-                ? registers
-                        .register(key)
-                        .compareAndSet(null, value)
-                        .compose(written -> written ? Future.succeededFuture(null) : get(key))
-                : unknown(key);
-    }
-
-    @Override
-    public Future<Boolean> replaceIfPresent(String key, Buffer expected, Buffer value) {
-        return names.contains(key) ? registers.register(key).compareAndSet(expected, value) : unknown(key);
-    }
-
     private <T> Future<T> unknown(String key) {
         return Contexts.failure(
                 vertx,
@@ -83,8 +61,13 @@ public final class RegisterMap implements AsyncMap<String, Buffer> {
     }
 
     @Override
+    public Future<Buffer> putIfAbsent(String key, Buffer value) {
+        return unsupported("putIfAbsent");
+    }
+
+    @Override
     public Future<Buffer> putIfAbsent(String key, Buffer value, long ttl) {
-        return unsupported("putIfAbsent with a ttl");
+        return unsupported("putIfAbsent");
     }
 
     @Override
@@ -100,6 +83,21 @@ public final class RegisterMap implements AsyncMap<String, Buffer> {
     @Override
     public Future<Buffer> replace(String key, Buffer value) {
         return unsupported("replace");
+    }
+
+    @Override
+    public Future<Buffer> replace(String key, Buffer value, long ttl) {
+        return unsupported("replace");
+    }
+
+    @Override
+    public Future<Boolean> replaceIfPresent(String key, Buffer expected, Buffer value) {
+        return unsupported("replaceIfPresent");
+    }
+
+    @Override
+    public Future<Boolean> replaceIfPresent(String key, Buffer expected, Buffer value, long ttl) {
+        return unsupported("replaceIfPresent");
     }
 
     @Override
@@ -131,6 +129,6 @@ public final class RegisterMap implements AsyncMap<String, Buffer> {
         return Contexts.failure(
                 vertx,
                 new UnsupportedOperationException(
-                        operation + " on carabiner.registers (expected: get, putIfAbsent or replaceIfPresent)"));
+                        operation + " on carabiner.registers (expected: get; only Carabiner writes the registers)"));
     }
 }

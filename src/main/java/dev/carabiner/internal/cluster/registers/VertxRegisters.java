@@ -23,7 +23,7 @@ public final class VertxRegisters {
     /**
      * Opens the registers of a Vert.x whose cluster manager is Carabiner's.
      *
-     * @param member keeps them; it can extend a value, for which an async map has no method
+     * @param member keeps them; writes go to it directly, for the map refuses them
      */
     public static Future<VertxRegisters> open(Vertx vertx, MemberRegisters member) {
         return vertx.sharedData()
@@ -36,10 +36,7 @@ public final class VertxRegisters {
         return new MapRegister(map, RING, member.register(RING));
     }
 
-    /**
-     * The register of a shard, 0 to {@code locks.shards - 1}. With any other number, every call on
-     * it fails.
-     */
+    /** The register of a shard, 0 to {@code locks.shards - 1}. With any other number, reads fail. */
     public Register shard(int shard) {
         return new MapRegister(map, SHARD + shard, member.register(SHARD + shard));
     }
@@ -52,9 +49,7 @@ public final class VertxRegisters {
 
         @Override
         public Future<Boolean> compareAndSet(@Nullable Buffer expected, Buffer next) {
-            return expected == null
-                    ? map.putIfAbsent(key, next).map(standing -> standing == null)
-                    : map.replaceIfPresent(key, expected, next);
+            return own.compareAndSet(expected, next);
         }
 
         @Override

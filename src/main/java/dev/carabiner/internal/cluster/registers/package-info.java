@@ -6,7 +6,7 @@
  *
  * <p>Entry classes: {@link MemberRegisters} runs the part of this member in the consensus, over the
  * mesh. {@link VertxRegisters} opens the registers through Vert.x SharedData, where applications
- * see them as the async map {@code carabiner.registers}.
+ * can read them as the async map {@code carabiner.registers}, but not write them.
  *
  * <p>Invariants:
  *
