@@ -17,7 +17,8 @@ import org.junit.jupiter.api.Test;
  * Simulates whole clusters in one thread, each driven by one seed, and checks every promise of the
  * lock service on the result. {@code -Dcarabiner.seeds=N} runs N of them from
  * {@code -Dcarabiner.first=S} on; {@code -Dcarabiner.fault=NAME} passes over those without a
- * {@linkplain SimulationProfile.Fault fault}; {@code -Dcarabiner.storm=SECONDS} makes each longer;
+ * {@linkplain SimulationProfile.Fault fault}, and {@code -Dcarabiner.consensus=true} over those
+ * whose registers are simulated; {@code -Dcarabiner.storm=SECONDS} makes each longer;
  * {@code -Dcarabiner.seed=S} runs one and prints its events.
  */
 class LockSimulationTest {

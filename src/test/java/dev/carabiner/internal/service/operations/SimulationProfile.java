@@ -115,6 +115,8 @@ record SimulationProfile(
     private static final Optional<Fault> ONLY =
             Optional.ofNullable(System.getProperty("carabiner.fault")).map(Fault::valueOf);
 
+    private static final boolean CONSENSUS_ONLY = Boolean.getBoolean("carabiner.consensus");
+
     static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
     private static final Duration PROMPT_ANSWER_LIMIT = Duration.ofMillis(900);
 
@@ -127,9 +129,13 @@ record SimulationProfile(
         return of(new Random(seed * 0x9E3779B97F4A7C15L));
     }
 
-    /** Whether the seed has the fault that {@code -Dcarabiner.fault=NAME} selects, if any. */
+    /**
+     * Whether the seed has the fault that {@code -Dcarabiner.fault=NAME} selects, if any, and runs
+     * on the real consensus, if {@code -Dcarabiner.consensus=true} asks for that.
+     */
     static boolean isWanted(long seed) {
-        return ONLY.isEmpty() || of(seed).has(ONLY.get());
+        SimulationProfile profile = of(seed);
+        return ONLY.map(profile::has).orElse(true) && (profile.consensus() || !CONSENSUS_ONLY);
     }
 
     private static SimulationProfile of(Random random) {

@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** The combined results of many seeds, and their speed; {@link SimThreads} run them in parallel. */
 record SimulationTally(
         int seeds,
+        int consensusSeeds,
         int threads,
         double seconds,
         Duration simulated,
@@ -22,7 +23,7 @@ record SimulationTally(
         Map<String, Integer> reached,
         List<String> failures) {
     private static final SimulationTally NOTHING =
-            new SimulationTally(0, SimThreads.COUNT, 0, Duration.ZERO, 0, 0, 0, Map.of(), List.of());
+            new SimulationTally(0, 0, SimThreads.COUNT, 0, Duration.ZERO, 0, 0, 0, Map.of(), List.of());
 
     SimulationTally {
         reached = Collections.unmodifiableMap(new TreeMap<>(reached));
@@ -66,6 +67,7 @@ record SimulationTally(
         Duration simulated = simulation.scheduler().elapsed();
         return new SimulationTally(
                 1,
+                SimulationProfile.of(seed).consensus() ? 1 : 0,
                 SimThreads.COUNT,
                 0,
                 simulated,
@@ -83,6 +85,7 @@ record SimulationTally(
         other.reached.forEach((what, times) -> both.merge(what, times, Integer::sum));
         return new SimulationTally(
                 seeds + other.seeds,
+                consensusSeeds + other.consensusSeeds,
                 threads,
                 0,
                 simulated.plus(other.simulated),
@@ -94,7 +97,8 @@ record SimulationTally(
     }
 
     private SimulationTally in(double time) {
-        return new SimulationTally(seeds, threads, time, simulated, calls, grants, claims, reached, failures);
+        return new SimulationTally(
+                seeds, consensusSeeds, threads, time, simulated, calls, grants, claims, reached, failures);
     }
 
     long grantsPerMinute() {
@@ -104,9 +108,11 @@ record SimulationTally(
     @Override
     public String toString() {
         return String.format(
-                "lock simulation: %d seeds on %d thread(s) in %.0f s: %.0f seeds a minute, %.0f simulated seconds a second; "
+                "lock simulation: %d seeds (%d on the real consensus) on %d thread(s) in %.0f s: "
+                        + "%.0f seeds a minute, %.0f simulated seconds a second; "
                         + "a seed: %.0f simulated seconds, %d calls, %d grants, %d claims; %d violations; reached: %s",
                 seeds,
+                consensusSeeds,
                 threads,
                 seconds,
                 seeds * 60 / seconds,
