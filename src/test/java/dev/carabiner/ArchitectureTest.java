@@ -213,6 +213,16 @@ final class ArchitectureTest {
             .dependOnClassesThat()
             .resideInAPackage("io.microraft..");
 
+    /** These features have faults. Generations do their work. */
+    @ArchTest
+    static final ArchRule MICRORAFT_ONLY_ELECTS_AND_REPLICATES = noClasses()
+            .should()
+            .accessTargetWhere(describe(
+                    "is a query, a change of members, a transfer of leadership, or a snapshot",
+                    access -> access.getTargetOwner().isAssignableTo("io.microraft.RaftNode")
+                            && access.getName()
+                                    .matches("query|waitFor|changeMembership|transferLeadership|takeSnapshot")));
+
     /** A new version of Vert.x may change those without notice. */
     @ArchTest
     static final ArchRule ONE_PACKAGE_KNOWS_THE_INTERNALS_OF_VERTX = noClasses()

@@ -50,7 +50,40 @@
  *   <li>A message reaches only the seat for which it was meant.
  * </ul>
  *
- * <p>{@link Seat} mends four faults of MicroRaft from outside; its comments name them.
+ * <h2>What was checked in MicroRaft</h2>
+ *
+ * <p>We compared the code of version 0.7 for pre-votes, votes, appends and commits with Ongaro's
+ * dissertation (2014), whose sections are named here. Do so again for a new version. These rules hold:
+ *
+ * <ul>
+ *   <li>A request of an earlier term is refused. An append of a later term makes a follower (3.3).
+ *   <li>A node votes once in a term, and keeps that vote if it steps down within the term. A
+ *       candidate counts each voter once, and only votes of its own term (3.4).
+ *   <li>A follower checks index and term of the entry before an append. It cuts its log only at an
+ *       entry of another term, and acknowledges only what the append covers (3.5).
+ *   <li>A candidate gets no vote from a node whose log is more up to date (3.6.1).
+ *   <li>A leader commits by counting only entries of its own term (3.6.2), and begins each term
+ *       with one (6.4). It steps down if no majority answers (6.2).
+ *   <li>A pre-vote changes neither term nor vote (9.6). A node that hears a leader refuses other
+ *       candidates (4.2.3).
+ * </ul>
+ *
+ * <p>In these points it differs:
+ *
+ * <ul>
+ *   <li>A leader counts acknowledgements of earlier terms. A late append can lower the commit
+ *       index. A pre-vote that was never finished blocks later ones. A refused pre-vote does not
+ *       teach its term. {@link Seat} mends these four faults from outside.
+ *   <li>It checks the sender of answers, but not of requests. {@link Seat} checks both.
+ *   <li>An even group of four or more commits with half of its voters. A {@link Generation} is odd.
+ *   <li>It may fail an entry with "not leader" when it cuts its log, although another node can still
+ *       commit that entry. {@link Seat} takes each failure of an appended entry as unknown.
+ *   <li>A granted vote does not restart the election timer, and a late pre-vote counts in a later
+ *       round. Each can cost an election, but no safety.
+ * </ul>
+ *
+ * <p>Raft needs term, vote and log to survive a restart (3.8). Here they do not, so a member that
+ * starts anew has a new id, and never gets its old seat.
  */
 @NullMarked
 @CheckReturnValue
