@@ -28,6 +28,7 @@ class SeatTest {
     private final List<Long> applied = new ArrayList<>();
     private final Map<Long, Answer> answered = new HashMap<>();
     private final Seat seat = seat(GENERATION, false);
+    private boolean askedForSeal;
 
     private Seat seat(Generation generation, boolean parked) {
         ConsensusListener listener = new ConsensusListener() {
@@ -60,7 +61,9 @@ class SeatTest {
             public void sealed(Operation.Seal seal, Registers registers) {}
 
             @Override
-            public void full() {}
+            public void full() {
+                askedForSeal = true;
+            }
         };
         return new Seat(
                 generation,
@@ -319,6 +322,39 @@ class SeatTest {
         seat.receive("b", refusal);
         time.pass(Duration.ofSeconds(1));
         isElected(8);
+    }
+
+    @Test
+    void append_ofAMemberThatDoesNotVote_isIgnored() {
+        Seat withoutB = seat(new Generation("0/g", 1, List.of("a", "c", "d")), false);
+        withoutB.start("");
+
+        withoutB.receive("b", append(1, 0, 0, 3, 3));
+
+        assertThat(applied).isEmpty();
+    }
+
+    @Test
+    void follower_thatRefusesManyAppends_endsTheGeneration() {
+        seat.start("");
+        seat.receive("b", append(1, 0, 0, 100, 100));
+        time.pass(Duration.ofSeconds(2));
+        isElected(2);
+
+        for (int next = 101; next > 51; next--) {
+            assertThat(askedForSeal).isFalse();
+            seat.receive(
+                    "c",
+                    RaftMessages.MODEL
+                            .createAppendEntriesFailureResponseBuilder()
+                            .setGroupId("0/g/1")
+                            .setSender(new Voter("c"))
+                            .setTerm(2)
+                            .setExpectedNextIndex(next)
+                            .build());
+        }
+
+        assertThat(askedForSeal).isTrue();
     }
 
     @Test

@@ -14,6 +14,7 @@ final class ConsensusMutants {
     private static final String REGISTERS = "internal.consensus.RegisterStateMachine";
     private static final String OPERATIONS = "internal.consensus.PendingOperations";
     private static final String CONSENSUS = "internal.consensus.Consensus";
+    private static final String SELECTION = "internal.consensus.VoterSelection";
 
     static final List<Mutant> ALL = List.of(
             Mutant.of(
@@ -202,6 +203,76 @@ final class ConsensusMutants {
                     "A generation ends when its log has become long.",
                     failing("internal.consensus.RegisterStateMachineTest#log_ofLargeValues_endsSooner"),
                     edit("internal.consensus.LogLimits", "|| written >= 2 * bytes", "")),
+            Mutant.of(
+                    "a generation begins with old registers",
+                    "A generation begins with the registers at the seal.",
+                    edit(
+                            CONSENSUS,
+                            "seal.first(), registers));",
+                            "seal.first(), generations.start().orElseThrow().registers()));")),
+            Mutant.of(
+                    "a seal is obeyed when it is appended",
+                    "A seal counts only when it is applied.",
+                    edit(
+                            SEAT,
+                            "returned[0] = true;",
+                            "returned[0] = true; if (operation instanceof Operation.Seal s) { callbacks.sealed(s, withTail()); }")),
+            Mutant.of(
+                    "a member without a seat is heard",
+                    "A new life of a voter has no part in the generation of the old one.",
+                    failing("internal.consensus.SeatTest#append_ofAMemberThatDoesNotVote_isIgnored"),
+                    edit(SEAT, "|| !generation.voters().contains(from)", "")),
+            Mutant.of(
+                    "a follower far behind is searched for entry by entry",
+                    "After many refusals, a new generation hands it the registers.",
+                    failing("internal.consensus.SeatTest#follower_thatRefusesManyAppends_endsTheGeneration"),
+                    edit(SEAT, "== REFUSAL_LIMIT", "== 0")),
+            Mutant.of(
+                    "as many members as seats form a group",
+                    "It takes so many that no majority of an older group can be among the rest.",
+                    failing(
+                            "internal.consensus.FormingSimulationTest#restart_ofThreeOfFiveBehindAPartition_formsNoSecondGroup"),
+                    edit("internal.consensus.VoterPlan", "Math.max(seats, founders - majority() + 1)", "seats")),
+            Mutant.of(
+                    "most of the next voters are new",
+                    "A majority of the next voters has the registers.",
+                    failing(
+                            "internal.consensus.VoterSelectionTest#voters_thatLeaveTogether_areReplacedOneAfterTheOther"),
+                    edit(SELECTION, ".limit(most)", "")),
+            Mutant.of(
+                    "voters change while most are away",
+                    "A seal is proposed only if a majority can commit it.",
+                    failing("internal.consensus.VoterSelectionTest#change_withoutAMajorityOfSeatsThatWereHeard_waits"),
+                    edit(SELECTION, "holders < present.majority()", "false")),
+            Mutant.of(
+                    "a voter is replaced as soon as it is away",
+                    "A short silence costs no seat.",
+                    failing("internal.consensus.VoterSelectionTest#voter_thatIsAwayForAMoment_keepsItsSeat"),
+                    edit(SELECTION, "&& since.compareTo(REPLACEMENT_DELAY) >= 0", "")),
+            Mutant.of(
+                    "any member becomes a voter",
+                    "Members that leave or only watch get no seat.",
+                    failing(
+                            "internal.consensus.VoterSelectionTest#newcomers_thatAreTooNewOrLeaveOrOnlyWatch_doNotVote"),
+                    edit(SELECTION, "here && intent == Intent.STAYS &&", "here &&")),
+            Mutant.of(
+                    "the registers are never parked",
+                    "If too few voters stay, a smaller generation keeps the registers.",
+                    failing(
+                            "internal.consensus.VoterSelectionTest#voters_ofWhomTooFewStay_parkTheRegistersWithOneOfThem"),
+                    edit(SELECTION, "here.size() <= seats / 2", "false")),
+            Mutant.of(
+                    "a voter stays without a seat",
+                    "A new generation gives it one.",
+                    failing(
+                            "internal.consensus.VoterSelectionTest#voter_withoutTheSeatThatItShouldHave_getsOneInANewGeneration"),
+                    edit(SELECTION, "(same && !unseated)", "same")),
+            Mutant.of(
+                    "a founder never gets its seat back",
+                    "Only while founders vote is it sure that no second group forms.",
+                    failing(
+                            "internal.consensus.VoterSelectionTest#founder_takesThePlaceOfAnotherMember_whenItHasBeenHereForLongAndAllIsWell"),
+                    edit(SELECTION, "return newcomer.founder() &&", "return false &&")),
             Mutant.of(
                     "a voter goes while the others are silent",
                     "A generation begins only with a majority that is here.",
