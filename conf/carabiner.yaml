@@ -190,6 +190,11 @@ locks:
     # some hundred bytes each, on the member that the client is connected to and on the owner.
     max: 100000
 
+  # The size of all leases of the cluster, 1MiB to 128MiB. Default: 32MiB. A lease counts 100 bytes and its texts, such
+  # as its metadata. Each shard has an equal part, and refuses with too_many when that is used up. Cost: give each member
+  # 16 times as much heap.
+  memory: 32MiB
+
   # How long a shard register that had to be created anew grants nothing, 1s to 720h. Default: 2s. This keeps tokens
   # rising across a restart of all members, if their clocks are right within this time. If you set it to the longest
   # ttl in use, new leases also cannot overlap leases from before the restart. Cost: a new cluster waits once. If you do

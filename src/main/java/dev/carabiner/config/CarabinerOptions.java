@@ -145,6 +145,7 @@ public final class CarabinerOptions {
                 ttlMax,
                 settings.duration(OptionKey.LOCKS_WAIT_MAX, Duration.ZERO, MAX_DURATION),
                 settings.integer(OptionKey.LOCKS_WAITERS_MAX, 1, 1_000_000),
+                settings.bytes(OptionKey.LOCKS_MEMORY, 1 << 20, 128 << 20),
                 strict || settings.has(OptionKey.LOCKS_COLD_START_GRACE) ? grace : Duration.ZERO);
     }
 
@@ -386,6 +387,7 @@ public final class CarabinerOptions {
      * @param ttlDefault for requests that name no time to live
      * @param waitMax the longest wait that a request may ask for
      * @param waitersMax how many callers may wait for one lock
+     * @param memoryBytes the size of all leases of the cluster; each shard has an equal part
      * @param coldStartGrace how long a shard register grants nothing after it had to be created
      *     anew; zero if one member alone may begin, unless it is set
      */
@@ -396,6 +398,7 @@ public final class CarabinerOptions {
             Duration ttlMax,
             Duration waitMax,
             int waitersMax,
+            int memoryBytes,
             Duration coldStartGrace) {}
 
     /**

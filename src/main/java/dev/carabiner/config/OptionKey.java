@@ -207,6 +207,13 @@ enum OptionKey {
             "1 to 1000000",
             "clients that may wait for one lock; one more gets `too_many`",
             "some hundred bytes each, at the owner and at the client's member"),
+    LOCKS_MEMORY(
+            "locks.memory",
+            "32MiB",
+            "1MiB to 128MiB",
+            "size of all leases of the cluster. A lease counts 100 bytes and its texts, such as its metadata. Each "
+                    + "shard has an equal part, and answers `too_many` when that is used up",
+            "give each member 16 times as much heap, and more for waiting clients"),
     LOCKS_COLD_START_GRACE(
             "locks.coldStartGrace",
             "2s",

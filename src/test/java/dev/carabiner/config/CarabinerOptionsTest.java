@@ -64,6 +64,7 @@ class CarabinerOptionsTest {
                         Duration.ofHours(24),
                         Duration.ofHours(1),
                         100_000,
+                        32 << 20,
                         Duration.ZERO));
         assertThat(options.ring()).isEqualTo(new CarabinerOptions.Ring(256, "xxh3", 1));
         assertThat(options.limits())

@@ -160,6 +160,10 @@ final class Admission {
         if (contradiction.isPresent()) {
             return contradiction;
         }
+        if (batch.isFullOfBytes()) {
+            return Optional.of(Refusing.tooMany(
+                    "bytes of leases in this shard, its part of locks.memory", batch.limits.leaseBytes()));
+        }
         if (batch.isFull()) {
             return Optional.of(Refusing.tooMany("leases in this shard", batch.limits.leasesPerShard()));
         }

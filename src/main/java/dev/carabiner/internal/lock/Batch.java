@@ -119,7 +119,12 @@ final class Batch {
     }
 
     boolean isFull() {
-        return size >= limits.leasesPerShard();
+        return size >= limits.leasesPerShard() || isFullOfBytes();
+    }
+
+    /** The last lease may exceed the bound. So a small request never overtakes a large one. */
+    boolean isFullOfBytes() {
+        return soft.leaseBytes() >= limits.leaseBytes();
     }
 
     /**

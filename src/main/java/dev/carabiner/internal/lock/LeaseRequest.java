@@ -27,6 +27,9 @@ public record LeaseRequest(
     /** The longest subject, in bytes of UTF-8. The register stores it with each lease. */
     public static final int MAX_SUBJECT_BYTES = 256;
 
+    /** About what a register needs for a lease beside its texts. */
+    private static final int FIXED_BYTES = 100;
+
     public LeaseRequest {
         // No UTF-16 unit takes more than three bytes, so most subjects need not be encoded.
         if (subject.length() > MAX_SUBJECT_BYTES / 3
@@ -43,6 +46,20 @@ public record LeaseRequest(
         if (mode != LockMode.PERMIT && limit != 1) {
             throw new IllegalArgumentException("limit: " + limit + " (expected: 1 in mode " + mode.label() + ")");
         }
+    }
+
+    /** Returns about how many bytes the lease takes in its register. */
+    int bytes() {
+        return FIXED_BYTES
+                + bytes(key.lock().value())
+                + bytes(key.leaseId().value())
+                + bytes(holder)
+                + bytes(metadata)
+                + bytes(subject);
+    }
+
+    private static int bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
     /**

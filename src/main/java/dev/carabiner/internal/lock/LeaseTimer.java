@@ -17,6 +17,8 @@ final class LeaseTimer {
     final FencingToken token;
     /** Breaks ties between equal deadlines, so that the order is total and repeatable. */
     final long serial;
+    /** What the lease counts towards {@link LockLimits#leaseBytes}. */
+    final int bytes;
 
     /** The time to live that the last renewal asked for. The register holds the longest of all. */
     long ttlMillis;
@@ -47,6 +49,7 @@ final class LeaseTimer {
         this.key = lease.key();
         this.token = lease.token();
         this.serial = serial;
+        this.bytes = lease.request().bytes();
         this.ttlMillis = lease.ttlMillis();
     }
 

@@ -14,9 +14,16 @@ import java.time.Duration;
  *     up the event loops of both
  * @param tombstoneBytes how much memory a member spends on tombstones, over all its shards. Beyond
  *     it, the member drops the oldest
+ * @param leaseBytes the {@linkplain LeaseRequest#bytes size} of all leases at which a shard is full
  */
 public record LockLimits(
-        int waitersPerLock, int waitersPerShard, int leasesPerShard, int batch, int bulk, long tombstoneBytes) {
+        int waitersPerLock,
+        int waitersPerShard,
+        int leasesPerShard,
+        int batch,
+        int bulk,
+        long tombstoneBytes,
+        int leaseBytes) {
     /** How long a lease from the queue lasts while its coordinator has not confirmed it. */
     public static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(3);
     /**
@@ -36,20 +43,26 @@ public record LockLimits(
 
     public static final LockLimits DEFAULT = new LockLimits(100_000, 200_000, 8_192, 1_024, 250);
 
-    /** Sets the bounds, with 16 MiB for tombstones. */
+    /** Sets the bounds, with 16 MiB for tombstones, and none on the size of leases. */
     public LockLimits(int waitersPerLock, int waitersPerShard, int leasesPerShard, int batch, int bulk) {
-        this(waitersPerLock, waitersPerShard, leasesPerShard, batch, bulk, 16L << 20);
+        this(waitersPerLock, waitersPerShard, leasesPerShard, batch, bulk, 16L << 20, Integer.MAX_VALUE);
     }
 
     public LockLimits withBulk(int items) {
-        return new LockLimits(waitersPerLock, waitersPerShard, leasesPerShard, batch, items, tombstoneBytes);
+        return new LockLimits(
+                waitersPerLock, waitersPerShard, leasesPerShard, batch, items, tombstoneBytes, leaseBytes);
     }
 
     public LockLimits withWaitersPerLock(int waiters) {
-        return new LockLimits(waiters, Math.max(waiters, waitersPerShard), leasesPerShard, batch, bulk, tombstoneBytes);
+        return new LockLimits(
+                waiters, Math.max(waiters, waitersPerShard), leasesPerShard, batch, bulk, tombstoneBytes, leaseBytes);
     }
 
     public LockLimits withTombstoneBytes(long bytes) {
-        return new LockLimits(waitersPerLock, waitersPerShard, leasesPerShard, batch, bulk, bytes);
+        return new LockLimits(waitersPerLock, waitersPerShard, leasesPerShard, batch, bulk, bytes, leaseBytes);
+    }
+
+    public LockLimits withLeaseBytes(int bytes) {
+        return new LockLimits(waitersPerLock, waitersPerShard, leasesPerShard, batch, bulk, tombstoneBytes, bytes);
     }
 }

@@ -34,6 +34,7 @@ public final class SoftState {
     final long epoch;
     private long sequence;
     private long serial;
+    private long leaseBytes;
 
     /**
      * Coordinators that have not reclaimed all their waits yet, with the parts that have arrived of
@@ -64,14 +65,23 @@ public final class SoftState {
     LeaseTimer addTimer(HeldLease lease) {
         LeaseTimer timer = new LeaseTimer(lease, ++serial);
         timers.put(lease.key(), timer);
+        leaseBytes += timer.bytes;
         return timer;
     }
 
     void removeTimer(LeaseKey key) {
         LeaseTimer timer = timers.remove(key);
-        if (timer != null && timer.armed) {
+        if (timer == null) {
+            return;
+        }
+        leaseBytes -= timer.bytes;
+        if (timer.armed) {
             deadlines.remove(timer);
         }
+    }
+
+    long leaseBytes() {
+        return leaseBytes;
     }
 
     /**

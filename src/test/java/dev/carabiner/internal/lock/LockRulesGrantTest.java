@@ -313,6 +313,21 @@ final class LockRulesGrantTest {
     }
 
     @Test
+    void acquire_shardFullOfBytes_isRefusedByNameUntilALeaseEnds() {
+        ShardBench small = ShardBench.open(LockLimits.DEFAULT.withLeaseBytes(1_000));
+        String metadata = "{\"text\":\"" + "€".repeat(300) + "\"}";
+        small.say(tryFor(new LeaseRequest(exclusive("a").key(), LockMode.EXCLUSIVE, 1, 1, 1_000, "", metadata, "")));
+        LeaseRequest next = exclusive(new LockName("x"), "b", 10_000);
+
+        LockReply refused = small.say(tryFor(next));
+        assertThat(refusal(refused)).isEqualTo(Refusal.TOO_MANY);
+        assertThat(message(refused)).endsWith("its part of locks.memory (expected: at most 1000)");
+
+        small.say(release("a"));
+        assertThat(small.say(tryFor(next))).isEqualTo(small.granted(2));
+    }
+
+    @Test
     void release_shardWasFull_grantsToAWaiterOfAnotherLock() {
         ShardBench small = ShardBench.open(SMALL);
         LockName x = new LockName("x");

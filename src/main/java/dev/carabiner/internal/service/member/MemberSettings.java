@@ -24,11 +24,12 @@ record MemberSettings(CarabinerOptions options) {
 
     LockSettings locks() {
         int waiters = options.locks().waitersMax();
+        int bytesPerShard = options.locks().memoryBytes() / options.locks().shards();
         return new LockSettings(
                 options.locks().shards(),
                 options.cluster().isStrict(),
                 options.locks().coldStartGrace(),
-                LockLimits.DEFAULT.withWaitersPerLock(waiters),
+                LockLimits.DEFAULT.withWaitersPerLock(waiters).withLeaseBytes(bytesPerShard),
                 waiters);
     }
 
