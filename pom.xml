@@ -388,6 +388,11 @@
         <version>3.11.0</version>
         <configuration>
           <java>
+            <includes>
+              <include>src/main/java/**/*.java</include>
+              <include>src/test/java/**/*.java</include>
+              <include>src/peers/**/*.java</include>
+            </includes>
             <palantirJavaFormat>
               <version>2.80.0</version>
               <style>PALANTIR</style>
@@ -752,6 +757,38 @@
                   <executable>java</executable>
                   <classpathScope>test</classpathScope>
                   <commandlineArgs>-cp %classpath ${bench.main} ${bench.args}</commandlineArgs>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Other lock services, for the command bench to compare with: mvn -Ppeers builds src/peers into target/peers. -->
+    <profile>
+      <id>peers</id>
+      <build>
+        <defaultGoal>initialize</defaultGoal>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>peers</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>sh</executable>
+                  <arguments>
+                    <argument>src/peers/build</argument>
+                    <argument>${maven.home}/bin/mvn</argument>
+                    <argument>--batch-mode</argument>
+                    <argument>--quiet</argument>
+                    <argument>-Dmaven.repo.local=${settings.localRepository}</argument>
+                  </arguments>
                 </configuration>
               </execution>
             </executions>

@@ -1,19 +1,30 @@
 package dev.carabiner.internal.cli;
 
 import dev.carabiner.internal.cli.bench.Bench;
+import dev.carabiner.internal.cli.bench.Launcher;
+import dev.carabiner.internal.cli.bench.Load;
 import dev.carabiner.internal.cli.bench.Rounds;
+import dev.carabiner.internal.cli.bench.report.Figures;
+import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** {@code carabiner bench}: measures Carabiner, mostly beside plain Vert.x. */
+/** {@code carabiner bench}: measures Carabiner beside plain Vert.x and other lock services. */
 @Command(
         name = "bench",
         mixinStandardHelpOptions = true,
@@ -21,17 +32,15 @@ import picocli.CommandLine.Spec;
         description = {
             "Measures this build beside plain Vert.x, in the same run, and prints the ratios.",
             "",
-            "For locks, starts four members of Carabiner, three of which vote, and four of a plain Vert.x cluster. For"
-                    + " registers, starts three members without TLS, and three with it. Each has a process of its own"
-                    + " with the JVM flags of this one. They end with this process. Without flags all is measured,"
-                    + " which takes some five minutes. What else runs on the machine disturbs it.",
+            "Starts clusters of three members. Each member has a process of its own with the JVM flags of this one,"
+                    + " and ends with it. Without flags, measures locks and messages, and prints which aims they meet."
+                    + " That takes up to a quarter of an hour. What else runs on the machine disturbs it.",
             ""
         },
         exitCodeListHeading = "%nExit status:%n",
-        exitCodeList = {"0:measured", "1:it did not come to its end", "64:a number that cannot be used"})
+        exitCodeList = {"0:measured", "1:a load has failed", "64:a value that cannot be used"})
 final class BenchCommand implements Callable<Integer> {
     private static final System.Logger LOG = System.getLogger(BenchCommand.class.getName());
-    private static final int WARM_UP = 3;
 
     @Spec
     @SuppressWarnings("NullAway.Init") // Set by picocli.
@@ -51,11 +60,28 @@ final class BenchCommand implements Callable<Integer> {
     @Option(names = "--messaging", description = "Requests to the owner of a key, beside plain requests.")
     private boolean messaging;
 
-    @Option(names = "--rounds", paramLabel = "N", description = "Rounds for each line, 1 to 1000. Default: 7.")
-    private int rounds = 7;
+    @Option(
+            names = "--load",
+            paramLabel = "NAME",
+            split = ",",
+            description = "Single loads of --locks: crowd, alone, separate, hot, idle, gateways, tls, renewals,"
+                    + " waits, table; and of --full: peers, growth, names.")
+    private List<String> named = new ArrayList<>();
 
-    @Option(names = "--millis", paramLabel = "MS", description = "Length of a round, 10 to 60000. Default: 500.")
-    private int millis = 500;
+    @Option(
+            names = "--peers",
+            paramLabel = "DIR",
+            description = "Other lock services to compare with, as mvn -Ppeers builds them into target/peers.")
+    private Optional<Path> peers = Optional.empty();
+
+    @Option(names = "--full", description = "All loads, or those chosen, in all variants. Takes about an hour.")
+    private boolean full;
+
+    @Option(names = "--rounds", paramLabel = "N", description = "Rounds for each line, 1 to 1000. Default: 5.")
+    private int rounds = 5;
+
+    @Option(names = "--millis", paramLabel = "MS", description = "Length of a round, 10 to 60000. Default: 3000.")
+    private int millis = 3_000;
 
     @Option(names = "--json", description = "One object a line, for programs.")
     private boolean json;
@@ -67,21 +93,28 @@ final class BenchCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws InterruptedException, IOException {
         require("--rounds", rounds, 1, 1_000);
         require("--millis", millis, 10, 60_000);
+        if (peers.isPresent() && !Files.isDirectory(peers.get())) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--peers: " + peers.get() + " (expected: a directory, as mvn -Ppeers makes it)");
+        }
+        Set<Load> loads = loads();
         ProcessLog.quiet(terminal.environment());
-        Rounds wanted = new Rounds(rounds, WARM_UP, Duration.ofMillis(millis));
-        try (Bench bench = new Bench(terminal.out(), wanted, json, BenchMemberCommand.process(terminal))) {
-            bench.run(parts());
-            ProcessLog.silence(terminal.environment()); // Closing members log complaints about each other's absence.
-            return ExitStatus.OK;
-        } catch (InterruptedException stop) {
-            throw stop;
-        } catch (Exception failure) {
-            LOG.log(Level.DEBUG, "not measured", failure);
-            terminal.complain("not measured: " + Terminal.reason(failure));
-            return ExitStatus.FAILED;
+        try (Bench bench = new Bench(
+                new Figures(terminal.out(), json ? Figures.Style.JSON : Figures.Style.MARKDOWN),
+                new Rounds(rounds, Duration.ofMillis(millis)),
+                full ? Bench.Extent.FULL : Bench.Extent.USUAL,
+                new Launcher(
+                        words -> BenchMemberCommand.java(terminal, words), BenchMemberCommand.arguments(), peers))) {
+            List<Exception> failures = bench.run(loads);
+            failures.stream().distinct().forEach(failure -> {
+                LOG.log(Level.DEBUG, "not measured", failure);
+                terminal.complain("not measured: " + Terminal.reason(failure));
+            });
+            return failures.isEmpty() ? ExitStatus.OK : ExitStatus.FAILED;
         }
     }
 
@@ -92,20 +125,31 @@ final class BenchCommand implements Callable<Integer> {
         }
     }
 
-    private Set<Bench.Part> parts() {
-        Set<Bench.Part> parts = EnumSet.noneOf(Bench.Part.class);
+    private Set<Load> loads() {
+        Set<Load> all = full ? EnumSet.allOf(Load.class) : Load.usual();
+        Set<Load> chosen = EnumSet.noneOf(Load.class);
+        named.forEach(name -> chosen.add(load(name)));
         if (locks) {
-            parts.add(Bench.Part.LOCKS);
+            all.stream().filter(Load::isOfLocks).forEach(chosen::add);
         }
         if (registers) {
-            parts.add(Bench.Part.REGISTERS);
+            chosen.add(Load.REGISTERS);
         }
         if (ring) {
-            parts.add(Bench.Part.RING);
+            chosen.add(Load.RING);
         }
         if (messaging) {
-            parts.add(Bench.Part.MESSAGING);
+            chosen.add(Load.MESSAGING);
         }
-        return parts.isEmpty() ? EnumSet.allOf(Bench.Part.class) : parts;
+        return chosen.isEmpty() ? all : chosen;
+    }
+
+    private Load load(String name) {
+        String known = Stream.of(Load.values()).map(Load::label).collect(Collectors.joining(", "));
+        return Stream.of(Load.values())
+                .filter(load -> load.label().equals(name))
+                .findFirst()
+                .orElseThrow(() ->
+                        new ParameterException(spec.commandLine(), "--load: " + name + " (expected: " + known + ")"));
     }
 }

@@ -1,16 +1,15 @@
 package dev.carabiner.internal.cli;
 
-import dev.carabiner.internal.cli.bench.MeasuredMember;
-import java.io.BufferedReader;
+import dev.carabiner.internal.cli.bench.driver.Orders;
+import dev.carabiner.internal.cli.bench.member.Software;
 import java.io.File;
 import java.io.IOException;
-import java.io.InputStreamReader;
 import java.lang.ProcessBuilder.Redirect;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -26,23 +25,30 @@ final class BenchMemberCommand implements Callable<Integer> {
         this.terminal = terminal;
     }
 
+    /** Returns the arguments with which a JVM runs this command, with the classes of this one. */
+    static List<String> arguments() {
+        String classes = System.getProperty("java.class.path");
+        // With -jar, the manifest opens what Hazelcast needs of the JDK.
+        return classes.endsWith(".jar") && !classes.contains(File.pathSeparator)
+                ? List.of("-jar", classes, NAME)
+                : List.of("-cp", classes, Main.class.getName(), NAME);
+    }
+
     /**
-     * Returns what starts such a process, with the JVM, the classes and the flags of this one. It
-     * shows its log only if the user has set a level.
+     * Returns what starts a JVM with the flags of this one. It shows its log only if the user has
+     * set a level.
      */
-    static ProcessBuilder process(Terminal terminal) {
+    static ProcessBuilder java(Terminal terminal, List<String> arguments) {
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(BenchMemberCommand::isForAll)
                 .forEach(words::add);
-        String classes = System.getProperty("java.class.path");
-        // With -jar, the manifest opens what Hazelcast needs of the JDK.
-        words.addAll(
-                classes.endsWith(".jar") && !classes.contains(File.pathSeparator)
-                        ? List.of("-jar", classes)
-                        : List.of("-cp", classes, Main.class.getName()));
-        words.add(NAME);
+        // Peers must have what Main sets for this build.
+        for (String name : List.of(Main.COMMON_PARALLELISM, Main.NO_CLASS_PATH_FILES)) {
+            Optional.ofNullable(System.getProperty(name)).ifPresent(value -> words.add("-D" + name + "=" + value));
+        }
+        words.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(words);
         return ProcessLog.level(terminal.environment()).isPresent()
                 ? builder.redirectError(Redirect.INHERIT)
@@ -58,10 +64,7 @@ final class BenchMemberCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         ProcessLog.quiet(terminal.environment());
-        MeasuredMember.follow(
-                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)), terminal.out()::println);
-        // The bench has ended. No shutdown hook may keep this process and its ports.
-        Runtime.getRuntime().halt(ExitStatus.OK);
+        Orders.serve(terminal.out()::println, Software::start);
         return ExitStatus.OK;
     }
 }

@@ -2,9 +2,9 @@ package dev.carabiner.internal.cli;
 
 /** The entry point of the command line. */
 public final class Main {
-    private static final String COMMON_PARALLELISM = "java.util.concurrent.ForkJoinPool.common.parallelism";
+    static final String COMMON_PARALLELISM = "java.util.concurrent.ForkJoinPool.common.parallelism";
     private static final int LEAST_PARALLELISM = 4;
-    private static final String NO_CLASS_PATH_FILES = "vertx.disableFileCPResolving";
+    static final String NO_CLASS_PATH_FILES = "vertx.disableFileCPResolving";
 
     private Main() {}
 

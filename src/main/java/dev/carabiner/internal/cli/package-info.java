@@ -2,7 +2,8 @@
  * The command line. Each process runs one command.
  *
  * <p>May use {@code dev.carabiner}, {@code client}, {@code config}, {@code internal.config},
- * {@code ring}, {@code access}, {@code trace}, {@code wire}, {@code cli.bench}, {@code cli.demo},
+ * {@code ring}, {@code access}, {@code trace}, {@code wire}, {@code cli.bench},
+ * {@code cli.bench.driver}, {@code cli.bench.member}, {@code cli.bench.report}, {@code cli.demo},
  * {@code cli.conform}, {@code cli.conform.judge} and picocli.
  *
  * <p>Entry class: {@link Main}, which sets up the process and ends it. Only {@link OrderlyStop}

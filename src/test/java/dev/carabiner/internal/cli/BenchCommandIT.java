@@ -2,6 +2,7 @@ package dev.carabiner.internal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.cli.bench.report.Aim;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,22 +20,32 @@ class BenchCommandIT {
     private Path directory;
 
     @Test
-    void bench_ofAll_printsEachLineWithItsYardstick_andEnds() throws Exception {
-        try (ChildProcess bench =
-                ChildProcess.start(directory, QUICK_START, "bench", "--rounds", "1", "--millis", "10")) {
+    void bench_withoutPeers_printsEachAim_andEnds() throws Exception {
+        // The other loads differ from these only in their clusters, which take long to start.
+        String loads = "--load=crowd,alone,separate,hot,idle,gateways,renewals,waits,table,names";
+        try (ChildProcess bench = ChildProcess.start(
+                directory,
+                QUICK_START,
+                "bench",
+                loads,
+                "--ring",
+                "--registers",
+                "--messaging",
+                "--rounds=1",
+                "--millis=10")) {
             assertThat(bench.awaitExit(Duration.ofMinutes(5)))
                     .as(bench.err().toString())
                     .isZero();
 
             List<String> out = bench.out();
-            String figures = "\\s+[0-9.]+ (us|ns)\\s+[0-9.]+ (us|ns)\\s+[0-9.]+ \\([0-9.]+ to [0-9.]+\\)";
-            assertThat(out.stream().filter(line -> line.matches("  .*" + figures)))
-                    .hasSize(18);
-            assertThat(out).anyMatch(line -> line.matches("  locks\\(\\), 64 callers" + figures));
-            assertThat(out).anyMatch(line -> line.matches("  getLock, 64 callers" + figures));
-            assertThat(out).anyMatch(line -> line.matches("  locks\\(\\), 64 callers, 10,000 held" + figures));
-            assertThat(out).anyMatch(line -> line.matches("  leader elsewhere, 64 in flight" + figures));
-            assertThat(out).anyMatch(line -> line.matches("  at most held by so many of 60 at once\\s+1\\s+\\d+"));
+            List<String> aims = out.subList(out.indexOf("| load | aim | measured | verdict |") + 2, out.size());
+            assertThat(aims)
+                    .hasSize(Aim.values().length)
+                    .allMatch(row ->
+                            row.endsWith(row.matches(".*(Redisson|baseline).*") ? "needs --peers |" : "not judged |"));
+            assertThat(out)
+                    .contains("|  | Carabiner | `TreeMap` |", "|  | no TLS | TLS |")
+                    .anyMatch(line -> line.startsWith("| most holders at once | 1 |"));
             assertThat(bench.err()).noneMatch(line -> line.contains("Terminating"));
         }
     }

@@ -119,6 +119,8 @@ class CommandTreeTest {
                 "token billing --scope admin --expires soon | --expires: soon (expected: a time in UTC",
                 "token billing --scope admin --file /no/such/file | --file: /no/such/file (expected: a file that can",
                 "settings htp | htp: no such setting",
+                "bench --load cold | --load: cold (expected: ring, crowd,",
+                "bench --peers nowhere | --peers: nowhere (expected: a directory",
                 "bench --rounds 0 | --rounds: 0 (expected: 1 to 1000)",
                 "conform --port 70000 | --port: 70000 (expected: 0 to 65535",
                 "demo --fast | --fast: unknown flag (expected: --exit, --help, --version)",

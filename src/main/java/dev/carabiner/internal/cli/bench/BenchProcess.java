@@ -1,5 +1,7 @@
 package dev.carabiner.internal.cli.bench;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.carabiner.internal.cli.bench.driver.Orders;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
@@ -8,14 +10,19 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
- * A process with a {@link MeasuredMember}. It ends when its standard input does. That is why it
+ * A process that follows {@link Orders}. It ends when its standard input does. That is why it
  * ends with the bench, even if the bench is killed.
  */
 final class BenchProcess implements AutoCloseable {
+    /** Longer than the longest round, than a start, and than it takes to serve a long queue. */
+    private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(4);
+
     private static final long END_TIMEOUT_SECONDS = 5;
     /** Higher exit statuses are this number and that of a signal. */
     private static final int SIGNALLED = 128;
@@ -47,7 +54,7 @@ final class BenchProcess implements AutoCloseable {
             // The process has ended, or will: it cannot answer any more.
         }
         end = Optional.of(awaitEnd());
-        end.ifPresent(answer::tryFail);
+        end.map(IllegalStateException::new).ifPresent(answer::tryFail);
     }
 
     /**
@@ -60,14 +67,14 @@ final class BenchProcess implements AutoCloseable {
     }
 
     private void heard(String line) {
-        int start = line.indexOf(MeasuredMember.ANSWER);
+        int start = line.indexOf(Orders.ANSWER);
         if (start < 0) {
             lastWords = line.isBlank() || Character.isWhitespace(line.charAt(0)) ? lastWords : line;
             return;
         }
-        JsonObject said = new JsonObject(line.substring(start + MeasuredMember.ANSWER.length()));
-        if (said.containsKey(MeasuredMember.FAILURE)) {
-            answer.tryFail(said.getString(MeasuredMember.FAILURE));
+        JsonObject said = new JsonObject(line.substring(start + Orders.ANSWER.length()));
+        if (said.containsKey(Orders.FAILURE)) {
+            answer.tryFail(new IllegalStateException(said.getString(Orders.FAILURE)));
         } else {
             answer.tryComplete(said);
         }
@@ -83,8 +90,31 @@ final class BenchProcess implements AutoCloseable {
         } catch (IOException gone) {
             // The reader notices too, and knows the last words.
         }
-        end.ifPresent(expected::tryFail);
+        end.map(IllegalStateException::new).ifPresent(expected::tryFail);
         return expected.future();
+    }
+
+    /** Gives an order, and waits for the answer. */
+    @CanIgnoreReturnValue
+    JsonObject ask(JsonObject order) throws TimeoutException {
+        try {
+            return await(tell(order));
+        } catch (TimeoutException silent) {
+            close(); // A late answer would pass for that to the next order.
+            throw silent;
+        }
+    }
+
+    @CanIgnoreReturnValue
+    static <T> T await(Future<T> answer) throws TimeoutException {
+        try {
+            return answer.await(ANSWER_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+        } catch (TimeoutException silent) {
+            TimeoutException explained =
+                    new TimeoutException("no answer from a member after " + ANSWER_TIMEOUT.toSeconds() + " s");
+            explained.initCause(silent);
+            throw explained;
+        }
     }
 
     /** Fails if the process has ended by itself. The other members could go on without it. */

@@ -1,7 +1,10 @@
 package dev.carabiner.internal.cli.bench;
 
-import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.cli.bench.driver.Order;
+import dev.carabiner.internal.cli.bench.member.Software;
 import dev.carabiner.internal.cli.demo.FreePorts;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,44 +12,52 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** The settings of the members that are measured, for all clusters of the bench. */
+/** Makes the orders that start a new cluster on loopback, which no other process joins. */
 final class BenchSettings {
-    /** The members that form a cluster. All of them vote. */
-    static final int FOUNDERS = 3;
+    /** Three for each of three members, which is what ZooKeeper needs. */
+    private static final int PORTS_OF_A_PEER = 9;
 
     private BenchSettings() {}
 
     /**
-     * Returns the settings of the members of a new cluster on loopback, which no other process
-     * joins. The founders come first. Members have no names of their own, for which certificates
+     * Returns the order for each member. Members have no names of their own, for which certificates
      * would have to be valid.
+     *
+     * @param more settings for each member
      */
-    static List<Map<String, String>> ofCluster(int members) throws IOException {
-        return ofCluster(members, Map.of());
-    }
-
-    /** The same, with more settings for each member. */
-    static List<Map<String, String>> ofCluster(int members, Map<String, String> more) throws IOException {
+    static List<JsonObject> ofCluster(Software software, int members, int voters, Map<String, String> more)
+            throws IOException {
         List<Integer> ports = FreePorts.find(members);
-        String cluster = "carabiner-bench-" + UUID.randomUUID();
-        String join =
-                ports.stream().limit(FOUNDERS).map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
-        List<Map<String, String>> all = new ArrayList<>();
+        Map<String, String> settings = new HashMap<>(more);
+        settings.put("cluster.name", newName());
+        settings.put("cluster.raft", voters == 1 ? "auto" : Integer.toString(voters));
+        settings.put(
+                "cluster.join",
+                ports.stream().limit(voters).map(port -> "127.0.0.1:" + port).collect(Collectors.joining(",")));
+        settings.put("cluster.port", "0");
+        settings.put("http.port", "0");
+        List<JsonObject> orders = new ArrayList<>();
         for (int port : ports) {
-            Map<String, String> own = new HashMap<>(more);
-            own.put("cluster.name", cluster);
-            own.put("cluster.raft", Integer.toString(FOUNDERS));
-            own.put("cluster.join", join);
-            own.put("cluster.port", "0");
-            own.put("cluster.meshPort", Integer.toString(port));
-            own.put("http.port", "0");
-            all.add(own);
+            settings.put("cluster.meshPort", Integer.toString(port));
+            orders.add(software.order(settings, members));
         }
-        return all;
+        return orders;
     }
 
-    static CarabinerOptions options(Map<String, String> settings) {
-        return CarabinerOptions.defaults().with(settings);
+    /** Returns the order for each of so many drivers of a peer. */
+    static List<JsonObject> ofPeer(int drivers) throws IOException {
+        JsonObject order = Order.START
+                .json()
+                .put("cluster", newName())
+                .put("ports", new JsonArray(FreePorts.find(PORTS_OF_A_PEER)));
+        return IntStream.range(0, drivers)
+                .mapToObj(index -> order.copy().put("index", index))
+                .toList();
+    }
+
+    private static String newName() {
+        return "carabiner-bench-" + UUID.randomUUID();
     }
 }

@@ -1,46 +1,92 @@
 package dev.carabiner.internal.cli.bench;
 
+import dev.carabiner.internal.cli.bench.driver.Order;
+import dev.carabiner.internal.cli.bench.report.Figure;
+import dev.carabiner.internal.cli.bench.report.Sample;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 
-/**
- * What all processes of a cluster have used, on average over the rounds.
- *
- * @param cpuSeconds for 1,000 operations
- * @param switches of threads, for one operation
- */
-record Cost(double cpuSeconds, double switches) {
-    /** Returns nothing if the system does not tell. */
-    private static Optional<Cost> of(List<MeasuredCluster.Round> rounds) {
-        double operations =
-                rounds.stream().mapToLong(round -> round.work().operations()).sum();
-        return rounds.stream()
-                .map(MeasuredCluster.Round::used)
-                .reduce((one, other) -> one.flatMap(used -> other.map(used::plus)))
-                .flatMap(sum -> sum)
-                .map(used -> new Cost(used.cpu().toNanos() / 1e6 / operations, used.switches() / operations));
+/** Measures what processes use, together with the servers that they have started. */
+final class Cost {
+    /** The fields of an answer that are figures as they are. */
+    private static final Map<String, Figure> TOLD = Map.of(
+            "p50",
+            Figure.P50,
+            "p99",
+            Figure.P99,
+            "p999",
+            Figure.P999,
+            "worstWait",
+            Figure.WORST_WAIT,
+            "holders",
+            Figure.HOLDERS);
+
+    private Cost() {}
+
+    /** Lets the callers in one of the processes follow an order for a turn. */
+    static Sample ofWork(List<BenchProcess> all, BenchProcess callers, JsonObject order, Turn turn)
+            throws TimeoutException {
+        long allocatedBefore = allocated(all);
+        Optional<Usage> before = usage(all);
+        JsonObject done = callers.ask(order.copy().put("millis", turn.length().toMillis()));
+        Optional<Usage.Difference> used = since(before, all);
+
+        double operations = done.getDouble("operations");
+        double rate = operations * 1e9 / done.getDouble("nanos");
+        Map<Figure, Double> figures = new EnumMap<>(Figure.class);
+        figures.put(Figure.RATE, rate);
+        figures.put(Figure.MEAN, order.getInteger("callers") * 1e6 / rate);
+        TOLD.forEach((field, figure) ->
+                Optional.ofNullable(done.getDouble(field)).ifPresent(value -> figures.put(figure, value)));
+        // This fails if a member has ended, which the callers need not have noticed.
+        figures.put(Figure.ALLOCATED, (allocated(all) - allocatedBefore) / operations);
+        used.ifPresent(sum -> {
+            figures.put(Figure.CPU, sum.cpu().toNanos() / 1e6 / operations);
+            figures.put(Figure.SWITCHES, sum.switches() / operations);
+            sum.writtenBytes().ifPresent(bytes -> figures.put(Figure.WRITTEN, bytes / operations));
+        });
+        return Sample.of(figures);
     }
 
-    /**
-     * Prints the cost of both sides.
-     *
-     * @param work the same as in the line with its time, which comes before
-     * @param operation what one operation is called
-     */
-    static void print(
-            Figures figures,
-            String work,
-            String operation,
-            List<MeasuredCluster.Round> ours,
-            List<MeasuredCluster.Round> other) {
-        Optional<Cost> own = of(ours);
-        Optional<Cost> beside = of(other);
-        if (own.isPresent() && beside.isPresent()) {
-            figures.cost(
-                    work, "CPU seconds per 1,000 " + operation + "s", own.get().cpuSeconds, beside.get().cpuSeconds);
-            figures.cost(work, "context switches per " + operation, own.get().switches, beside.get().switches);
-        } else {
-            figures.preface("    CPU time and context switches: unknown (expected: a system with /proc)");
+    /** Waits, and returns what one of the members has used meanwhile, on average. */
+    static Map<Figure, Double> ofRest(List<BenchProcess> members, Duration length) throws InterruptedException {
+        long begunNanos = System.nanoTime();
+        Optional<Usage> before = usage(members);
+        Thread.sleep(length.toMillis());
+        double memberSeconds = (System.nanoTime() - begunNanos) / 1e9 * members.size();
+        Map<Figure, Double> figures = new EnumMap<>(Figure.class);
+        since(before, members).ifPresent(sum -> {
+            figures.put(Figure.IDLE_CPU, sum.cpu().toNanos() / 1e9 * 60 / memberSeconds);
+            figures.put(Figure.WAKE_UPS, sum.switches() / memberSeconds);
+            sum.writtenBytes().ifPresent(bytes -> figures.put(Figure.IDLE_WRITTEN, bytes / memberSeconds));
+        });
+        before.ifPresent(then -> figures.put(Figure.RESIDENT, then.residentBytes() / 1e6 / members.size()));
+        members.forEach(BenchProcess::requireRunning);
+        return figures;
+    }
+
+    static Optional<Usage> usage(List<BenchProcess> processes) {
+        return Usage.of(processes.stream()
+                .map(BenchProcess::handle)
+                .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
+                .toList());
+    }
+
+    private static Optional<Usage.Difference> since(Optional<Usage> before, List<BenchProcess> processes) {
+        return before.flatMap(then -> usage(processes).map(now -> now.since(then)));
+    }
+
+    private static long allocated(List<BenchProcess> processes) throws TimeoutException {
+        long bytes = 0;
+        for (BenchProcess process : processes) {
+            bytes += process.ask(Order.ALLOCATED.json()).getLong("allocated");
         }
+        return bytes;
     }
 }

@@ -1,114 +1,76 @@
 package dev.carabiner.internal.cli.bench;
 
-import static dev.carabiner.internal.cli.bench.LockLoad.Cycle.ACQUIRE;
-import static dev.carabiner.internal.cli.bench.LockLoad.Cycle.GET_LOCK;
-import static dev.carabiner.internal.cli.bench.LockLoad.Cycle.GET_ONE_LOCK;
-
-import java.io.IOException;
-import java.time.Duration;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.carabiner.internal.cli.bench.member.Api;
+import dev.carabiner.internal.cli.bench.report.Aim;
+import dev.carabiner.internal.cli.bench.report.Figure;
+import dev.carabiner.internal.cli.bench.report.Series;
 import java.util.List;
-import java.util.Locale;
-import java.util.concurrent.TimeoutException;
 
-/**
- * Measures what it costs to acquire and release a lock, with {@code locks()} and with
- * {@code sharedData().getLock}, beside {@code getLock} of a plain cluster, and whether the lock
- * keeps other callers out. While one cluster works, the other has only its heartbeats to do.
- */
-final class LockBench {
-    private static final int CROWD = 60;
-    private static final int MOST_CALLERS = 64;
-    private static final int HELD_LEASES = 10_000;
-
-    private final MeasuredCluster ours;
-    private final MeasuredCluster plain;
-    private final Rounds rounds;
-    private final Figures figures;
-
-    private LockBench(MeasuredCluster ours, MeasuredCluster plain, Rounds rounds, Figures figures) {
-        this.ours = ours;
-        this.plain = plain;
-        this.rounds = rounds;
-        this.figures = figures;
+/** Measures callers inside a member that have locks of their own, and members without callers. */
+record LockBench(Stage stage) {
+    void alone() throws InterruptedException {
+        List<Series> results =
+                stage.play(work(1), side(Setup.CARABINER, 1), side(Setup.PLAIN, 1), side(Setup.REDISSON, 1));
+        stage.compare(Aim.ALONE_TO_PLAIN, Figure.MEAN, results.get(0), results.get(1));
+        stage.compare(Aim.ALONE_TO_REDISSON, Figure.MEAN, results.get(0), results.get(2));
     }
 
-    /** @param process starts a process that runs a {@link MeasuredMember} */
-    static void run(ProcessBuilder process, Rounds rounds, Figures figures) throws Exception {
-        figures.head(
-                "locks",
-                "Locks: acquire and release, by callers on one of four members, each in a process of its own",
-                "plain");
-        try (MeasuredCluster ours = start(MeasuredMember.Software.CARABINER, process);
-                MeasuredCluster plain = start(MeasuredMember.Software.PLAIN, process)) {
-            new LockBench(ours, plain, rounds, figures).run();
+    void separate() throws InterruptedException {
+        List<Series> results = playAll(64);
+        Series ours = results.get(0);
+        Series plain = results.get(2);
+        stage.compare(Aim.LOCKS_TO_PLAIN, Figure.RATE, ours, plain);
+        stage.compare(Aim.GET_LOCK_TO_PLAIN, Figure.RATE, results.get(1), plain);
+        stage.compare(Aim.LOCKS_TO_REDISSON, Figure.RATE, ours, results.get(3));
+        stage.compare(Aim.CPU_TO_BASELINE, Figure.CPU, ours, results.get(4));
+        for (int callers : stage.ifFull(1, 16, 256)) {
+            playAll(callers);
         }
     }
 
-    /**
-     * Starts three members that found a cluster, and a fourth with the callers. The fourth is a
-     * full member, as an application is that uses locks. So it owns its share of the locks, and
-     * needs no message to a member for these.
-     */
-    private static MeasuredCluster start(MeasuredMember.Software software, ProcessBuilder process)
-            throws IOException, TimeoutException {
-        return MeasuredCluster.start(
-                BenchSettings.ofCluster(BenchSettings.FOUNDERS + 1).stream()
-                        .map(settings -> MeasuredMember.start(software, settings))
-                        .toList(),
-                process);
-    }
-
-    private void run() throws Exception {
-        warmUp();
-        for (int callers : new int[] {1, 16, MOST_CALLERS}) {
-            String who = callers == 1 ? "1 caller" : callers + " callers";
-            List<List<MeasuredCluster.Round>> results = Contest.play(
-                    List.of(
-                            side(ours, ACQUIRE, callers),
-                            side(ours, GET_LOCK, callers),
-                            side(plain, GET_LOCK, callers)),
-                    rounds);
-            print("locks(), " + who, results.get(0), results.get(2));
-            print("getLock, " + who, results.get(1), results.get(2));
-        }
-        List<List<MeasuredCluster.Round>> results =
-                Contest.play(List.of(side(ours, GET_ONE_LOCK, 16), side(plain, GET_ONE_LOCK, 16)), rounds);
-        print("getLock, 16 callers, all the same lock", results.get(0), results.get(1));
-        ours.hold(HELD_LEASES);
-        // The compilers begin anew: so far, no lock was held for longer than a moment.
-        ours.work(ACQUIRE, MOST_CALLERS, rounds.processWarmUp().dividedBy(3));
-        results = Contest.play(List.of(side(ours, ACQUIRE, MOST_CALLERS), side(plain, GET_LOCK, MOST_CALLERS)), rounds);
-        print(
-                String.format(Locale.ROOT, "locks(), %d callers, %,d held", MOST_CALLERS, HELD_LEASES),
-                results.get(0),
-                results.get(1));
-        figures.counts(
-                "at most held by so many of " + CROWD + " at once",
-                ours.holdersAtOnce(CROWD),
-                plain.holdersAtOnce(CROWD));
-    }
-
-    /** Gives the compilers of all processes time. */
-    private void warmUp() throws Exception {
-        Duration third = rounds.processWarmUp().dividedBy(3);
-        for (int callers : new int[] {MOST_CALLERS, 1, MOST_CALLERS}) {
-            ours.work(ACQUIRE, callers, third.dividedBy(2));
-            ours.work(GET_LOCK, callers, third.dividedBy(2));
-            plain.work(GET_LOCK, callers, third);
+    /** Compares the usual three members with other clusters, of which one runs at a time. */
+    void beside(Setup... others) throws InterruptedException {
+        for (Setup other : others) {
+            stage.play(work(64), side(Setup.CARABINER, 64), side(other, 64));
+            for (int callers : stage.ifFull(1, 16)) {
+                stage.play(work(callers), side(Setup.CARABINER, callers), side(other, callers));
+            }
+            for (int callers : stage.ifFull(16)) {
+                new HotLockBench(stage).beside(other, callers);
+            }
+            stage.clusters().end(other);
         }
     }
 
-    private static Contest.Side<MeasuredCluster.Round> side(
-            MeasuredCluster cluster, LockLoad.Cycle cycle, int callers) {
-        return round -> cluster.work(cycle, callers, round);
+    void idle() throws InterruptedException {
+        List<Series> results = stage.play(
+                "members without callers",
+                resting("Carabiner", Setup.CARABINER),
+                resting(Setup.BASELINE.label(), Setup.BASELINE));
+        stage.compare(Aim.IDLE_TO_BASELINE, Figure.IDLE_CPU, results.get(0), results.get(1));
     }
 
-    private void print(String work, List<MeasuredCluster.Round> own, List<MeasuredCluster.Round> other) {
-        figures.line(work, "us", Contest.Outcome.of(micros(own), micros(other)));
-        Cost.print(figures, work, "cycle", own, other);
+    static String work(int callers) {
+        return "separate locks, " + callers + " in flight";
     }
 
-    private static List<Double> micros(List<MeasuredCluster.Round> rounds) {
-        return rounds.stream().map(round -> round.work().micros()).toList();
+    @CanIgnoreReturnValue
+    private List<Series> playAll(int callers) throws InterruptedException {
+        return stage.play(
+                work(callers),
+                side(Setup.CARABINER, callers),
+                stage.clusters().side("drop-in `getLock`", Setup.CARABINER, Api.GET_LOCK.separate(callers)),
+                side(Setup.PLAIN, callers),
+                side(Setup.REDISSON, callers),
+                side(Setup.BASELINE, callers));
+    }
+
+    private Side side(Setup setup, int callers) {
+        return stage.clusters().side(setup, Api.LOCKS.separate(callers));
+    }
+
+    private Side resting(String name, Setup setup) {
+        return new Side(name, turn -> stage.clusters().warmed(setup).rest(turn.length()));
     }
 }

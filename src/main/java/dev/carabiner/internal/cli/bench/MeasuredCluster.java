@@ -1,52 +1,47 @@
 package dev.carabiner.internal.cli.bench;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.carabiner.internal.cli.bench.driver.Order;
+import dev.carabiner.internal.cli.bench.report.Figure;
+import dev.carabiner.internal.cli.bench.report.Place;
+import dev.carabiner.internal.cli.bench.report.Sample;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** A cluster whose members have processes of their own. */
+/** A cluster whose members have processes of their own, or the one driver of a peer's servers. */
 final class MeasuredCluster implements AutoCloseable {
-    /** Longer than the longest round, and than a member may take to start. */
-    private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(150);
-
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(30);
     private static final long POLL_INTERVAL_MILLIS = 20;
 
+    private final Setup setup;
     private final List<BenchProcess> members = new ArrayList<>();
+    private Optional<Usage> atStart = Optional.empty();
 
-    private MeasuredCluster() {}
-
-    /**
-     * What a cluster has done in a round.
-     *
-     * @param used by all processes of the cluster; empty if the system does not tell
-     */
-    record Round(ClosedLoop.Work work, Optional<Usage.Difference> used) {}
-
-    /** A member of the registers. */
-    enum Place {
-        /** The one that leads them. */
-        LEADER,
-        /** One that does not. */
-        FOLLOWER
+    private MeasuredCluster(Setup setup) {
+        this.setup = setup;
     }
 
-    /**
-     * Starts a cluster, and returns once all members are in it.
-     *
-     * @param starts the order for each member with which it starts, the founders first
-     */
-    static MeasuredCluster start(List<JsonObject> starts, ProcessBuilder process) throws IOException, TimeoutException {
-        MeasuredCluster cluster = new MeasuredCluster();
+    /** Starts a process for each of these orders, and returns once all are ready. */
+    static MeasuredCluster start(Setup setup, ProcessBuilder process, List<JsonObject> starts)
+            throws IOException, TimeoutException {
+        MeasuredCluster cluster = new MeasuredCluster(setup);
         try {
-            cluster.launch(starts, process);
+            List<Future<JsonObject>> starting = new ArrayList<>();
+            for (JsonObject start : starts) {
+                BenchProcess member = BenchProcess.start(process);
+                cluster.members.add(member);
+                starting.add(member.tell(start));
+            }
+            BenchProcess.await(Future.all(starting));
+            cluster.atStart = Cost.usage(cluster.members);
             return cluster;
         } catch (IOException | TimeoutException | RuntimeException failure) {
             cluster.close();
@@ -54,51 +49,42 @@ final class MeasuredCluster implements AutoCloseable {
         }
     }
 
-    private void launch(List<JsonObject> starts, ProcessBuilder process) throws IOException, TimeoutException {
-        List<Future<JsonObject>> starting = new ArrayList<>();
-        for (JsonObject start : starts) {
-            if (starting.size() == BenchSettings.FOUNDERS) {
-                await(Future.all(starting));
-            }
-            members.add(BenchProcess.start(process));
-            starting.add(last().tell(start));
-        }
-        await(Future.all(starting));
+    List<BenchProcess> members() {
+        return List.copyOf(members);
     }
 
-    private BenchProcess last() {
-        return members.get(members.size() - 1);
+    /** Gives all members an order at once, and waits for their answers. */
+    void askAll(JsonObject order) throws TimeoutException {
+        BenchProcess.await(
+                Future.join(members.stream().map(member -> member.tell(order)).toList()));
     }
 
-    /** Lets callers on the last member acquire and release locks for a round. */
+    /** Lets callers on one member follow an order for a turn. */
     @CanIgnoreReturnValue
-    Round work(LockLoad.Cycle cycle, int callers, Duration round) throws TimeoutException {
-        return work(last(), MeasuredMember.work(cycle, callers, round));
+    Sample work(JsonObject order, Turn turn) throws TimeoutException, InterruptedException {
+        return setup.isOurs()
+                ? Cost.ofWork(members, at(turn.callers(), turn), order, turn).at(turn.callers())
+                : Cost.ofWork(members, members.get(turn.number() % members.size()), order, turn);
     }
 
-    /** Lets the last member acquire so many locks, and keep them. */
-    void hold(int leases) throws TimeoutException {
-        await(last().tell(MeasuredMember.hold(leases)));
+    /** Measures what a member uses while no caller works. */
+    Sample rest(Duration length) throws InterruptedException {
+        Map<Figure, Double> figures = Cost.ofRest(members, length);
+        atStart.ifPresent(then -> figures.put(Figure.RESIDENT_AT_START, then.residentBytes() / 1e6 / members.size()));
+        return Sample.of(figures);
     }
 
-    /** Lets callers on one member write registers for a round. */
-    @CanIgnoreReturnValue
-    Round write(Place place, int callers, Duration round) throws TimeoutException, InterruptedException {
-        int leader = leader();
-        int caller = place == Place.LEADER ? leader : (leader + 1) % members.size();
-        return work(members.get(caller), MeasuredMember.write(callers, round));
+    /** Returns the member at a place. Asks each time, because another one may have been elected. */
+    BenchProcess at(Place place, Turn turn) throws TimeoutException, InterruptedException {
+        return members.get(turn.member(place, members.indexOf(leader()), members.size()));
     }
 
-    /**
-     * Asks again before each round, so that the figures are right even if another member was
-     * elected.
-     */
-    private int leader() throws TimeoutException, InterruptedException {
+    BenchProcess leader() throws TimeoutException, InterruptedException {
         long beganNanos = System.nanoTime();
         while (System.nanoTime() - beganNanos < ELECTION_TIMEOUT.toNanos()) {
-            for (int i = 0; i < members.size(); i++) {
-                if (await(members.get(i).tell(MeasuredMember.leads())).getBoolean("leads")) {
-                    return i;
+            for (BenchProcess member : members) {
+                if (member.ask(Order.DESCRIBE.json()).getBoolean("leads")) {
+                    return member;
                 }
             }
             Thread.sleep(POLL_INTERVAL_MILLIS);
@@ -106,33 +92,9 @@ final class MeasuredCluster implements AutoCloseable {
         throw new IllegalStateException("registers: no leader within " + ELECTION_TIMEOUT.toSeconds() + " s");
     }
 
-    private Round work(BenchProcess caller, JsonObject order) throws TimeoutException {
-        Optional<Usage> before = usage();
-        JsonObject done = await(caller.tell(order));
-        members.forEach(BenchProcess::requireRunning);
-        Optional<Usage> after = usage();
-        return new Round(ClosedLoop.Work.of(done), before.flatMap(then -> after.map(now -> now.since(then))));
-    }
-
-    private Optional<Usage> usage() {
-        return Usage.of(members.stream().map(BenchProcess::handle).toList());
-    }
-
-    /** Returns how many of so many callers held one lock at the same time at most. */
-    int holdersAtOnce(int callers) throws TimeoutException {
-        return await(last().tell(MeasuredMember.crowd(callers))).getInteger("holders");
-    }
-
-    @CanIgnoreReturnValue
-    private static <T> T await(Future<T> answer) throws TimeoutException {
-        try {
-            return answer.await(ANSWER_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-        } catch (TimeoutException silent) {
-            TimeoutException explained = new TimeoutException(
-                    "no answer from a member after " + ANSWER_TIMEOUT.toSeconds() + " s; is it suspended?");
-            explained.initCause(silent);
-            throw explained;
-        }
+    /** Returns the names of so many locks in one shard, which that member owns. */
+    static JsonArray locksOf(BenchProcess owner, int count) throws TimeoutException {
+        return owner.ask(Order.NAME_LOCKS.json().put("count", count)).getJsonArray("names");
     }
 
     /** Ends all members at once. None hands over its work, because no member stays to take it. */

@@ -1,69 +1,45 @@
 package dev.carabiner.internal.cli.bench;
 
-import dev.carabiner.Carabiner;
-import dev.carabiner.internal.vertx.Contexts;
-import io.vertx.core.Context;
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.carabiner.internal.cli.bench.driver.Order;
+import dev.carabiner.internal.cli.bench.report.Aim;
+import dev.carabiner.internal.cli.bench.report.Figure;
+import dev.carabiner.internal.cli.bench.report.Series;
 import io.vertx.core.json.JsonObject;
-import java.util.Collections;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Measures a request to the owner of a key beside a plain event bus request to the same member. */
-final class MessageBench {
-    private static final int KEYS = 1_000;
+record MessageBench(Stage stage, List<BenchProcess> members) {
+    // Messages do not pass the leader, so the callers stay on one member.
+    private static final int SELF = 0;
+    private static final int OTHER = 1;
 
-    private MessageBench() {}
-
-    static void run(BenchMembers members, Rounds rounds, Figures figures) throws Exception {
-        figures.head("messaging", "Messages: a request to the owner of a key, and its reply", "plain");
-        Carabiner from = members.started().get(0);
-        Carabiner to = members.started().get(1);
-        consume(to);
-        List<String> keys = Stream.iterate(0, i -> i + 1)
-                .map(i -> "customer/" + i)
-                .filter(key -> from.ring().owner(key).filter(to.name()::equals).isPresent())
-                .limit(KEYS)
-                .toList();
-        JsonObject body = new JsonObject().put("item", "book").put("count", 3).put("note", "x".repeat(80));
-        AtomicInteger turn = new AtomicInteger();
-        Supplier<Future<?>> keyed = () -> from.keyed().request("bench", keys.get(turn.getAndIncrement() % KEYS), body);
-        Supplier<Future<?>> plain = () -> from.vertx().eventBus().request("bench-plain", body);
-        Context asking = Contexts.create(from.vertx());
-        for (int inFlight : new int[] {1, 16, 64}) {
-            List<ClosedLoop.Caller> asKeyed = Collections.nCopies(inFlight, new ClosedLoop.Caller(asking, keyed));
-            List<ClosedLoop.Caller> asPlain = Collections.nCopies(inFlight, new ClosedLoop.Caller(asking, plain));
-            figures.line(
-                    inFlight + " in flight",
-                    "us",
-                    Contest.run(
-                            round -> ClosedLoop.micros(asKeyed, round),
-                            round -> ClosedLoop.micros(asPlain, round),
-                            rounds));
+    static void run(Stage stage) throws Exception {
+        MeasuredCluster cluster = stage.clusters().started(Setup.CARABINER);
+        cluster.askAll(Order.CONSUME.json());
+        MessageBench bench = new MessageBench(stage, cluster.members());
+        List<Series> remote = bench.play(OTHER, 1, stage.rounds().warmUp().dividedBy(3));
+        stage.compare(Aim.KEYED_TO_OTHER, Figure.MEAN, remote.get(0), remote.get(1));
+        List<Series> local = bench.play(SELF, 1, Duration.ZERO);
+        stage.compare(Aim.KEYED_TO_SELF, Figure.MEAN, local.get(0), local.get(1));
+        for (int callers : stage.ifFull(16, 64)) {
+            bench.play(OTHER, callers, Duration.ZERO);
         }
     }
 
-    /**
-     * Registers both consumers on one context, because both kinds of requests come from one
-     * context too.
-     */
-    private static void consume(Carabiner to) throws Exception {
-        Promise<Object> ready = Promise.promise();
-        Context serving = Contexts.create(to.vertx());
-        serving.runOnContext(now -> Future.all(
-                        to.vertx()
-                                .eventBus()
-                                .<JsonObject>consumer("bench-plain", message -> message.reply(message.body()))
-                                .completion(),
-                        to.keyed()
-                                .<JsonObject>consumer("bench", message -> message.reply(message.body()))
-                                .ready())
-                .<Object>mapEmpty()
-                .onComplete(ready));
-        Object unused = ready.future().await(30, TimeUnit.SECONDS);
+    @CanIgnoreReturnValue
+    private List<Series> play(int to, int callers, Duration warmUp) throws Exception {
+        String name = members.get(to).ask(Order.DESCRIBE.json()).getString("name");
+        JsonObject order = Order.REQUEST.json().put("to", name).put("callers", callers);
+        return stage.play(
+                "requests to " + (to == SELF ? "the member itself, " : "another member, ") + callers + " in flight",
+                warmUp,
+                side("keyed", order.copy().put("keyed", true)),
+                side("plain", order.copy().put("keyed", false)));
+    }
+
+    private Side side(String name, JsonObject order) {
+        return new Side(name, turn -> Cost.ofWork(members, members.get(SELF), order, turn));
     }
 }

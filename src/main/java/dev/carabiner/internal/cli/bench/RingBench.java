@@ -1,5 +1,7 @@
 package dev.carabiner.internal.cli.bench;
 
+import dev.carabiner.internal.cli.bench.report.Figure;
+import dev.carabiner.internal.cli.bench.report.Sample;
 import dev.carabiner.ring.HashRing;
 import dev.carabiner.ring.RingHash;
 import dev.carabiner.ring.RingMember;
@@ -22,8 +24,7 @@ final class RingBench {
 
     private RingBench() {}
 
-    static void run(Rounds rounds, Figures figures) throws Exception {
-        figures.head("ring", "Ring: the owner of a key, " + POINTS + " points for each member", "TreeMap");
+    static void run(Stage stage) throws InterruptedException {
         List<String> keys =
                 IntStream.range(0, BATCH).mapToObj(i -> "customer/" + i).toList();
         for (int members : new int[] {10, 100, 1_000}) {
@@ -37,13 +38,10 @@ final class RingBench {
                     map.put(RingHash.XXH3.hashOf(name + "#" + point), name);
                 }
             }
-            figures.line(
-                    "among " + members + " members",
-                    "ns",
-                    Contest.run(
-                            side(keys, key -> ring.owner(key).name().length()),
-                            side(keys, key -> owner(map, key).length()),
-                            rounds));
+            stage.play(
+                    "the owner of a key, among " + members + " members with " + POINTS + " points each",
+                    side("Carabiner", keys, key -> ring.owner(key).name().length()),
+                    side("`TreeMap`", keys, key -> owner(map, key).length()));
         }
     }
 
@@ -52,8 +50,11 @@ final class RingBench {
         return (next == null ? map.firstEntry() : next).getValue();
     }
 
-    private static Contest.Side<Double> side(List<String> keys, ToIntFunction<String> ask) {
-        return round -> nanos(keys, ask, round);
+    private static Side side(String name, List<String> keys, ToIntFunction<String> ask) {
+        return new Side(name, turn -> {
+            double nanos = nanos(keys, ask, turn.length());
+            return Sample.of(Map.of(Figure.RATE, 1e9 / nanos, Figure.MEAN, nanos / 1e3));
+        });
     }
 
     private static double nanos(List<String> keys, ToIntFunction<String> ask, Duration round) {

@@ -6,21 +6,29 @@ import java.time.Duration;
  * How long to measure.
  *
  * @param count the number of rounds that count, at least 1
- * @param warmUp the number of rounds before them, which do not count
- * @param each how long one round of one side takes
+ * @param each how long one side works in a round
  */
-public record Rounds(int count, int warmUp, Duration each) {
-    /** After that time, the compilers of a JVM have little left to do. */
-    private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(60);
+public record Rounds(int count, Duration each) {
+    /** After that time, the compilers of a cluster's JVMs have little left to do. */
+    private static final Duration WARM_UP_LIMIT = Duration.ofSeconds(40);
 
-    private static final int WARM_UP_PART = 6;
+    private static final int WARM_UP_FACTOR = 4;
+    private static final Duration QUICK_LIMIT = Duration.ofSeconds(1);
+    private static final int QUICK_DIVISOR = 100;
 
-    /**
-     * Returns how long processes of their own work before the first round: 60 s, but less if the
-     * rounds are few and short, because then the user wants a quick look.
-     */
-    Duration processWarmUp() {
-        Duration part = each.multipliedBy(count).multipliedBy(WARM_UP_PART);
-        return part.compareTo(LONGEST_WARM_UP) < 0 ? part : LONGEST_WARM_UP;
+    /** Returns how long new processes work before their first round: less if the rounds are short. */
+    Duration warmUp() {
+        Duration part = each.multipliedBy(count).multipliedBy(WARM_UP_FACTOR);
+        return part.compareTo(WARM_UP_LIMIT) < 0 ? part : WARM_UP_LIMIT;
+    }
+
+    /** Whether the rounds are so short that the user wants only a quick look. */
+    boolean isQuick() {
+        return each.compareTo(QUICK_LIMIT) < 0;
+    }
+
+    /** Returns the size of a large load: a hundredth of it for a quick look. */
+    int sized(int whole) {
+        return isQuick() ? whole / QUICK_DIVISOR : whole;
     }
 }

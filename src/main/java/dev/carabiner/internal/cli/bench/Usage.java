@@ -1,6 +1,7 @@
 package dev.carabiner.internal.cli.bench;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -8,8 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -18,16 +19,16 @@ import java.util.stream.Stream;
  * @param cpu the processor time of all their threads, also of those that have ended
  * @param switches how often the kernel has switched away from each thread that still runs, by the
  *     thread's directory in {@code /proc}
+ * @param writtenBytes to sockets, pipes and files; empty if the kernel does not count them
+ * @param residentBytes the memory that they have now
  */
-record Usage(Duration cpu, Map<Path, Long> switches) {
+record Usage(Duration cpu, Map<Path, Long> switches, Optional<Long> writtenBytes, long residentBytes) {
     private static final Pattern SWITCHES = Pattern.compile("(?m)^(?:non)?voluntary_ctxt_switches:\\s*(\\d+)");
+    private static final Pattern WRITTEN = Pattern.compile("(?m)^wchar:\\s*(\\d+)");
+    private static final Pattern RESIDENT_KIB = Pattern.compile("(?m)^VmRSS:\\s*(\\d+)");
 
     /** What was used between two moments. */
-    record Difference(Duration cpu, long switches) {
-        Difference plus(Difference other) {
-            return new Difference(cpu.plus(other.cpu), switches + other.switches);
-        }
-    }
+    record Difference(Duration cpu, long switches, Optional<Long> writtenBytes) {}
 
     /** Returns nothing if the system does not tell, as without {@code /proc}. */
     static Optional<Usage> of(List<ProcessHandle> processes) {
@@ -39,27 +40,23 @@ record Usage(Duration cpu, Map<Path, Long> switches) {
                 return Optional.empty();
             }
             cpu = cpu.plus(own.get());
-            try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(process.pid()), "task"))) {
-                threads.forEach(thread -> switchesOf(thread).ifPresent(count -> switches.put(thread, count)));
-            } catch (IOException untold) {
+            try (Stream<Path> threads = Files.list(file(process, "task"))) {
+                threads.forEach(thread ->
+                        switchesIn(text(thread.resolve("status"))).ifPresent(count -> switches.put(thread, count)));
+            } catch (IOException | UncheckedIOException untold) {
                 return Optional.empty();
             }
         }
-        return switches.isEmpty() ? Optional.empty() : Optional.of(new Usage(cpu, Map.copyOf(switches)));
-    }
-
-    private static Optional<Long> switchesOf(Path thread) {
-        try {
-            return switchesIn(Files.readString(thread.resolve("status")));
-        } catch (IOException ended) {
-            return Optional.empty();
-        }
+        Optional<Long> resident = sum(RESIDENT_KIB, texts(processes, "status"));
+        return switches.isEmpty() || resident.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Usage(
+                        cpu, Map.copyOf(switches), sum(WRITTEN, texts(processes, "io")), resident.get() * 1_024));
     }
 
     /** Adds the switches that the thread wanted to those that were forced on it. */
     static Optional<Long> switchesIn(String status) {
-        Matcher lines = SWITCHES.matcher(status);
-        return lines.results().map(line -> Long.valueOf(line.group(1))).reduce(Long::sum);
+        return sum(SWITCHES, status);
     }
 
     /** Leaves out the last switches of threads that have ended meanwhile. */
@@ -67,6 +64,32 @@ record Usage(Duration cpu, Map<Path, Long> switches) {
         long switched = switches.entrySet().stream()
                 .mapToLong(thread -> thread.getValue() - before.switches.getOrDefault(thread.getKey(), 0L))
                 .sum();
-        return new Difference(cpu.minus(before.cpu), switched);
+        return new Difference(
+                cpu.minus(before.cpu),
+                switched,
+                writtenBytes.flatMap(now -> before.writtenBytes.map(then -> now - then)));
+    }
+
+    private static Optional<Long> sum(Pattern lines, String text) {
+        return lines.matcher(text)
+                .results()
+                .map(line -> Long.valueOf(line.group(1)))
+                .reduce(Long::sum);
+    }
+
+    private static String texts(List<ProcessHandle> processes, String name) {
+        return processes.stream().map(process -> text(file(process, name))).collect(Collectors.joining());
+    }
+
+    private static Path file(ProcessHandle process, String name) {
+        return Path.of("/proc", Long.toString(process.pid()), name);
+    }
+
+    private static String text(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException ended) {
+            return "";
+        }
     }
 }

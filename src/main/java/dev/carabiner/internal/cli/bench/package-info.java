@@ -1,22 +1,21 @@
 /**
  * Measures this build beside the software that it is to replace, or with other settings, in the
- * same run.
+ * same run. This package starts the processes, and tells them what to do and when.
  *
- * <p>May use {@code dev.carabiner}, {@code config}, {@code ring}, {@code vertx}, the free ports of
- * {@code cli.demo}, {@code cluster.hazelcast} (for Vert.x's own cluster manager too), and what else
- * the lock service uses to reach the registers: {@code dev.carabiner.cluster},
- * {@code cluster.registers}, {@code cluster.ports} and {@code mesh}. Entry class: {@link Bench}; in
- * the processes that it starts, {@link MeasuredMember}.
+ * <p>May use {@code cli.bench.driver}, {@code cli.bench.member}, {@code cli.bench.report},
+ * {@code ring}, the limits of {@code lock}, and the free ports of {@code cli.demo}. Entry class:
+ * {@link Bench}.
  *
- * <p>Invariants: both sides do the same work with the same code, in turns, and every figure is
- * shown with that of the yardstick. This is not a test: no figure makes it fail. No process
+ * <p>Invariants: all sides do the same work with the same code and JVM flags, in turns. This is not
+ * a test: no figure makes it fail. A side or a load that fails takes no other with it. No process
  * outlives the bench. Locks are measured between processes, because in one process the members
  * share caches, compiled code and threads, which hides most of the cost.
  *
- * <p>Glossary: the <b>yardstick</b> is the software that Carabiner is compared with, or Carabiner
- * with other settings; a <b>side</b> is Carabiner or the yardstick; a <b>round</b> is a short time
- * in which one side works; a <b>caller</b> begins its next operation when the last one is done, so
- * n callers keep n operations in flight.
+ * <p>Glossary: a <b>load</b> is a kind of work that the user can choose; a <b>yardstick</b> is
+ * software that Carabiner is compared with, or Carabiner with other settings; a <b>peer</b> is a
+ * yardstick that is not in this build; the <b>baseline</b> is the peer that is Carabiner with its
+ * first engine; a <b>side</b> is Carabiner or a yardstick; in a <b>round</b>, each side has one
+ * <b>turn</b>; a <b>cycle</b> is an acquire with its release.
  */
 @NullMarked
 @CheckReturnValue

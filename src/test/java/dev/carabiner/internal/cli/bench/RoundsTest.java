@@ -8,9 +8,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RoundsTest {
     @ParameterizedTest
-    @CsvSource({"7, 500, 21000", "5, 2000, 60000", "1, 500, 3000", "1, 10, 60"})
-    void processWarmUp_isShortForAQuickLook(int count, long millis, long expectedMillis) {
-        assertThat(new Rounds(count, 3, Duration.ofMillis(millis)).processWarmUp())
-                .isEqualTo(Duration.ofMillis(expectedMillis));
+    @CsvSource({"1000, 50000", "999, 500"})
+    void sized_isSmallOnlyForAQuickLook(long millis, int expected) {
+        assertThat(new Rounds(1, Duration.ofMillis(millis)).sized(50_000)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 3000, 40000", "3, 1000, 12000", "1, 10, 40"})
+    void warmUp_isShortForAQuickLook(int count, long millis, long expectedMillis) {
+        assertThat(new Rounds(count, Duration.ofMillis(millis)).warmUp()).isEqualTo(Duration.ofMillis(expectedMillis));
     }
 }
