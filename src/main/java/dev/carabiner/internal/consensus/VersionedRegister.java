@@ -51,8 +51,8 @@ final class VersionedRegister implements Register {
 
     @Override
     public Future<Boolean> compareAndSet(@Nullable Buffer expected, Buffer next) {
-        Buffer kept = next.copy();
-        return change(expected, kept, version -> new Operation.Write(name, version, kept));
+        // No copy: the caller will expect this very object, and comparing another one reads all of it.
+        return change(expected, next, version -> new Operation.Write(name, version, next));
     }
 
     @Override

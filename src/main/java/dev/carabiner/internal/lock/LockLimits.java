@@ -8,7 +8,7 @@ import java.time.Duration;
  * @param waitersPerLock how many requests may wait for one lock
  * @param waitersPerShard how many requests may wait in the whole shard; the owner keeps
  *     them in memory
- * @param leasesPerShard how many leases one register may hold; each commit writes them all
+ * @param leasesPerShard how many leases one register may hold
  * @param batch how many commands one commit may carry
  * @param bulk how many waits or ended leases one message between members may carry; more would hold
  *     up the event loops of both
@@ -41,7 +41,10 @@ public record LockLimits(
      */
     public static final Duration RECLAIM_PERIOD = Duration.ofMillis(300);
 
-    public static final LockLimits DEFAULT = new LockLimits(100_000, 200_000, 8_192, 1_024, 250);
+    /** The most bytes of leases in a shard. Now and then, one commit carries them all. */
+    public static final int SHARD_BYTES_LIMIT = 16 << 20;
+
+    public static final LockLimits DEFAULT = new LockLimits(100_000, 200_000, 65_536, 1_024, 250);
 
     /** Sets the bounds, with 16 MiB for tombstones, and none on the size of leases. */
     public LockLimits(int waitersPerLock, int waitersPerShard, int leasesPerShard, int batch, int bulk) {

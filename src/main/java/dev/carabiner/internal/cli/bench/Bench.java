@@ -98,7 +98,7 @@ public final class Bench implements AutoCloseable {
                 new LockBench(stage).beside(Setup.ONE_MEMBER, Setup.FIVE_MEMBERS, Setup.TEN_MEMBERS, Setup.FIVE_VOTERS);
             case RENEWALS -> LeaseBench.on(stage).renewals();
             case WAITS -> WaitBench.run(stage);
-            case TABLE -> LeaseBench.on(stage).table();
+            case TABLE -> LeaseBench.onLargeShards(stage).table();
             case NAMES -> LeaseBench.on(stage).names();
             case REGISTERS -> RegisterBench.run(stage);
         }

@@ -27,6 +27,11 @@ record LeaseBench(Stage stage, MeasuredCluster cluster) {
         return new LeaseBench(stage, stage.clusters().warmed(Setup.CARABINER));
     }
 
+    /** Starts members whose shards are large enough. Only the path of {@link #table} is warmed. */
+    static LeaseBench onLargeShards(Stage stage) throws Exception {
+        return new LeaseBench(stage, stage.clusters().started(Setup.LARGE_SHARDS));
+    }
+
     /** Each member holds its part of the leases. */
     void renewals() throws Exception {
         int count = stage.rounds().sized(100_000);
@@ -82,6 +87,7 @@ record LeaseBench(Stage stage, MeasuredCluster cluster) {
         Side caller = new Side(
                 Stage.counted(FEW_LEASES, "leases"), turn -> Cost.ofWork(cluster.members(), owner, cycle, turn));
         owner.ask(few);
+        stage.contest().prepare(caller, stage.rounds().warmUp().dividedBy(2));
         List<Series> results = stage.contest()
                 .around(caller, Stage.counted(leases, "leases"), () -> owner.ask(more), () -> {
                     owner.ask(Order.RELEASE.json());

@@ -24,8 +24,8 @@ public enum Load {
     GROWTH,
     RENEWALS,
     WAITS,
-    TABLE,
     NAMES,
+    TABLE,
     REGISTERS;
 
     /** Returns the loads of a run without flags: those with an aim, the crowd, and TLS. */
@@ -46,7 +46,7 @@ public enum Load {
     /** Returns the clusters that this load takes over if an earlier one has started them. */
     List<Setup> shared() {
         return switch (this) {
-            case RING, REGISTERS -> List.of();
+            case RING, TABLE, REGISTERS -> List.of();
             case ALONE -> List.of(Setup.CARABINER, Setup.PLAIN);
             case SEPARATE -> List.of(Setup.CARABINER, Setup.PLAIN, Setup.REDISSON);
             case HOT -> List.of(Setup.CARABINER, Setup.REDISSON, Setup.BASELINE);

@@ -12,6 +12,8 @@ enum Setup {
     /** Three members of this build, all of which vote. */
     CARABINER("`locks()`"),
     TLS("`locks()` with TLS"),
+    /** With room for 50,000 leases in one shard. */
+    LARGE_SHARDS("12 large shards"),
     ONE_MEMBER("1 member"),
     FIVE_MEMBERS("5 members, 3 voters"),
     TEN_MEMBERS("10 members, 3 voters"),
@@ -58,6 +60,9 @@ enum Setup {
             case TLS ->
                 BenchSettings.ofCluster(
                         Software.CARABINER, 3, 3, certificate.call().settings());
+            case LARGE_SHARDS ->
+                BenchSettings.ofCluster(
+                        Software.CARABINER, 3, 3, Map.of("locks.shards", "12", "locks.memory", "128MiB"));
             case ONE_MEMBER -> BenchSettings.ofCluster(Software.CARABINER, 1, 1, Map.of());
             case FIVE_MEMBERS -> BenchSettings.ofCluster(Software.CARABINER, 5, 3, Map.of());
             case TEN_MEMBERS -> BenchSettings.ofCluster(Software.CARABINER, 10, 3, Map.of());

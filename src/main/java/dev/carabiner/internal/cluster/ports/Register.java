@@ -21,6 +21,7 @@ public interface Register {
      * never written).
      *
      * @param expected exactly the bytes that were read
+     * @param next must not change afterwards
      * @return true if the value was written, else false; an engine that repeats calls may also
      *     answer false for a write that it did apply
      */

@@ -24,7 +24,8 @@ record MemberSettings(CarabinerOptions options) {
 
     LockSettings locks() {
         int waiters = options.locks().waitersMax();
-        int bytesPerShard = options.locks().memoryBytes() / options.locks().shards();
+        int bytesPerShard =
+                Math.min(options.locks().memoryBytes() / options.locks().shards(), LockLimits.SHARD_BYTES_LIMIT);
         return new LockSettings(
                 options.locks().shards(),
                 options.cluster().isStrict(),
