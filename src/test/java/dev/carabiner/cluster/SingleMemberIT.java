@@ -9,6 +9,7 @@ import dev.carabiner.internal.cluster.hazelcast.ClusterMember;
 import dev.carabiner.internal.cluster.ports.RaftStatus;
 import dev.carabiner.internal.cluster.ports.Register;
 import dev.carabiner.internal.vertx.ContextTimers;
+import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -120,6 +121,17 @@ class SingleMemberIT {
         });
 
         assertThat(await(same.future())).isTrue();
+    }
+
+    /** Otherwise each commit and each renewal copies and sends a whole shard. */
+    @Test
+    void registers_calledOnADuplicateOfTheMeshContext_answerInPlace() {
+        Register register = register(0);
+        Promise<Boolean> answeredInPlace = Promise.promise();
+        Contexts.duplicate(member.mesh().context())
+                .runOnContext(now -> answeredInPlace.complete(register.read().isComplete()));
+
+        assertThat(await(answeredInPlace.future())).isTrue();
     }
 
     @Test

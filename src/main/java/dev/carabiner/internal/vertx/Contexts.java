@@ -76,6 +76,15 @@ public final class Contexts {
         return ((VertxInternal) vertx).failedFuture(cause);
     }
 
+    /**
+     * Whether the caller runs on this context, or on a duplicate of it. Vert.x makes those for
+     * periodic timers too, and a socket keeps the one on which it was opened.
+     */
+    public static boolean isCurrent(Context context) {
+        Context current = Vertx.currentContext();
+        return current != null && root(current) == context;
+    }
+
     /** Whether the caller is on a thread of this context. */
     public static boolean isHere(Context context) {
         return of(context).inThread();

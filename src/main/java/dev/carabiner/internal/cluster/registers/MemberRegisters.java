@@ -13,6 +13,7 @@ import dev.carabiner.internal.consensus.VoterPlan;
 import dev.carabiner.internal.mesh.Mesh;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.ContextTimers;
+import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.SystemTicker;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -230,7 +231,7 @@ public final class MemberRegisters implements LiveMembers {
 
     /** Whether the caller runs on the context of the mesh, to which the registers belong. */
     private boolean isHome() {
-        return Vertx.currentContext() == mesh.context();
+        return Contexts.isCurrent(mesh.context());
     }
 
     /** Returns one register. */

@@ -15,6 +15,7 @@ import dev.carabiner.internal.service.locks.LockMember;
 import dev.carabiner.internal.trace.RequestId;
 import dev.carabiner.internal.trace.RequestIds;
 import dev.carabiner.internal.vertx.CallerPromise;
+import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.wire.AcquireArgs;
 import dev.carabiner.internal.wire.BreakArgs;
 import dev.carabiner.internal.wire.Broken;
@@ -133,7 +134,7 @@ public final class MemberOperations implements Operations {
     }
 
     boolean isHome() {
-        return Vertx.currentContext() == home;
+        return Contexts.isCurrent(home);
     }
 
     Future<JsonObject> call(MemberSession session, RequestId request, String op, JsonObject args) {
