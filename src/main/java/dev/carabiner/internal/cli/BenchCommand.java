@@ -64,8 +64,8 @@ final class BenchCommand implements Callable<Integer> {
             names = "--load",
             paramLabel = "NAME",
             split = ",",
-            description = "Single loads of --locks: crowd, alone, separate, hot, idle, gateways, tls, renewals,"
-                    + " waits, table; and of --full: peers, growth, names.")
+            description = "Single loads of --locks: crowd, alone, separate, hot, idle, gateways, renewals,"
+                    + " waits, table; and of --full: tls, peers, growth, names.")
     private List<String> named = new ArrayList<>();
 
     @Option(

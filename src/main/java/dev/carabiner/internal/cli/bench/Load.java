@@ -28,9 +28,9 @@ public enum Load {
     TABLE,
     REGISTERS;
 
-    /** Returns the loads of a run without flags: those with an aim, the crowd, and TLS. */
+    /** Returns the loads of a run without flags: those with an aim, and the crowd. */
     public static Set<Load> usual() {
-        return EnumSet.complementOf(EnumSet.of(RING, PEERS, GROWTH, NAMES, REGISTERS));
+        return EnumSet.complementOf(EnumSet.of(RING, TLS, PEERS, GROWTH, NAMES, REGISTERS));
     }
 
     /** Whether this load measures the lock service. */

@@ -10,7 +10,7 @@ import java.time.Duration;
  */
 public record Rounds(int count, Duration each) {
     /** After that time, the compilers of a cluster's JVMs have little left to do. */
-    private static final Duration WARM_UP_LIMIT = Duration.ofSeconds(40);
+    private static final Duration WARM_UP_LIMIT = Duration.ofSeconds(50);
 
     private static final int WARM_UP_FACTOR = 4;
     private static final Duration QUICK_LIMIT = Duration.ofSeconds(1);

@@ -14,7 +14,7 @@ class RoundsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"5, 3000, 40000", "3, 1000, 12000", "1, 10, 40"})
+    @CsvSource({"5, 3000, 50000", "3, 1000, 12000", "1, 10, 40"})
     void warmUp_isShortForAQuickLook(int count, long millis, long expectedMillis) {
         assertThat(new Rounds(count, Duration.ofMillis(millis)).warmUp()).isEqualTo(Duration.ofMillis(expectedMillis));
     }
