@@ -416,7 +416,7 @@ public final class Consensus {
         if (closed) {
             return;
         }
-        Timers.Timer unused = environment.timers().after(LOOK_INTERVAL, this::look);
+        Timers.Timer unused = environment.timers().within(LOOK_INTERVAL, this::look);
         long now = now();
         others.liveness().heard(self, intent, true, now);
         others.look(generation().map(present -> present.members().toList()).orElse(List.of()), now);

@@ -362,7 +362,7 @@ final class Seat {
         if (ended) {
             return;
         }
-        Timers.Timer unused = timers.after(HEARTBEAT, this::watch);
+        Timers.Timer unused = timers.within(HEARTBEAT, this::watch);
         executor.execute(() -> {});
         long silent = clock.agedNanos() - leaderHeardNanos;
         if (isLeader()) {

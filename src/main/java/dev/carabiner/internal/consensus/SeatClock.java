@@ -52,7 +52,7 @@ final class SeatClock extends Clock {
 
     /** Returns the delay of a timer that MicroRaft sets. */
     static Duration real(Duration raft) {
-        return raft.dividedBy(SPEED);
+        return Duration.ofNanos(raft.toNanos() / SPEED);
     }
 
     /**

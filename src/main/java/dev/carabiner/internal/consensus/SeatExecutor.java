@@ -64,11 +64,15 @@ final class SeatExecutor implements RaftNodeExecutor {
     @Override
     public void schedule(Runnable task, long delay, TimeUnit unit) {
         if (!ended) {
-            Timers.Timer unused = timers.after(SeatClock.real(Duration.ofNanos(unit.toNanos(delay))), () -> {
+            Duration real = SeatClock.real(Duration.ofNanos(unit.toNanos(delay)));
+            Runnable unlessEnded = () -> {
                 if (!ended) {
                     execute(task);
                 }
-            });
+            };
+            // The time-outs of elections are longer, and must keep their random lengths.
+            Timers.Timer unused =
+                    real.equals(Seat.HEARTBEAT) ? timers.within(real, unlessEnded) : timers.after(real, unlessEnded);
         }
     }
 

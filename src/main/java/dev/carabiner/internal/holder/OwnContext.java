@@ -51,6 +51,11 @@ final class OwnContext implements HolderContext {
     }
 
     @Override
+    public Timer within(Duration delay, Runnable task) {
+        return timers.within(delay, task);
+    }
+
+    @Override
     public <T> Promise<T> promise() {
         return Contexts.promise(vertx.getOrCreateContext());
     }

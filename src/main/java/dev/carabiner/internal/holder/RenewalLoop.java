@@ -39,7 +39,9 @@ public final class RenewalLoop {
     public void renewed(long countsFromNanos, long ttl) {
         ttlMillis = ttl;
         long due = countsFromNanos + Duration.ofMillis(ttl).toNanos() / 3;
-        renewAfter(Duration.ofNanos(Math.max(0, due - clock.nanoTime())));
+        next.ifPresent(Timers.Timer::cancel);
+        // Renewals that leave together share one message, and one read for each shard.
+        next = Optional.of(clock.within(Duration.ofNanos(Math.max(0, due - clock.nanoTime())), this::renew));
     }
 
     /** Ends the loop: the lease is not held any more. */

@@ -59,7 +59,7 @@ public record LeaseRequest(
     }
 
     private static int bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8).length;
+        return Ascii.isPrintable(text) ? text.length() : text.getBytes(StandardCharsets.UTF_8).length;
     }
 
     /**

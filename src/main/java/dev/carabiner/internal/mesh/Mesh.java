@@ -77,7 +77,7 @@ public final class Mesh {
     private final List<Consumer<String>> unreachableListeners = new ArrayList<>();
     private final List<Consumer<String>> closeListeners = new ArrayList<>();
     private Optional<MeshSettings.CertificateCheck> certificates;
-    private final long beatTimer;
+
     private boolean closed;
 
     private Mesh(
@@ -103,7 +103,7 @@ public final class Mesh {
         this.greetings =
                 new Greetings(own, connections, dials::wantedName, ticker, new ContextTimers(context), refusals::note);
         this.heartbeats = new Heartbeats(settings.heartbeat(), settings.timeout(), ticker.nanoTime());
-        this.beatTimer = vertx.setPeriodic(settings.heartbeat().toMillis(), now -> beat());
+        beatEach(settings.heartbeat());
         seeds.look(ticker.nanoTime());
     }
 
@@ -374,6 +374,15 @@ public final class Mesh {
         return certificates.flatMap(check -> check.refusal(connection.name(), connection.certificates()));
     }
 
+    private void beatEach(Duration interval) {
+        var unused = new ContextTimers(context).within(interval, () -> {
+            if (!closed) {
+                beatEach(interval);
+                beat();
+            }
+        });
+    }
+
     private void beat() {
         long now = ticker.nanoTime();
         heartbeats.beat(connections.all(), now);
@@ -410,7 +419,6 @@ public final class Mesh {
 
     private Future<Void> closeHere() {
         closed = true;
-        vertx.cancelTimer(beatTimer);
         dials.want(List.of(), ticker.nanoTime());
         return flushed(ticker.nanoTime() + FLUSH_TIMEOUT.toNanos()).compose(sent -> closeAll());
     }

@@ -67,6 +67,10 @@ final class MeshConnection {
     private boolean closed;
     private boolean refused;
     private Optional<String> peerRefusal = Optional.empty();
+
+    /** Leaves with the next write, ahead of all messages. */
+    private Optional<Buffer> heartbeat = Optional.empty();
+
     private boolean flushing;
     private boolean writing;
     private int underWayBytes;
@@ -314,6 +318,11 @@ final class MeshConnection {
         if (!queue.add(traffic, message)) {
             return false;
         }
+        flushSoon();
+        return true;
+    }
+
+    private void flushSoon() {
         if (!flushing) {
             flushing = true;
             Contexts.afterPendingTasks(context, FLUSH_ROUNDS, () -> {
@@ -321,7 +330,6 @@ final class MeshConnection {
                 flush();
             });
         }
-        return true;
     }
 
     private void flush() {
@@ -329,8 +337,10 @@ final class MeshConnection {
             return; // A write has ended at once, and the loop below goes on.
         }
         writing = true;
-        while (isOpen() && !queue.isEmpty() && underWayBytes < UNDER_WAY_LIMIT) {
+        while (isOpen() && (heartbeat.isPresent() || !queue.isEmpty()) && underWayBytes < UNDER_WAY_LIMIT) {
             Buffer out = Buffer.buffer((int) Math.min(queue.bytes(), WRITE_LIMIT));
+            heartbeat.ifPresent(out::appendBuffer);
+            heartbeat = Optional.empty();
             queue.takeInto(out, WRITE_LIMIT);
             int bytes = out.length();
             underWayBytes += bytes;
@@ -364,7 +374,9 @@ final class MeshConnection {
         silentNanos = reads != readsAtBeat ? 0 : silentNanos + passedNanos;
         readsAtBeat = reads;
         if (isOpen()) {
-            sendNow(Frames.of(Frames.HEARTBEAT, Buffer.buffer(Long.BYTES).appendLong(stallNanos)));
+            heartbeat = Optional.of(
+                    Frames.of(Frames.HEARTBEAT, Buffer.buffer(Long.BYTES).appendLong(stallNanos)));
+            flushSoon();
         }
         return silentNanos;
     }

@@ -14,6 +14,11 @@ import org.jspecify.annotations.Nullable;
  * them on that context.
  */
 public final class ContextTimers implements Timers {
+    private static final Duration TICK_INTERVAL = Duration.ofMillis(100);
+
+    /** Differs between the members of one host, which should not all wake at once. */
+    private static final long FIRST_TICK_NANOS = System.nanoTime();
+
     private final ContextInternal context;
 
     public ContextTimers(Context context) {
@@ -32,6 +37,19 @@ public final class ContextTimers implements Timers {
                     context.nettyEventLoop().schedule(timer, TimeUnit.NANOSECONDS.convert(delay), TimeUnit.NANOSECONDS);
         }
         return timer;
+    }
+
+    @Override
+    public Timer within(Duration delay, Runnable task) {
+        return after(untilTick(delay, System.nanoTime()), task);
+    }
+
+    /** Shortens a delay so that it ends at a tick. One that is shorter than a tick stays. */
+    static Duration untilTick(Duration delay, long nowNanos) {
+        return delay.compareTo(TICK_INTERVAL) < 0
+                ? delay
+                : delay.minusNanos(
+                        Math.floorMod(nowNanos - FIRST_TICK_NANOS + delay.toNanos(), TICK_INTERVAL.toNanos()));
     }
 
     /** A task that waits for its time, or in the queue of the context. */

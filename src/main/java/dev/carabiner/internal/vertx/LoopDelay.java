@@ -10,13 +10,10 @@ import java.util.function.LongConsumer;
  * timers do.
  */
 public final class LoopDelay {
-    private static final long MEASURING_INTERVAL_MILLIS = 100;
+    private static final Duration MEASURING_INTERVAL = Duration.ofMillis(100);
 
     private final Timers timers;
     private final LongConsumer observer;
-
-    // Owned by the measured event loop.
-    private long armedNanos;
 
     private LoopDelay(Timers timers, LongConsumer observer) {
         this.timers = timers;
@@ -34,11 +31,12 @@ public final class LoopDelay {
     }
 
     private void arm() {
-        armedNanos = System.nanoTime();
+        long now = System.nanoTime();
+        Duration delay = ContextTimers.untilTick(MEASURING_INTERVAL, now);
         // Set each timer only after the one before has fired, so that one stall counts as one long
         // delay and not as ten.
-        Timers.Timer unused = timers.after(Duration.ofMillis(MEASURING_INTERVAL_MILLIS), () -> {
-            observer.accept(Math.max(0, System.nanoTime() - armedNanos - MEASURING_INTERVAL_MILLIS * 1_000_000));
+        Timers.Timer unused = timers.after(delay, () -> {
+            observer.accept(Math.max(0, System.nanoTime() - now - delay.toNanos()));
             arm();
         });
     }

@@ -32,4 +32,17 @@ class ContextTimersTest {
         assertThat(ran.future().await(30, TimeUnit.SECONDS)).isSameAs(context);
         assertThat(Duration.ofNanos(System.nanoTime() - beganNanos)).isGreaterThanOrEqualTo(delay);
     }
+
+    @Test
+    void untilTick_fromAnyMoment_endsAtACommonTickAndAtMostOneEarly() {
+        long tickNanos = Duration.ofMillis(100).toNanos();
+        long oneTick = ContextTimers.untilTick(Duration.ofSeconds(1), 0).toNanos();
+        for (long now = 0; now < 3 * tickNanos; now += 7_000_001) {
+            Duration delay = ContextTimers.untilTick(Duration.ofMillis(250), now);
+
+            assertThat(delay).isBetween(Duration.ofMillis(150), Duration.ofMillis(250));
+            assertThat((now + delay.toNanos() - oneTick) % tickNanos).isZero();
+            assertThat(ContextTimers.untilTick(Duration.ofMillis(99), now)).hasMillis(99);
+        }
+    }
 }

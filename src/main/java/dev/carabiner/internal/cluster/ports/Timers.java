@@ -13,6 +13,14 @@ public interface Timers {
      */
     Timer after(Duration delay, Runnable task);
 
+    /**
+     * As {@link #after}, for routine work that may come up to 100 ms early. Such tasks then run
+     * together, so they share one wake-up of the thread, and their messages share one write.
+     */
+    default Timer within(Duration delay, Runnable task) {
+        return after(delay, task);
+    }
+
     /** A scheduled task. */
     interface Timer {
         /** Cancels the task; does nothing if it has run. */

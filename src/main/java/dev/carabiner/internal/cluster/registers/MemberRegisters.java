@@ -91,7 +91,7 @@ public final class MemberRegisters implements LiveMembers {
         private void lookAgain() {
             if (!closed) {
                 look();
-                var unused = timers.after(LOOK_INTERVAL, this::lookAgain);
+                var unused = timers.within(LOOK_INTERVAL, this::lookAgain);
             }
         }
 
@@ -101,9 +101,12 @@ public final class MemberRegisters implements LiveMembers {
             }
             ConsensusStatus now = consensus().status();
             boolean newLeader = !now.leader().equals(status.leader());
+            boolean changed = !now.equals(status);
             status = now;
             waitsToBeFound = founders() > 0 && !isFounder(self.toString());
-            statusLog.look(status());
+            if (changed) {
+                statusLog.look(status());
+            }
             if (now.leader().isPresent() && !asks && !ready.future().isComplete()) {
                 asks = true;
                 register(VertxRegisters.RING)

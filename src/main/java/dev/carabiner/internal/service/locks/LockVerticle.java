@@ -18,6 +18,7 @@ import dev.carabiner.internal.vertx.SystemTicker;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
@@ -78,11 +79,25 @@ public final class LockVerticle extends VerticleBase {
     /** Timers that end with this verticle, although its work runs on another context. */
     private Timers timers() {
         Timers onMesh = new ContextTimers(home());
-        return (delay, task) -> onMesh.after(delay, () -> {
+        return new Timers() {
+            @Override
+            public Timer after(Duration delay, Runnable task) {
+                return onMesh.after(delay, unlessStopped(task));
+            }
+
+            @Override
+            public Timer within(Duration delay, Runnable task) {
+                return onMesh.within(delay, unlessStopped(task));
+            }
+        };
+    }
+
+    private Runnable unlessStopped(Runnable task) {
+        return () -> {
             if (!stopped) {
                 task.run();
             }
-        });
+        };
     }
 
     private void connect(RingView view) {

@@ -73,6 +73,11 @@ final class SharedDataLock implements Lock {
         public Timer after(Duration delay, Runnable task) {
             return member.timers().after(delay, task);
         }
+
+        @Override
+        public Timer within(Duration delay, Runnable task) {
+            return member.timers().within(delay, task);
+        }
     }
 
     private enum State {
