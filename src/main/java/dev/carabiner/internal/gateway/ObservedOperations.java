@@ -116,9 +116,7 @@ public final class ObservedOperations implements Operations {
 
         @Override
         public Future<JsonObject> call(RequestId request, String op, JsonObject args) {
-            long began = System.nanoTime();
-            return Failures.call(session, request, op, args)
-                    .onComplete(outcome -> answered(request, op, System.nanoTime() - began, outcome));
+            return told(request, op, () -> Failures.call(session, request, op, args));
         }
 
         @Override
