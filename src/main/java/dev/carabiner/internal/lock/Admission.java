@@ -217,6 +217,9 @@ final class Admission {
         if (soft.waits.size() >= batch.limits.waitersPerShard()) {
             return Refusing.tooMany("waiters in this shard", batch.limits.waitersPerShard());
         }
+        if (soft.waits.memory().isFull() && command.ticket().isEmpty()) {
+            return soft.waits.memory().refusal();
+        }
         Ticket ticket = enqueue(
                 request, command.ticket().orElseGet(soft::nextTicket), command.waitedMillis(), command.invocationId());
         // With an old ticket it may stand at the head now, and fit where the one behind

@@ -32,7 +32,7 @@ final class Refusing {
                 : lost(request.key(), ended.end());
     }
 
-    static LockReply.Refused tooMany(String what, int limit) {
+    static LockReply.Refused tooMany(String what, long limit) {
         return refusal(Refusal.TOO_MANY, what + " (expected: at most " + limit + ")");
     }
 

@@ -56,6 +56,12 @@ public final class SoftState {
      */
     public void discard() {
         tombstones.clear();
+        waits.countIn(new WaitMemory(Long.MAX_VALUE));
+    }
+
+    /** Bounds the waits of this shard together with all others of the member. */
+    public void countWaitsIn(WaitMemory memory) {
+        waits.countIn(memory);
     }
 
     Ticket nextTicket() {

@@ -20,6 +20,21 @@ final class WaitQueue {
     private final Map<LockName, TreeMap<Ticket, Waiter>> byLock = new HashMap<>();
     private final LinkedHashMap<LeaseKey, Waiter> byReclaim = new LinkedHashMap<>();
 
+    private WaitMemory memory = new WaitMemory(Long.MAX_VALUE);
+
+    WaitMemory memory() {
+        return memory;
+    }
+
+    /** Counts the present and all future waits in another memory. */
+    void countIn(WaitMemory next) {
+        for (Waiter waiter : byReclaim.values()) {
+            memory.removeQueued(waiter);
+            next.addQueued(waiter);
+        }
+        memory = next;
+    }
+
     int size() {
         return byReclaim.size();
     }
@@ -46,6 +61,7 @@ final class WaitQueue {
         if (before != null || byReclaim.put(key, waiter) != null) {
             throw new IllegalStateException("wait queue: " + key + " or its ticket stands there already");
         }
+        memory.addQueued(waiter);
     }
 
     boolean holds(LockName lock, Ticket ticket) {
@@ -55,7 +71,10 @@ final class WaitQueue {
 
     void remove(Waiter waiter) {
         LeaseKey key = waiter.request.key();
-        byReclaim.remove(key);
+        Waiter removed = byReclaim.remove(key);
+        if (removed != null) {
+            memory.removeQueued(removed);
+        }
         TreeMap<Ticket, Waiter> queue = byLock.get(key.lock());
         if (queue != null) {
             queue.remove(waiter.ticket);

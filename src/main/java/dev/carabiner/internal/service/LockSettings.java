@@ -11,6 +11,12 @@ import java.time.Duration;
  *     go on alone
  * @param coldStartGrace how long a register that was created anew grants nothing
  * @param waitersPerMember how many waits one member keeps for its callers
+ * @param waitBytes how much heap one member spends on waits
  */
 public record LockSettings(
-        int shards, boolean replicated, Duration coldStartGrace, LockLimits limits, int waitersPerMember) {}
+        int shards,
+        boolean replicated,
+        Duration coldStartGrace,
+        LockLimits limits,
+        int waitersPerMember,
+        long waitBytes) {}

@@ -13,6 +13,7 @@ import dev.carabiner.internal.lock.LockReply;
 import dev.carabiner.internal.lock.Principal;
 import dev.carabiner.internal.lock.Push;
 import dev.carabiner.internal.lock.Refusal;
+import dev.carabiner.internal.lock.WaitMemory;
 import dev.carabiner.internal.service.LockObserver;
 import dev.carabiner.internal.service.LockObserver.WaitEnd;
 import dev.carabiner.internal.service.LockPorts;
@@ -54,6 +55,7 @@ public final class LockCoordinator {
     private final Timers timers;
     private final Shards shards;
     private final int bound;
+    private final WaitMemory memory;
     private final LockObserver observer;
 
     private final WaitReclaimer reclaims;
@@ -63,7 +65,9 @@ public final class LockCoordinator {
     private long lastInvocation;
     private boolean closed;
 
-    public LockCoordinator(LockPorts ports, LockRouter router, Shards shards, LockSettings settings) {
+    public LockCoordinator(
+            LockPorts ports, LockRouter router, Shards shards, LockSettings settings, WaitMemory memory) {
+        this.memory = memory;
         this.router = router;
         this.ticker = ports.ticker();
         this.timers = ports.timers();
@@ -133,6 +137,10 @@ public final class LockCoordinator {
             return Future.failedFuture(new OperationFailure(
                     ErrorCode.TOO_MANY, "waits at this member: " + bound + " (expected: below " + bound + ")"));
         }
+        if (entry == null && memory.isFull()) {
+            return Future.failedFuture(
+                    new OperationFailure(ErrorCode.TOO_MANY, memory.refusal().message()));
+        }
         Promise<Grant> caller = Promise.promise();
         long now = ticker.nanoTime();
         if (entry == null) {
@@ -154,6 +162,7 @@ public final class LockCoordinator {
         PendingAcquire entry = new PendingAcquire(
                 ++lastInvocation, request, shards.of(request.key().lock()), arrivedNanos, caller, cause);
         entries.put(request.key(), entry);
+        memory.addPending(request);
         waitUntil(entry, arrivedNanos, waitMillis);
         ask(entry);
     }
@@ -398,7 +407,9 @@ public final class LockCoordinator {
     private void remove(PendingAcquire entry) {
         entry.stop();
         // The map may already hold a later invocation under the same key.
-        entries.remove(entry.request.key(), entry);
+        if (entries.remove(entry.request.key(), entry)) {
+            memory.removePending(entry.request);
+        }
     }
 
     private void noteEnd(PendingAcquire entry, WaitEnd end) {

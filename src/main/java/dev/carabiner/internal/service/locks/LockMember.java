@@ -100,7 +100,7 @@ public final class LockMember {
             lanes.add(new ShardLane(context, shard, ports.registers().apply(shard)));
         }
         this.router = new LockRouter(ports, ring, this::send);
-        this.coordinator = new LockCoordinator(ports, router, shards, settings);
+        this.coordinator = new LockCoordinator(ports, router, shards, settings, context.waits());
         this.closedConnections = new ClosedConnections(ports, router, coordinator.reclaims(), watches);
     }
 

@@ -31,7 +31,8 @@ record MemberSettings(CarabinerOptions options) {
                 options.cluster().isStrict(),
                 options.locks().coldStartGrace(),
                 LockLimits.DEFAULT.withWaitersPerLock(waiters).withLeaseBytes(bytesPerShard),
-                waiters);
+                waiters,
+                Runtime.getRuntime().maxMemory() / 4);
     }
 
     /** Returns the bounds of what callers at the gateways may ask for. */

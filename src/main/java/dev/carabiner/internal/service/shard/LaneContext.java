@@ -8,6 +8,7 @@ import dev.carabiner.internal.lock.LockLimits;
 import dev.carabiner.internal.lock.LockRules;
 import dev.carabiner.internal.lock.Now;
 import dev.carabiner.internal.lock.TombstoneMemory;
+import dev.carabiner.internal.lock.WaitMemory;
 import dev.carabiner.internal.service.LockObserver;
 import dev.carabiner.internal.service.LockPorts;
 import dev.carabiner.internal.service.LockSettings;
@@ -33,6 +34,7 @@ public final class LaneContext {
     private final LockObserver observer;
     private final RequestLogContext logContext;
     private final TombstoneMemory tombstones;
+    private final WaitMemory waits;
 
     // Owned by the coordination context.
     private long commits;
@@ -56,6 +58,7 @@ public final class LaneContext {
         this.output = output;
         this.logContext = logContext;
         this.tombstones = new TombstoneMemory(settings.limits().tombstoneBytes());
+        this.waits = new WaitMemory(settings.waitBytes());
         this.replicated = settings.replicated();
         this.coldStartGrace = settings.coldStartGrace();
         this.deadlines = new Deadlines(timers);
@@ -113,6 +116,11 @@ public final class LaneContext {
     /** The bound on the tombstones of all shards of this member. */
     TombstoneMemory tombstones() {
         return tombstones;
+    }
+
+    /** The bound on all waits of this member, also on those of its coordinator. */
+    public WaitMemory waits() {
+        return waits;
     }
 
     /** Knows which requests the commands belong to, for the log. */

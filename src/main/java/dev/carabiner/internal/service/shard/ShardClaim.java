@@ -234,6 +234,7 @@ final class ShardClaim {
                 context.coldStartGrace(),
                 context.tombstones(),
                 now);
+        soft.countWaitsIn(context.waits());
         return new ShardLane.Serving(committed, soft);
     }
 

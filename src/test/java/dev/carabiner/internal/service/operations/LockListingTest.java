@@ -55,7 +55,8 @@ final class LockListingTest {
         for (int shard = 0; shard < SHARDS; shard++) {
             registers.add(new ScriptedRegister(time));
         }
-        LockSettings settings = new LockSettings(SHARDS, true, Duration.ZERO, LockLimits.DEFAULT, 1_000);
+        LockSettings settings =
+                new LockSettings(SHARDS, true, Duration.ZERO, LockLimits.DEFAULT, 1_000, Long.MAX_VALUE);
         return new LockMember(
                 new LockPorts("m1", time, time, new ScriptedBus((to, bytes) -> deliver(bytes)), registers::get),
                 ring,

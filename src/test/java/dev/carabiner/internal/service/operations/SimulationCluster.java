@@ -123,8 +123,8 @@ final class SimulationCluster {
         LockPorts ports = new LockPorts(member.id(), context, context, bus.port(member.id()), shard -> registers
                 .get(shard)
                 .port(member.id(), context));
-        LockSettings settings =
-                new LockSettings(SHARDS, true, profile.coldStartGrace(), limits, limits.waitersPerLock());
+        LockSettings settings = new LockSettings(
+                SHARDS, true, profile.coldStartGrace(), limits, limits.waitersPerLock(), Long.MAX_VALUE);
         LockMember locks = new LockMember(ports, member.membership(), settings);
         bus.listen(member.id(), locks::onMessage);
         ports.bus().onClosed(peer -> history.reached("a closed connection"));
