@@ -242,7 +242,7 @@ final class LockSimulation {
             checks.add(new IdleLockCheck(
                     profile.clientsOnly() ? 0 : calmNanos,
                     profile.clientsOnly() ? Duration.ofSeconds(1) : Duration.ofSeconds(5),
-                    cluster.running().stream().map(SimulationNode::id).collect(Collectors.toSet())));
+                    serving().stream().map(SimulationNode::id).collect(Collectors.toSet())));
         }
         if (!profile.has(Fault.SHORT_MEMORY)) {
             checks.add(new EndedCheck());
