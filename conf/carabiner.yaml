@@ -64,6 +64,11 @@ cluster:
   # beside members that stay. Cost of false: this member grants nothing while it is alone.
   vote: true
 
+  # Whether this member, if it finds no cluster, forms one without waiting for the others of `join`. Default: false. Leave
+  # it so here, and give --form to one start of one member. Cost of true: if the cluster runs out of the reach of this
+  # member, there are two, and a lock can be granted twice.
+  form: false
+
   # TLS 1.3 for the locks (cluster.meshPort) and the event bus (cluster.busPort) between members. Both sides show a
   # certificate. (same: on for all members or for none.) Set all three files, or none. Paths are relative to the working
   # directory. Default: none. The traffic is then in clear text, and every process that reaches these ports may take

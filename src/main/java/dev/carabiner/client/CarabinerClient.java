@@ -141,7 +141,8 @@ public final class CarabinerClient {
      * {@code watch.start}, with the same arguments as on the other gateways.
      *
      * <p>If the socket ends before the answer, the client sends the call again over the next one.
-     * It does not repeat {@code members.drain}, nor {@code lock.break} without a {@code leaseId} or
+     * It does not repeat {@code members.drain}, {@code cluster.beginAnew},
+     * nor {@code lock.break} without a {@code leaseId} or
      * {@code tokens}, because a repeat could hit the next life of the member, or the next holder;
      * nor does it repeat operations that it does not know. These calls fail with
      * {@code unavailable}, although they may have been carried out.

@@ -106,6 +106,7 @@ final class Request {
     boolean isRepeatable() {
         return KNOWN.contains(op)
                 && !op.equals(Op.MEMBERS_DRAIN.label())
+                && !op.equals(Op.CLUSTER_BEGIN_ANEW.label())
                 && (!op.equals(Op.LOCK_BREAK.label()) || args.containsKey("leaseId") || args.containsKey("tokens"));
     }
 

@@ -16,7 +16,8 @@
  *   <li>If a socket ends, the client sends each unanswered call over the next one, with the same
  *       {@code leaseId} and the rest of its wait. So a call keeps its place in the queue, and the
  *       service grants nothing twice. It does not repeat what must not happen twice:
- *       {@code lock.break} without a {@code leaseId} or {@code tokens}, and {@code members.drain}.
+ *       {@code lock.break} without a {@code leaseId} or {@code tokens}, {@code members.drain},
+ *       and {@code cluster.beginAnew}.
  *   <li>An answer counts only if it comes over the current socket.
  *   <li>{@code waited} in a grant counts from the call, over all sockets. A holder that adds it to
  *       the time of sending never believes in a lease for too long.

@@ -102,6 +102,7 @@ public final class CarabinerOptions {
                 settings.addresses(OptionKey.CLUSTER_JOIN, 100),
                 raft(settings),
                 settings.flag(OptionKey.CLUSTER_VOTE),
+                settings.flag(OptionKey.CLUSTER_FORM),
                 TlsSettings.cluster(settings),
                 TlsSettings.clusterNames(settings));
     }
@@ -302,6 +303,7 @@ public final class CarabinerOptions {
      * @param raft how many members keep the registers: 3, 5 or 7. Empty: three if {@code join}
      *     names three members or more, else as many as there are, three at most
      * @param vote whether this member may be one of them
+     * @param form whether this member forms a cluster without others if it finds none
      * @param tls of the mesh and the event bus between members, always with an authority; empty: in
      *     clear text
      * @param tlsNames further members to admit besides those in {@code join}: names that their
@@ -316,6 +318,7 @@ public final class CarabinerOptions {
             List<JoinAddress> join,
             OptionalInt raft,
             boolean vote,
+            boolean form,
             Optional<TlsFiles> tls,
             List<String> tlsNames) {
         public Cluster {

@@ -79,6 +79,12 @@ enum OptionKey {
             "true, false",
             "whether this member may be one of those; set it to false for an application beside members that stay",
             ""),
+    CLUSTER_FORM(
+            "cluster.form",
+            "false",
+            "true, false",
+            "if this member finds no cluster, it forms one without waiting for the others of `cluster.join`. For one start of one member (`--form`)",
+            "if the cluster runs out of its reach, there are two, and a lock can be granted twice"),
     CLUSTER_TLS_CERTIFICATE(
             "cluster.tls.certificate",
             "",
@@ -213,7 +219,7 @@ enum OptionKey {
             "1MiB to 128MiB",
             "size of all leases of the cluster. A lease counts 100 bytes and its texts, such as its metadata. Each "
                     + "shard has an equal part, and answers `too_many` when that is used up",
-            "give each member 16 times as much heap, and more for waiting clients"),
+            "give each member 16 times as much heap, and more for waiting clients, which may take a quarter of the heap"),
     LOCKS_COLD_START_GRACE(
             "locks.coldStartGrace",
             "2s",
@@ -271,7 +277,7 @@ enum OptionKey {
             "500ms",
             "twice the heartbeat to 10s",
             "a member that is silent for this long is connected anew, and requests to it are repeated; "
-                    + "up to three times as long on hosts that stall",
+                    + "a silent leader is replaced after this time, 500ms at least; up to three times as long on hosts that stall",
             "more: callers wait longer for the answers of a dead member; less: more connections after pauses"),
     LOG_FORMAT(
             "log.format",

@@ -45,6 +45,7 @@ class CarabinerOptionsTest {
                         List.of(),
                         OptionalInt.empty(),
                         true,
+                        false,
                         Optional.empty(),
                         List.of()));
         assertThat(options.http())

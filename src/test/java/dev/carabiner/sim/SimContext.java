@@ -2,8 +2,11 @@ package dev.carabiner.sim;
 
 import dev.carabiner.internal.cluster.ports.Ticker;
 import dev.carabiner.internal.cluster.ports.Timers;
+import dev.carabiner.internal.vertx.ContextTimers;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 
 /**
@@ -12,6 +15,9 @@ import java.util.List;
  */
 public final class SimContext implements Timers, Ticker {
     private static final long WALL_START_MILLIS = 1_800_000_000_000L;
+
+    /** The events that are due now; kept by the scheduler. */
+    final Deque<SimScheduler.Event> due = new ArrayDeque<>();
 
     private final SimScheduler scheduler;
     private final String name;
@@ -51,6 +57,12 @@ public final class SimContext implements Timers, Ticker {
     public Timer after(Duration delay, Runnable task) {
         SimScheduler.Event event = scheduler.schedule(this, (long) (delay.toNanos() / rate), task);
         return event::cancel;
+    }
+
+    @Override
+    public Timer within(Duration delay, Runnable task) {
+        // A timer never fires early, and the rate of this clock rounds.
+        return after(ContextTimers.untilTick(delay, nanoTime()).plusNanos(10), task);
     }
 
     @Override

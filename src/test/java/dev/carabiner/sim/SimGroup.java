@@ -16,6 +16,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -36,6 +37,10 @@ import java.util.stream.Stream;
  */
 public final class SimGroup {
     private static final VoterPlan PLAN = new VoterPlan(3, true);
+
+    /** So small that logs end, and registers are handed over in pieces. */
+    private static final LogLimits LOG_LIMITS = new LogLimits(300, 64 << 10, 100);
+
     private static final Duration SEARCH = Duration.ofMillis(100);
     private static final Duration GOVERN = Duration.ofMillis(400);
     /** Members say something to each other five times a second. */
@@ -66,18 +71,16 @@ public final class SimGroup {
                     this,
                     this,
                     new ConsensusEnvironment(
-                            context,
-                            context,
-                            new Random(scheduler.random().nextLong()),
-                            new LogLimits(300, 1 << 20, 1_000),
-                            new History()),
+                            context, context, new Random(scheduler.random().nextLong()), LOG_LIMITS, new History()),
                     PLAN,
                     true);
         }
 
         @Override
         public Collection<String> connected() {
-            return members.keySet().stream().filter(other -> !other.equals(id)).toList();
+            List<String> others = new ArrayList<>(members.keySet());
+            others.remove(id);
+            return others;
         }
 
         @Override
@@ -92,11 +95,11 @@ public final class SimGroup {
 
         @Override
         public void send(String to, Buffer message) {
-            Buffer sent = message.copy();
+
             network.mesh()
                     .send(id, to, () -> Optional.ofNullable(members.get(to)).ifPresent(other -> {
                         other.heardNanos.put(id, scheduler.nowNanos());
-                        other.consensus.receive(id, sent);
+                        other.consensus.receive(id, message);
                     }));
         }
 

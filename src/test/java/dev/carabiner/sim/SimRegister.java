@@ -32,6 +32,7 @@ public final class SimRegister {
     private Faults writeFaults = Faults.NONE;
     private boolean down;
     private long calls;
+    private long leaderWrites;
     private Optional<SimGroup> group = Optional.empty();
     /** Who asked for each value that is on its way to the group, and when. */
     private final Map<Buffer, Write> asked = new HashMap<>();
@@ -189,6 +190,11 @@ public final class SimRegister {
         return calls;
     }
 
+    /** The number of writes that members asked for as the leader. */
+    public long leaderWrites() {
+        return leaderWrites;
+    }
+
     /** All applied writes, oldest first. */
     public List<Write> writes() {
         return Collections.unmodifiableList(writes);
@@ -270,6 +276,12 @@ public final class SimRegister {
         public Future<Boolean> compareAndSet(@Nullable Buffer expected, Buffer next) {
             Duration asked = attempts.since(expected);
             return call(id, context, writeFaults, () -> apply(id, expected, next, asked), applied -> false);
+        }
+
+        @Override
+        public Future<Boolean> compareAndSetAsLeader(@Nullable Buffer expected, Buffer next) {
+            leaderWrites++;
+            return compareAndSet(expected, next);
         }
     }
 

@@ -2,16 +2,16 @@ package dev.carabiner.sim;
 
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
+import java.util.PriorityQueue;
 import java.util.Random;
-import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,12 +24,17 @@ public final class SimScheduler {
 
     private final long seed;
     private final Random random;
-    private final TreeMap<Long, Map<SimContext, Deque<Event>>> agenda = new TreeMap<>();
+    private final PriorityQueue<Later> agenda = new PriorityQueue<>();
+
+    /** The contexts with events that are due now. */
+    private final List<SimContext> ready = new ArrayList<>();
+
     private final Deque<Line> trace = new ArrayDeque<>();
     private final SimContext world;
     private long nowNanos;
     private Duration wallShift = Duration.ZERO;
     private long events;
+    private long scheduled;
     private long hash = 1125899906842597L;
     private @Nullable Consumer<String> listener;
 
@@ -38,6 +43,13 @@ public final class SimScheduler {
         @Override
         public String toString() {
             return String.format("%12.6f %s", atNanos / 1e9, text);
+        }
+    }
+
+    private record Later(long atNanos, long number, SimContext context, Event event) implements Comparable<Later> {
+        @Override
+        public int compareTo(Later other) {
+            return atNanos == other.atNanos ? Long.compare(number, other.number) : Long.compare(atNanos, other.atNanos);
         }
     }
 
@@ -125,27 +137,38 @@ public final class SimScheduler {
     }
 
     void put(SimContext context, long atNanos, Event event) {
-        agenda.computeIfAbsent(atNanos, at -> new LinkedHashMap<>())
-                .computeIfAbsent(context, of -> new ArrayDeque<>())
-                .addLast(event);
+        if (atNanos == nowNanos) {
+            makeDue(context, event);
+        } else {
+            agenda.add(new Later(atNanos, scheduled++, context, event));
+        }
+    }
+
+    private void makeDue(SimContext context, Event event) {
+        if (context.due.isEmpty()) {
+            ready.add(context);
+        }
+        context.due.addLast(event);
+    }
+
+    private boolean hasEventUntil(long nanos) {
+        return !ready.isEmpty() || (!agenda.isEmpty() && agenda.element().atNanos() <= nanos);
     }
 
     /** Runs the next event. @return false if there is none */
     public boolean step() {
-        Map.Entry<Long, Map<SimContext, Deque<Event>>> due = agenda.firstEntry();
-        if (due == null) {
+        if (!hasEventUntil(Long.MAX_VALUE)) {
             return false;
         }
-        Map.Entry<SimContext, Deque<Event>> next = pick(due.getValue());
-        SimContext context = next.getKey();
-        Event event = next.getValue().removeFirst();
-        if (next.getValue().isEmpty()) {
-            due.getValue().remove(context);
+        if (ready.isEmpty()) {
+            advance();
         }
-        if (due.getValue().isEmpty()) {
-            agenda.remove(due.getKey());
+        int picked = ready.size() == 1 ? 0 : random.nextInt(ready.size());
+        SimContext context = ready.get(picked);
+        Event event = context.due.removeFirst();
+        if (context.due.isEmpty()) {
+            ready.remove(picked);
         }
-        nowNanos = due.getKey();
         if (context.admits(event) && event.task != null) {
             events++;
             fold(context.name());
@@ -154,18 +177,20 @@ public final class SimScheduler {
         return true;
     }
 
-    private Map.Entry<SimContext, Deque<Event>> pick(Map<SimContext, Deque<Event>> ready) {
-        Iterator<Map.Entry<SimContext, Deque<Event>>> entries = ready.entrySet().iterator();
-        for (int skip = ready.size() == 1 ? 0 : random.nextInt(ready.size()); skip > 0; skip--) {
-            entries.next();
+    private void advance() {
+        nowNanos = agenda.element().atNanos();
+        while (!agenda.isEmpty() && agenda.element().atNanos() == nowNanos) {
+            Later next = agenda.remove();
+            makeDue(next.context(), next.event());
         }
-        return entries.next();
     }
 
     /** Runs all events of the next {@code span}. */
     public void runFor(Duration span) {
+        // Most timers are cancelled long before their time, and would slow the agenda down.
+        agenda.removeIf(later -> later.event().isCancelled());
         long end = nowNanos + span.toNanos();
-        while (!agenda.isEmpty() && agenda.firstKey() <= end) {
+        while (hasEventUntil(end)) {
             step();
         }
         nowNanos = end;
@@ -180,7 +205,7 @@ public final class SimScheduler {
     public Duration runUntil(String what, Duration bound, BooleanSupplier condition) {
         long start = nowNanos;
         while (!condition.getAsBoolean()) {
-            if (agenda.isEmpty() || agenda.firstKey() > start + bound.toNanos()) {
+            if (!hasEventUntil(start + bound.toNanos())) {
                 throw new AssertionError(what + ": not within " + bound + " of simulated time\n" + this);
             }
             step();
@@ -193,8 +218,9 @@ public final class SimScheduler {
      * the context was closed.
      */
     public long pending(SimContext context) {
-        return agenda.values().stream()
-                .flatMap(due -> due.getOrDefault(context, new ArrayDeque<>()).stream())
+        Stream<Event> later =
+                agenda.stream().filter(each -> each.context() == context).map(Later::event);
+        return Stream.concat(context.due.stream(), later)
                 .filter(event -> !event.isCancelled())
                 .count();
     }

@@ -43,7 +43,7 @@ public final class Access {
             case LOCK_GET, LOCK_CHECK -> List.of(onLock(Right.LOCK_READ, args));
             case LOCK_LIST ->
                 List.of(new Need(Right.LOCK_READ, ListArgs.parse(args).prefix()));
-            case LOCK_BREAK, MEMBERS_DRAIN -> List.of(new Need(Right.ADMIN, ""));
+            case LOCK_BREAK, MEMBERS_DRAIN, CLUSTER_BEGIN_ANEW -> List.of(new Need(Right.ADMIN, ""));
             // Clients of the ring need to know the members and their addresses. This reveals
             // nothing about locks.
             case RING_GET, RING_OWNER, RING_DIFF, MEMBERS_LIST, CLUSTER_GET -> List.of(new Need(Right.RING_READ, ""));

@@ -1,6 +1,8 @@
 package dev.carabiner.internal.binary;
 
+import dev.carabiner.internal.vertx.Buffers;
 import io.vertx.core.buffer.Buffer;
+import java.util.zip.Checksum;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +47,10 @@ public final class GrowingBytes {
     /** Returns the bytes, always as the same object. It must not be changed. */
     public Buffer toBuffer() {
         return value;
+    }
+
+    public void addTo(Checksum sum) {
+        sum.update(Buffers.view(value));
     }
 
     public int length() {

@@ -1,9 +1,11 @@
 package dev.carabiner.internal.cli;
 
 import io.vertx.core.json.JsonObject;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code carabiner cluster}: shows the state of the cluster. */
 @Command(
@@ -12,6 +14,17 @@ import picocli.CommandLine.Mixin;
         versionProvider = ManifestVersion.class,
         description = {"Shows the cluster, and the members that keep the locks.", ""})
 final class ClusterCommand implements Callable<Integer> {
+    @Option(
+            names = "--begin-anew",
+            paramLabel = "MEMBER",
+            description =
+                    "After a majority of the voters has ended: go on with the leases and counters that this voter knows."
+                            + " Their last changes may be missing.")
+    private Optional<String> survivor = Optional.empty();
+
+    @Option(names = "--reason", paramLabel = "R", description = "With --begin-anew: why, for the audit log.")
+    private Optional<String> reason = Optional.empty();
+
     @Mixin
     private AskFlags flags = new AskFlags();
 
@@ -23,6 +36,12 @@ final class ClusterCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        if (survivor.isPresent()) {
+            JsonObject args = new JsonObject().put("member", survivor.get());
+            reason.ifPresent(text -> args.put("reason", text));
+            return flags.ask(terminal, "cluster.beginAnew", args, answer -> terminal.out()
+                    .println("begun anew as group " + TextTable.printable(answer.getString("group"))));
+        }
         return flags.ask(terminal, "cluster.get", new JsonObject(), this::show);
     }
 

@@ -78,6 +78,12 @@ final class NodeCommand implements Callable<Integer> {
                             + " --join names three members or more, and else as many as there are.")
     private Optional<String> raft = Optional.empty();
 
+    @Option(
+            names = "--form",
+            description =
+                    "Form the cluster without waiting for all that --join names. Only for the first start, and for one member.")
+    private boolean form;
+
     @Option(names = "--zone", paramLabel = "Z", description = "What fails together with this member, such as a rack.")
     private Optional<String> zone = Optional.empty();
 
@@ -133,6 +139,9 @@ final class NodeCommand implements Callable<Integer> {
             flags.put("cluster.join", String.join(",", join));
         }
         raft.ifPresent(text -> flags.put("cluster.raft", text));
+        if (form) {
+            flags.put("cluster.form", "true");
+        }
         zone.ifPresent(text -> flags.put("zone", text));
         weight.ifPresent(text -> flags.put("weight", text));
         config.ifPresent(text -> flags.put("config", text));

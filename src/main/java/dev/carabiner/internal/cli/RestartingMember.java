@@ -151,6 +151,8 @@ final class RestartingMember {
         return options.with(Map.of(
                 "name",
                 member.name(),
+                "cluster.form",
+                "false",
                 "cluster.meshPort",
                 portOf(member.clusterAddress()),
                 "http.port",

@@ -37,10 +37,12 @@ public final class Consensus {
     private final QuorumLossPolicy quorumLoss;
     private final Joining joining;
     private final LeaderDuties duties;
+    private final StateTransfer transfer;
+    private final TokenFloor floor;
 
     private Optional<Seat> seat = Optional.empty();
     private Optional<String> leader = Optional.empty();
-    private Request request = Request.NONE;
+
     private Intent intent;
     private Optional<Promise<Void>> leaving = Optional.empty();
     private long begunNanos;
@@ -51,21 +53,6 @@ public final class Consensus {
     private boolean announcingLeave;
 
     private boolean closed;
-
-    /** A request for the registers of a generation, which can be large. */
-    private record Request(String to, Optional<Generation> generation, long sentNanos) {
-        private static final Duration TIMEOUT = Duration.ofSeconds(2);
-        static final Request NONE = new Request("", Optional.empty(), 0);
-
-        Request(String to, Generation generation, long sentNanos) {
-            this(to, Optional.of(generation), sentNanos);
-        }
-
-        /** Whether this member has to ask for the registers of a generation, or to ask again. */
-        boolean isDue(Generation next, long nowNanos) {
-            return generation.filter(next::equals).isEmpty() || isOver(TIMEOUT, sentNanos, nowNanos);
-        }
-    }
 
     /**
      * @param self the id of this life of the member
@@ -92,6 +79,8 @@ public final class Consensus {
         this.quorumLoss = new QuorumLossPolicy(self, plan, others);
         this.joining = new Joining(self, plan, contacts, others, environment.ticker(), this::send, this::found);
         this.duties = new LeaderDuties(self, plan, contacts, others, operations, this::send);
+        this.transfer = new StateTransfer(generations, contacts, environment, this::send);
+        this.floor = new TokenFloor(operations, contacts);
         bus.onClosed(this::closed);
         look();
     }
@@ -103,7 +92,7 @@ public final class Consensus {
 
     /** Returns one register. */
     public Register register(String name) {
-        return new VersionedRegister(name, operations, contacts::format);
+        return new VersionedRegister(name, operations, this::asLeader, contacts::format);
     }
 
     /**
@@ -123,9 +112,40 @@ public final class Consensus {
      * @param first the voter that should lead it
      */
     public Future<Answer> seal(List<String> voters, String first) {
+        return asLeader(new Operation.Seal(voters, first));
+    }
+
+    /** Appends an operation in the present term of this member. It is neither forwarded nor repeated. */
+    private Future<Answer> asLeader(Operation operation) {
         return isLeader()
-                ? operations.once(new Operation.Seal(voters, first))
+                ? operations.once(operation)
                 : Future.succeededFuture(new Answer.Refused(Answer.Reason.NO_LEADER));
+    }
+
+    /** Lets this member form its first group without others, unless it finds one. That group is parked until more come. */
+    public void formAlone() {
+        if (generation().isEmpty()) {
+            joining.formAlone();
+        }
+    }
+
+    /**
+     * Has a voter begin a new group with its registers, which may lack the last commits. That voter
+     * judges for itself too. {@link #generation} shows the outcome.
+     *
+     * @return why this member refuses; empty if it has asked the voter
+     */
+    public Optional<String> beginAnew(String voter) {
+        Optional<String> refusal = quorumLoss.refusalToBeginAnew(status(), voter);
+        if (refusal.isEmpty()) {
+            Generation present = generation().orElseThrow();
+            if (voter.equals(self)) {
+                seat.ifPresent(here -> goOnAlone(present, here.withTail(), true));
+            } else {
+                send(voter, new Packet.BeginAnew(present.group()));
+            }
+        }
+        return refusal;
     }
 
     /** Returns the latest generation that this member has reached; empty if it knows none. */
@@ -184,17 +204,28 @@ public final class Consensus {
             operations.answered(from, reply.id(), reply.answer());
         } else if (packet instanceof Packet.News news) {
             hear(from, news);
-        } else if (packet instanceof Packet.Ask ask) {
-            generations
-                    .start()
-                    .filter(start -> start.generation().group().equals(ask.group())
-                            && start.generation().number() >= ask.generation())
-                    .ifPresent(start -> send(from, start));
+        } else {
+            govern(from, packet);
+        }
+    }
+
+    /** Takes a packet that concerns who keeps the registers. */
+    private void govern(String from, Packet packet) {
+        if (packet instanceof Packet.Ask ask) {
+            transfer.asked(from, ask);
+        } else if (packet instanceof Packet.More more) {
+            transfer.asked(from, more);
+        } else if (packet instanceof Packet.Piece piece) {
+            transfer.received(from, piece).ifPresent(whole -> govern(from, whole));
         } else if (packet instanceof Packet.Start start) {
             if (generation().isPresent()
                     || joining.accepts(from, start.generation().group())) {
                 begin(start);
             }
+        } else if (packet instanceof Packet.BeginAnew anew) {
+            var unused = generation()
+                    .filter(present -> present.group().equals(anew.group()))
+                    .flatMap(present -> beginAnew(self));
         } else if (packet instanceof Packet.Ping ping) {
             send(from, new Packet.Pong(ping.number()));
         } else if (packet instanceof Packet.Pong pong) {
@@ -255,6 +286,7 @@ public final class Consensus {
     /** Ends this member's part in the generation before. */
     private void enter(Generation generation) {
         joining.joined();
+        transfer.reached(generation);
         seat.ifPresent(Seat::end);
         seat = Optional.empty();
         leader = Optional.empty();
@@ -270,11 +302,19 @@ public final class Consensus {
                 "registers: this member leaves {0}: {1}",
                 generation().map(Generation::toString).orElse("no group"),
                 reason);
+        Optional<Generation> left = generation();
+        Registers known = seat.map(Seat::now)
+                .or(() -> generations.start().map(Packet.Start::registers))
+                .orElseGet(Registers::new);
         seat.ifPresent(Seat::end);
         seat = Optional.empty();
         leader = Optional.empty();
         others.leaveGroup();
         generations.leave();
+        // Last, for it reads all values, and this member may be leaving for lack of memory.
+        left.ifPresent(last -> floor.left(
+                last.group(),
+                known.floorAbove(environment.tokens(), environment.ticker().wallMillis())));
     }
 
     private void hear(String from, Packet.News news) {
@@ -286,13 +326,15 @@ public final class Consensus {
         Intent intends = generations.isForeign(there) ? Intent.WATCHES : news.intent();
         others.liveness().heard(from, intends, !(news.unseated() && generations.isPresent(there)), now);
         if (generation().isEmpty()) {
-            if (generations.isLater(there) && joining.hears(news)) {
+            if (generations.isLater(there) && joining.hears(from, news)) {
                 reach(from, news);
             }
         } else if (generations.isForeign(there)) {
             meet(news);
         } else if (generations.hears(there, news.committed())) {
             reach(from, news);
+        } else if (isLeader() && generations.isPresent(there) && there.voters().contains(from)) {
+            duties.hears(from, news, now);
         } else if (generations.isPresent(there)
                 && seat.isEmpty()
                 && there.voters().contains(from)
@@ -314,9 +356,8 @@ public final class Consensus {
         // A seat is given up only for something that lasts.
         boolean needed = there.voters().contains(self) || (seat.isPresent() && !news.committed());
         if (!plan.strict() || !whole || needed) {
-            if (news.holds() && request.isDue(there, now())) {
-                request = new Request(from, there, now());
-                send(from, new Packet.Ask(there.group(), there.number()));
+            if (news.holds()) {
+                transfer.ask(from, there);
             }
         } else if (generations.follows(there)) {
             enter(there);
@@ -386,7 +427,7 @@ public final class Consensus {
     private Optional<String> carry(long id, Operation operation) {
         Optional<String> to = leader();
         Optional<Generation> generation = generation();
-        if (to.isEmpty() || generation.isEmpty()) {
+        if (to.isEmpty() || generation.isEmpty() || (floor.isDueIn(generation.get()) && !operation.isInternal())) {
             return Optional.empty();
         }
         if (seat.isPresent() && to.get().equals(self)) {
@@ -401,9 +442,7 @@ public final class Consensus {
     }
 
     private void closed(String peer) {
-        if (request.to().equals(peer)) {
-            request = Request.NONE;
-        }
+        transfer.closed(peer);
         joining.closed(peer);
         others.isNotFresh(peer);
         others.liveness().closed(peer, now());
@@ -419,12 +458,16 @@ public final class Consensus {
         Timers.Timer unused = environment.timers().within(LOOK_INTERVAL, this::look);
         long now = now();
         others.liveness().heard(self, intent, true, now);
-        others.look(generation().map(present -> present.members().toList()).orElse(List.of()), now);
-        generation().stream()
-                .flatMap(Generation::members)
-                .filter(id -> !id.equals(self))
-                .forEach(contacts::meet);
+        List<String> voters =
+                generation().map(present -> present.members().toList()).orElse(List.of());
+        others.look(voters, now);
+        for (String id : voters) {
+            if (!id.equals(self)) {
+                contacts.meet(id);
+            }
+        }
         generation().ifPresentOrElse(present -> watch(present, now), () -> joining.look(intent, generations));
+        generation().ifPresent(floor::look);
         lead(now);
         announce();
         leaving.flatMap(left -> generation()).ifPresent(this::announceLeave);
@@ -443,10 +486,12 @@ public final class Consensus {
             case HAS_NOT_BEGUN -> leaveGroup("it has not begun");
             case HAS_ENDED -> leaveGroup("its voters have ended");
             case GOES_ON_ALONE ->
-                goOnAlone(present, seat.map(Seat::withTail).orElseGet(() -> generations
-                        .start()
-                        .orElseThrow()
-                        .registers()));
+                goOnAlone(
+                        present,
+                        seat.map(Seat::withTail)
+                                .orElseGet(
+                                        () -> generations.start().orElseThrow().registers()),
+                        false);
         }
     }
 
@@ -456,15 +501,26 @@ public final class Consensus {
     }
 
     /**
-     * Begins a new group with these registers of the present one, for all other voters have ended,
-     * or have been silent for long. What they alone had committed is lost.
+     * Begins a new group with these registers of the present one. What only the other voters had
+     * committed is lost.
+     *
+     * @param forced whether an operator wants it, although commits are likely to be missing
      */
-    private void goOnAlone(Generation present, Registers registers) {
+    private void goOnAlone(Generation present, Registers registers, boolean forced) {
         long wallMillis = Math.max(environment.ticker().wallMillis(), present.millis() + 1);
-        leaveGroup("all other voters are gone; this member goes on alone");
+        leaveGroup(
+                forced
+                        ? "an operator has this member begin anew with what it knows"
+                        : "all other voters are gone; this member goes on alone");
         Generation first = Generation.first(wallMillis, self, List.of(self));
+        Registers raised = registers.copy();
+        raised.raise(
+                Version.NONE,
+                environment.tokens(),
+                Math.max(floor.take(), raised.floorAbove(environment.tokens(), wallMillis)),
+                forced);
         // The others may have known another value under the same version.
-        begin(new Packet.Start(first, self, registers.renewed(first)));
+        begin(new Packet.Start(first, self, raised.renewed(first)));
     }
 
     private void lead(long now) {
@@ -531,12 +587,18 @@ public final class Consensus {
                     leader().orElse(""),
                     intent,
                     generations.isVoter() && seat.isEmpty(),
-                    generations.start().isPresent());
+                    generations.start().isPresent(),
+                    others.liveness().countHere());
             // Voters tell all others, and those tell the voters that they are here.
             boolean all = seat.isPresent() || !generations.hasCommitted();
             Collection<String> to =
                     all ? contacts.connected() : present.members().toList();
-            to.stream().filter(id -> !id.equals(self)).forEach(id -> send(id, news));
+            Buffer bytes = PacketCodec.encode(news, contacts.format());
+            for (String id : to) {
+                if (!id.equals(self)) {
+                    bus.send(id, bytes);
+                }
+            }
         });
     }
 
@@ -596,6 +658,11 @@ public final class Consensus {
             } else {
                 begin(new Packet.Start(generation.after(seal), seal.first(), registers));
             }
+        }
+
+        @Override
+        public void failed(Throwable cause) {
+            leaveGroup("it could not apply an entry: " + cause);
         }
 
         @Override

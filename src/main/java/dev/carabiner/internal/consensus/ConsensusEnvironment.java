@@ -2,6 +2,8 @@ package dev.carabiner.internal.consensus;
 
 import dev.carabiner.internal.cluster.ports.Ticker;
 import dev.carabiner.internal.cluster.ports.Timers;
+import java.time.Duration;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -10,9 +12,22 @@ import java.util.random.RandomGenerator;
  * @param timers of the context of the member
  * @param random for the time-outs of elections
  * @param listener hears what is applied
+ * @param timeout how long a member may be silent now; longer on machines that stall
  */
 public record ConsensusEnvironment(
-        Timers timers, Ticker ticker, RandomGenerator random, LogLimits logLimits, ConsensusListener listener) {
+        Timers timers,
+        Ticker ticker,
+        RandomGenerator random,
+        LogLimits logLimits,
+        ConsensusListener listener,
+        Tokens tokens,
+        Supplier<Duration> timeout) {
+    /** For registers without tokens, with the shortest time-out. */
+    public ConsensusEnvironment(
+            Timers timers, Ticker ticker, RandomGenerator random, LogLimits logLimits, ConsensusListener listener) {
+        this(timers, ticker, random, logLimits, listener, Tokens.NONE, () -> Seat.TIMEOUT);
+    }
+
     public ConsensusEnvironment(Timers timers, Ticker ticker, RandomGenerator random, LogLimits logLimits) {
         this(timers, ticker, random, logLimits, ConsensusListener.NONE);
     }

@@ -2,6 +2,7 @@ package dev.carabiner.internal.consensus;
 
 import dev.carabiner.internal.binary.Format;
 import java.util.Collection;
+import java.util.Optional;
 
 /** What a member knows of the others from its connections. A port. */
 public interface Contacts {
@@ -37,4 +38,7 @@ public interface Contacts {
 
     /** Whether a member is at one of these addresses. */
     boolean isFounder(String id);
+
+    /** Returns where this member or a connected one runs; empty for any other. */
+    Optional<Location> locationOf(String id);
 }

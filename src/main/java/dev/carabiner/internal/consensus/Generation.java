@@ -2,7 +2,6 @@ package dev.carabiner.internal.consensus;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -16,13 +15,13 @@ import java.util.stream.Stream;
 public record Generation(String group, long number, List<String> voters) {
     private static final String VACANT = "vacant-";
     private static final int FOUNDER_BITS = 16;
-    private static final Pattern GROUP = Pattern.compile("\\d{1,18}/.+");
+    private static final int BIRTH_DIGITS_LIMIT = 18;
 
     public Generation {
         if (voters.size() % 2 == 0) {
             throw new IllegalArgumentException("voters: " + voters.size() + " (expected: an odd number)");
         }
-        if (!GROUP.matcher(group).matches()) {
+        if (birth(group) < 0) {
             throw new IllegalArgumentException("group: " + group + " (expected: the time of its begin, and a member)");
         }
         voters = List.copyOf(voters);
@@ -59,9 +58,14 @@ public record Generation(String group, long number, List<String> voters) {
         return new Generation(group, number + 1, seal.voters());
     }
 
+    /** Whether this is that generation, or a later one of its group. */
+    boolean isAtLeast(String otherGroup, long otherNumber) {
+        return group.equals(otherGroup) && number >= otherNumber;
+    }
+
     /** Whether this generation was formed from nothing. */
     boolean isFirst() {
-        return group.startsWith(number + "/");
+        return birth() == number;
     }
 
     public int majority() {
@@ -97,7 +101,24 @@ public record Generation(String group, long number, List<String> voters) {
     }
 
     private long birth() {
-        return Long.parseLong(group.substring(0, group.indexOf('/')));
+        return birth(group);
+    }
+
+    /** Returns the number with which the id of a group begins; -1 if it is no such id. */
+    private static long birth(String group) {
+        int slash = group.indexOf('/');
+        if (slash < 1 || slash > BIRTH_DIGITS_LIMIT || slash == group.length() - 1) {
+            return -1;
+        }
+        long birth = 0;
+        for (int at = 0; at < slash; at++) {
+            char digit = group.charAt(at);
+            if (digit < '0' || digit > '9') {
+                return -1;
+            }
+            birth = birth * 10 + (digit - '0');
+        }
+        return birth;
     }
 
     @Override

@@ -1,7 +1,5 @@
 package dev.carabiner.internal.consensus;
 
-import java.util.stream.Stream;
-
 /** What a member has in mind, as it tells the others. */
 enum Intent {
     /** It stays, and may vote. */
@@ -27,9 +25,11 @@ enum Intent {
     }
 
     static Intent of(int code) {
-        return Stream.of(values())
-                .filter(intent -> intent.code == code)
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("intent: " + code + " (expected: 0 to 3)"));
+        for (Intent intent : values()) {
+            if (intent.code == code) {
+                return intent;
+            }
+        }
+        throw new IllegalArgumentException("intent: " + code + " (expected: 0 to 3)");
     }
 }

@@ -28,6 +28,9 @@ final class Joining {
     private final Forming.PacketSender sender;
     private final Consumer<Generation> founder;
     private final Forming forming;
+
+    /** Whether an operator has told this member to form the first group without others. */
+    private boolean formsAlone;
     /** The generation whose registers this member has asked for. */
     private Optional<Generation> asked = Optional.empty();
     /** When this member last heard of a group that it may join. */
@@ -59,8 +62,11 @@ final class Joining {
             // A voter that knows of no group has lost its seat, and needs a new one.
             boolean unseated =
                     present.filter(known -> known.voters().contains(from)).isPresent();
+            // It has been given one, and another seal would only restart its download.
+            boolean loading = present.filter(known -> known.isAtLeast(fresh.left(), fresh.reached() + 1))
+                    .isPresent();
             // Others may vote once they know of this group.
-            others.liveness().heard(from, unseated ? Intent.STAYS : Intent.WATCHES, !unseated, now);
+            others.liveness().heard(from, unseated ? Intent.STAYS : Intent.WATCHES, !unseated || loading, now);
             present.filter(known -> known.group().equals(fresh.left()) && known.number() <= fresh.reached())
                     .ifPresent(known -> others.isElsewhere(from, true));
             fresh.others().stream().filter(id -> !id.equals(self)).forEach(contacts::meet);
@@ -79,10 +85,18 @@ final class Joining {
     }
 
     /** Takes note of a group of others. Returns whether this member can join it now. */
-    boolean hears(Packet.News news) {
+    boolean hears(String from, Packet.News news) {
         Generation there = news.generation();
         boolean mayComeToNothing = !news.committed() && there.isFirst();
-        if (mayComeToNothing || (news.leader().isEmpty() && others.isLost(there))) {
+        if (mayComeToNothing) {
+            return false;
+        }
+        if (news.leader().isEmpty() && others.isLost(there)) {
+            // A new, empty group would end the last copy of the registers. That is for an operator to decide.
+            if (plan.strict() && there.voters().contains(from) && !news.unseated()) {
+                newsNanos = Optional.of(ticker.nanoTime());
+                forming.giveUp();
+            }
             return false;
         }
         newsNanos = Optional.of(ticker.nanoTime());
@@ -117,7 +131,7 @@ final class Joining {
         int founders = contacts.founders();
         Predicate<String> isFounder = id -> founders == 0 || contacts.isFounder(id);
         Collection<String> connected = contacts.connected();
-        boolean founds = intent == Intent.STAYS && isFounder.test(self) && !hasNews();
+        boolean founds = intent == Intent.STAYS && (formsAlone || isFounder.test(self)) && !hasNews();
         if (founds) {
             form(founders, connected, isFounder);
         }
@@ -135,20 +149,26 @@ final class Joining {
                 .filter(id -> connected.contains(id) && isFounder.test(id))
                 .toList();
         // A member that begins alone must be sure that none of the others knows of a group.
-        boolean sure =
-                contacts.hasSearched() && (plan.strict() || others.fresh().containsAll(connected));
+        boolean alone = formsAlone || !plan.strict();
+        boolean sure = contacts.hasSearched() && (!alone || others.fresh().containsAll(connected));
         forming.look(
-                partners,
-                plan.founding(founders),
-                plan.strict() ? plan.seats() : 1,
+                formsAlone ? List.of() : partners,
+                alone ? 1 : plan.founding(founders),
+                alone ? 1 : plan.seats(),
                 sure,
                 ticker.nanoTime(),
                 ticker.wallMillis());
         forming.alone().ifPresent(founder);
     }
 
+    /** Lets this member form a group without others, unless it joins one first. */
+    void formAlone() {
+        formsAlone = true;
+    }
+
     /** This member has joined a group. */
     void joined() {
+        formsAlone = false;
         forming.joined();
         asked = Optional.empty();
     }

@@ -8,7 +8,8 @@ import java.util.stream.Collectors;
 
 /**
  * What the leader does besides carrying out operations: it has a new generation begin if voters
- * have to be replaced, and forgets the counters' callers that are gone.
+ * have to be replaced or another one should lead, and
+ * forgets the counters' callers that are gone.
  */
 final class LeaderDuties {
     /** How long a leader keeps the results of counters for a member that is not here. */
@@ -22,6 +23,7 @@ final class LeaderDuties {
     private final OtherMembers others;
     private final PendingOperations operations;
     private final LivenessCheck livenessCheck;
+    private final LeaderPlacement placement = new LeaderPlacement();
     private long forgotNanos;
 
     LeaderDuties(
@@ -56,6 +58,15 @@ final class LeaderDuties {
         if (nowNanos - forgotNanos >= SESSION_TIMEOUT.toNanos()) {
             forgotNanos = nowNanos;
             forget(seat.now().counting());
+        }
+    }
+
+    /** Takes news of another voter of the present generation. Call this while this member leads. */
+    void hears(String voter, Packet.News news, long nowNanos) {
+        boolean follows = news.intent() == Intent.STAYS && !news.unseated();
+        if (placement.shouldLead(
+                voter, follows && news.hears() > others.liveness().countHere(), nowNanos)) {
+            var unused = operations.once(new Operation.Seal(news.generation().voters(), voter));
         }
     }
 

@@ -23,6 +23,11 @@ public record LogLimits(int entries, long bytes, int pending) {
         return index >= 2L * entries || written >= 2 * bytes;
     }
 
+    /** Returns how many bytes of registers one packet hands over: 1 MiB by default. */
+    int piece() {
+        return (int) Math.max(1, bytes / 32);
+    }
+
     /** MicroRaft's own snapshots are not used, so this is more than a log can hold. */
     int snapshot() {
         return 2 * entries + 2 * pending + 1;

@@ -21,6 +21,7 @@ final class MemberLiveness {
     private static final class Entry {
         private long heardNanos;
         private Intent intent = Intent.STAYS;
+        private Location location = Location.UNKNOWN;
         /** Whether the member is here, and since when it is so or not. */
         private boolean here;
 
@@ -92,6 +93,20 @@ final class MemberLiveness {
                         && nowNanos - entry.getValue().sinceNanos > FORGET_DELAY.toNanos());
     }
 
+    /** Notes where members run, so that it is still known when they are gone. */
+    void locate(Contacts contacts) {
+        members.forEach((id, entry) -> entry.location = contacts.locationOf(id).orElse(entry.location));
+    }
+
+    /** Returns how many members are here. */
+    int countHere() {
+        int here = 0;
+        for (Entry entry : members.values()) {
+            here += entry.here ? 1 : 0;
+        }
+        return here;
+    }
+
     /** Gives these members time to take their seats in a new generation. */
     void begins(Collection<String> voters, long nowNanos) {
         members.forEach((id, entry) -> {
@@ -115,7 +130,8 @@ final class MemberLiveness {
                         each.getValue().here,
                         Duration.ofNanos(nowNanos - each.getValue().sinceNanos),
                         each.getValue().intent,
-                        Duration.ofNanos(nowNanos - each.getValue().seatedNanos)))
+                        Duration.ofNanos(nowNanos - each.getValue().seatedNanos),
+                        each.getValue().location))
                 .toList();
     }
 

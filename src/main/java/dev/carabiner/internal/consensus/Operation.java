@@ -58,6 +58,9 @@ public sealed interface Operation {
      */
     record Requested(int voter, long call, Operation operation) implements Operation {}
 
+    /** Lets all registers issue only tokens above a floor: see {@link TokenFloor}. */
+    record Raise(long floor) implements Operation {}
+
     /** Does nothing. A leader begins its term with it. */
     record Begin() implements Operation {}
 
@@ -68,7 +71,7 @@ public sealed interface Operation {
 
     /** Whether the operation concerns the group alone, and tells no caller anything. */
     default boolean isInternal() {
-        return this instanceof Seal || this instanceof Forget;
+        return this instanceof Seal || this instanceof Forget || this instanceof Raise;
     }
 
     /** Whether it does no harm to send the operation again when its outcome is not known. */

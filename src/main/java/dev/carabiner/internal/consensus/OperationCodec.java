@@ -9,6 +9,9 @@ final class OperationCodec {
     /** Since this format, an entry names the voter that asked for it. */
     static final int FIRST_WITH_REQUESTERS = 3;
 
+    /** Since this format, there is {@link Operation.Raise}. */
+    static final int FIRST_WITH_FLOORS = 3;
+
     private static final int BEGIN = 0;
     private static final int WRITE = 1;
     private static final int READ = 2;
@@ -18,6 +21,7 @@ final class OperationCodec {
     private static final int REQUESTED = 6;
     private static final int EXTEND = 7;
     private static final int READ_IF_CHANGED = 8;
+    private static final int RAISE = 9;
 
     private OperationCodec() {}
 
@@ -38,6 +42,8 @@ final class OperationCodec {
             out.text(count.member()).number(count.number()).number(count.open());
         } else if (operation instanceof Operation.Forget forget) {
             out.tag(FORGET).text(forget.member());
+        } else if (operation instanceof Operation.Raise raise) {
+            out.tag(RAISE).number(raise.floor());
         } else if (operation instanceof Operation.Requested requested) {
             if (out.format() >= FIRST_WITH_REQUESTERS) { // Older members wait for the answer of the leader.
                 out.tag(REQUESTED).tag(requested.voter()).number(requested.call());
@@ -70,8 +76,9 @@ final class OperationCodec {
             case READ_IF_CHANGED -> new Operation.Read(in.text(), version(in));
             case SEAL -> new Operation.Seal(in.list(BinaryReader::text), in.text());
             case COUNT -> count(in);
+            case RAISE -> new Operation.Raise(in.number());
             case FORGET -> new Operation.Forget(in.text());
-            default -> throw new IllegalArgumentException("operation of kind " + kind + " (expected: 0 to 8)");
+            default -> throw new IllegalArgumentException("operation of kind " + kind + " (expected: 0 to 9)");
         };
     }
 

@@ -87,6 +87,7 @@ final class OtherMembers {
     /** @param voters of the present generation */
     void look(List<String> voters, long nowNanos) {
         liveness.look(voters, nowNanos);
+        liveness.locate(contacts);
         long silence = MemberLiveness.SILENCE_TIMEOUT.toNanos();
         fresh.values().removeIf(each -> nowNanos - each.heardNanos() >= silence);
     }

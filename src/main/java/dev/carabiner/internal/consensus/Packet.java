@@ -2,6 +2,7 @@ package dev.carabiner.internal.consensus;
 
 import io.microraft.model.message.RaftMessage;
 import java.util.List;
+import java.util.Optional;
 
 /** What members tell each other for the registers. */
 sealed interface Packet {
@@ -18,8 +19,16 @@ sealed interface Packet {
      * @param leader as far as the sender knows it; empty if there is none
      * @param unseated whether the sender should have a seat in it, and has none
      * @param holds whether it has the registers with which the generation began
+     * @param hears how many members it hears, itself included; 0 if it does not say
      */
-    record News(Generation generation, boolean committed, String leader, Intent intent, boolean unseated, boolean holds)
+    record News(
+            Generation generation,
+            boolean committed,
+            String leader,
+            Intent intent,
+            boolean unseated,
+            boolean holds,
+            int hears)
             implements Packet {}
 
     /** The sender has heard of a generation, and asks for the registers with which it begins. */
@@ -27,6 +36,19 @@ sealed interface Packet {
 
     /** The registers with which a generation begins. */
     record Start(Generation generation, String first, Registers registers) implements Packet {}
+
+    /**
+     * One of the pieces of a {@link Start} that is too large for one packet.
+     *
+     * @param digest of all registers; only the last piece has it
+     */
+    record Piece(Start part, int index, Optional<Long> digest) implements Packet {}
+
+    /** The sender asks for the next piece. */
+    record More(Generation generation, int index) implements Packet {}
+
+    /** An operator wants the receiver to begin a new group with what it knows of this one. */
+    record BeginAnew(String group) implements Packet {}
 
     /**
      * The sender knows of no group.

@@ -7,6 +7,9 @@ import java.util.stream.Stream;
 
 /** Writes and reads packets. */
 final class PacketCodec {
+    /** Since this format, there are the kinds from 16 on, and news say how many members are heard. */
+    static final int FIRST_WITH_PIECES = 3;
+
     private static final int RAFT = 1;
     private static final int SILENCE = 2;
     private static final int NEWS = 3;
@@ -22,6 +25,9 @@ final class PacketCodec {
     private static final int TAKEN = 13;
     private static final int PING = 14;
     private static final int PONG = 15;
+    private static final int PIECE = 16;
+    private static final int MORE = 17;
+    private static final int BEGIN_ANEW = 18;
 
     private static final int APPLIED = 1;
     private static final int UNKNOWN = 2;
@@ -37,14 +43,17 @@ final class PacketCodec {
         } else if (packet instanceof Packet.Silence silence) {
             out.tag(SILENCE).text(silence.group()).number(silence.generation());
         } else if (packet instanceof Packet.News news) {
-            write(out.tag(NEWS), news.generation());
-            out.flag(news.committed()).text(news.leader()).tag(news.intent().code());
-            out.flag(news.unseated()).flag(news.holds());
+            write(out.tag(NEWS), news);
         } else if (packet instanceof Packet.Ask ask) {
             out.tag(ASK).text(ask.group()).number(ask.generation());
         } else if (packet instanceof Packet.Start start) {
-            write(out.tag(START), start.generation());
-            start.registers().write(out.text(start.first()));
+            write(out.tag(START), start);
+        } else if (packet instanceof Packet.Piece piece) {
+            write(out.tag(PIECE), piece.part());
+            out.number(piece.index()).optional(piece.digest(), BinaryWriter::number);
+        } else if (packet instanceof Packet.More more) {
+            write(out.tag(MORE), more.generation());
+            out.number(more.index());
         } else if (packet instanceof Packet.Call call) {
             out.tag(CALL).number(call.id()).text(call.group()).number(call.generation());
             OperationCodec.write(out, call.operation());
@@ -74,6 +83,8 @@ final class PacketCodec {
             out.tag(PROPOSAL).number(proposal.number()).text(proposal.group());
         } else if (packet instanceof Packet.Taken taken) {
             out.tag(TAKEN).text(taken.group());
+        } else if (packet instanceof Packet.BeginAnew anew) {
+            out.tag(BEGIN_ANEW).text(anew.group());
         } else {
             throw new IllegalArgumentException("packet: " + packet + " (expected: one that has a kind)");
         }
@@ -96,11 +107,12 @@ final class PacketCodec {
                         yield new Packet.Raft(group, in.number(), RaftMessages.read(in, group, new Voter(from)));
                     }
                     case SILENCE -> new Packet.Silence(in.text(), in.number());
-                    case NEWS ->
-                        new Packet.News(
-                                generation(in), in.flag(), in.text(), Intent.of(in.tag()), in.flag(), in.flag());
+                    case NEWS -> news(in);
                     case ASK -> new Packet.Ask(in.text(), in.number());
-                    case START -> new Packet.Start(generation(in), in.text(), Registers.read(in));
+                    case START -> start(in);
+                    case PIECE -> new Packet.Piece(start(in), in.smallNumber(), in.optional(BinaryReader::number));
+                    case MORE -> new Packet.More(generation(in), in.smallNumber());
+                    case BEGIN_ANEW -> new Packet.BeginAnew(in.text());
                     case CALL -> new Packet.Call(in.number(), in.text(), in.number(), OperationCodec.read(in));
                     case REPLY -> new Packet.Reply(in.number(), answer(in));
                     case FRESH ->
@@ -113,10 +125,39 @@ final class PacketCodec {
                     case TAKEN -> new Packet.Taken(in.text());
                     case PING -> new Packet.Ping(in.number());
                     case PONG -> new Packet.Pong(in.number());
-                    default -> throw new IllegalArgumentException("packet of kind " + kind + " (expected: 1 to 15)");
+                    default -> throw new IllegalArgumentException("packet of kind " + kind + " (expected: 1 to 18)");
                 };
         in.end();
         return packet;
+    }
+
+    private static void write(BinaryWriter out, Packet.News news) {
+        write(out, news.generation());
+        out.flag(news.committed()).text(news.leader()).tag(news.intent().code());
+        out.flag(news.unseated()).flag(news.holds());
+        if (out.format() >= FIRST_WITH_PIECES) {
+            out.number(news.hears());
+        }
+    }
+
+    private static Packet.News news(BinaryReader in) {
+        return new Packet.News(
+                generation(in),
+                in.flag(),
+                in.text(),
+                Intent.of(in.tag()),
+                in.flag(),
+                in.flag(),
+                in.format() >= FIRST_WITH_PIECES ? in.smallNumber() : 0);
+    }
+
+    private static void write(BinaryWriter out, Packet.Start start) {
+        write(out, start.generation());
+        start.registers().write(out.text(start.first()));
+    }
+
+    private static Packet.Start start(BinaryReader in) {
+        return new Packet.Start(generation(in), in.text(), Registers.read(in));
     }
 
     private static void write(BinaryWriter out, Generation generation) {

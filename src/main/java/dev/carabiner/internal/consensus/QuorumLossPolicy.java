@@ -61,7 +61,9 @@ final class QuorumLossPolicy {
 
     Decision decide(View view) {
         Generation present = view.present();
-        long unseated = present.members().filter(id -> isUnseated(view, id)).count();
+        long unseated = present.isFirst()
+                ? present.members().filter(id -> isUnseated(view, id)).count()
+                : 0;
         boolean unbegun = view.seat().filter(here -> !here.mayHaveServed()).isPresent()
                 && view.nowNanos() - view.begunNanos() >= FOUNDING_TIMEOUT.toNanos();
         if (unbegun || unseated >= present.majority()) {
@@ -83,6 +85,23 @@ final class QuorumLossPolicy {
         long gone = others.count(present, isDead.or(others::isGone));
         boolean over = gone == rest || (gone >= present.majority() && view.isLeaderless(DEATH_TIMEOUT));
         return !seated && over ? Decision.HAS_ENDED : Decision.STAYS;
+    }
+
+    /** Returns why an operator may not begin anew from the registers of this voter; empty if the operator may. */
+    Optional<String> refusalToBeginAnew(ConsensusStatus status, String voter) {
+        if (status.leader().isPresent()) {
+            return Optional.of("the voters have a leader (expected: that a majority of them has ended)");
+        }
+        // A refused connection is no proof here: behind a firewall, the others would go on too.
+        if (status.generation()
+                .filter(present -> others.count(present, others::isReplaced) >= present.majority())
+                .isEmpty()) {
+            return Optional.of(
+                    "the missing voters may still run (expected: proof that a majority has ended; start those members again at their addresses)");
+        }
+        return status.present().contains(voter)
+                ? Optional.empty()
+                : Optional.of("that voter does not answer (expected: one that still runs)");
     }
 
     private boolean isUnseated(View view, String id) {

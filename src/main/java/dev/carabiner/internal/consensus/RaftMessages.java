@@ -45,7 +45,7 @@ final class RaftMessages {
             out.number(append.getCommitIndex()).number(append.getFlowControlSequenceNumber());
             int bytes = 0;
             for (LogEntry entry : append.getLogEntries()) {
-                bytes += OperationCodec.bytes((Operation) entry.getOperation());
+                bytes += SeatEntry.bytes(entry);
             }
             out.reserve(bytes);
             out.list(append.getLogEntries(), (to, entry) -> {
@@ -137,7 +137,7 @@ final class RaftMessages {
         int bytes = 0;
         List<LogEntry> fitting = new ArrayList<>();
         for (LogEntry entry : append.getLogEntries()) {
-            bytes += OperationCodec.bytes((Operation) entry.getOperation());
+            bytes += SeatEntry.bytes(entry);
             if (bytes > maxBytes && !fitting.isEmpty()) {
                 break;
             }

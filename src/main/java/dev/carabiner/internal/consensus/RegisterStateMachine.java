@@ -8,32 +8,42 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The registers in the course of one generation, until it is sealed. Never throws: MicroRaft would
- * log a failure and go on, perhaps on one member only.
+ * The registers in the course of one generation, until it is sealed. If it fails, it applies
+ * nothing more, and the seat ends: MicroRaft would log the failure and go on, on one member only.
  */
 final class RegisterStateMachine implements StateMachine {
     private final Generation generation;
     private final Registers registers;
     private final LogLimits logLimits;
+    private final Tokens tokens;
     private final Consumer<Event> listener;
     private final Log log;
     private Optional<Operation.Seal> seal = Optional.empty();
     private long lastApplied;
     private long written;
+    private Optional<Throwable> failure = Optional.empty();
 
     enum Event {
         /** The first entry of the generation was applied. */
         FIRST,
-        /** The log has become long. */
+        /** The log should end. */
         FULL,
-        SEALED
+        SEALED,
+        /** The registers may differ from those of the other voters. */
+        FAILED
     }
 
     RegisterStateMachine(
-            Generation generation, Registers start, LogLimits logLimits, Consumer<Event> listener, Log log) {
+            Generation generation,
+            Registers start,
+            LogLimits logLimits,
+            Tokens tokens,
+            Consumer<Event> listener,
+            Log log) {
         this.generation = generation;
         this.registers = start.copy();
         this.logLimits = logLimits;
+        this.tokens = tokens;
         this.listener = listener;
         this.log = log;
     }
@@ -48,7 +58,16 @@ final class RegisterStateMachine implements StateMachine {
     public Answer runOperation(long index, Object entry) {
         Operation operation = ((Operation) entry).plain();
         Version at = new Version(generation.number(), index);
-        Answer answer = answer(at, operation);
+        if (failure.isPresent()) {
+            return new Answer.Unknown();
+        }
+        Answer answer;
+        try {
+            answer = answer(at, operation);
+        } catch (RuntimeException | Error thrown) { // Such as an OutOfMemoryError.
+            fail(thrown);
+            return new Answer.Unknown();
+        }
         log.applied(at, (Operation) entry, answer);
         return answer;
     }
@@ -68,10 +87,29 @@ final class RegisterStateMachine implements StateMachine {
         } else if (logLimits.isOver(index, written)) {
             close(new Operation.Seal(generation.voters(), ""));
             return new Answer.Refused(Answer.Reason.SEALED);
-        } else if (logLimits.isFull(index, written)) {
+        } else if (logLimits.isFull(index, written) || operation instanceof Operation.Raise) {
+            // An older voter that was away cannot read a raise. The next generation hands it the result.
+
             listener.accept(Event.FULL);
         }
-        return registers.apply(at, operation);
+        return apply(registers, at, operation);
+    }
+
+    private Answer apply(Registers target, Version at, Operation operation) {
+        if (operation instanceof Operation.Raise raise) {
+            target.raise(at, tokens, raise.floor(), false);
+        }
+        return target.apply(at, operation);
+    }
+
+    private void fail(Throwable cause) {
+        failure = Optional.of(cause);
+        listener.accept(Event.FAILED);
+    }
+
+    /** Returns why it has failed, once it has. */
+    Throwable failure() {
+        return failure.orElseThrow();
     }
 
     private void close(Operation.Seal last) {
@@ -99,7 +137,8 @@ final class RegisterStateMachine implements StateMachine {
             if (entry.getValue() instanceof Operation.Seal) {
                 return all;
             }
-            Answer unused = all.apply(
+            Answer unused = apply(
+                    all,
                     new Version(generation.number(), entry.getKey()),
                     entry.getValue().plain());
         }
@@ -117,11 +156,18 @@ final class RegisterStateMachine implements StateMachine {
 
     @Override
     public void takeSnapshot(long index, Consumer<Object> chunks) {
-        throw new IllegalStateException("snapshot at " + index + " (expected: a seal before)");
+        throw refuseSnapshot(index);
     }
 
     @Override
     public void installSnapshot(long index, List<Object> chunks) {
-        throw new IllegalStateException("snapshot at " + index + " (expected: none)");
+        throw refuseSnapshot(index);
+    }
+
+    private IllegalStateException refuseSnapshot(long index) {
+        IllegalStateException refusal =
+                new IllegalStateException("snapshot at " + index + " (expected: a seal before)");
+        fail(refusal);
+        return refusal;
     }
 }

@@ -4,17 +4,23 @@ import dev.carabiner.internal.binary.BinaryReader;
 import dev.carabiner.internal.binary.BinaryWriter;
 import dev.carabiner.internal.binary.GrowingBytes;
 import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /** The values of all registers, at one place of the history. */
 final class Registers {
+    /** The register with the last floor to which the others were raised. */
+    private static final String FLOOR = "floor";
+
     private static final GrowingBytes NOTHING = GrowingBytes.of(Buffer.buffer());
 
     private final Map<String, Entry> entries = new HashMap<>();
@@ -90,6 +96,75 @@ final class Registers {
                 .forEach((name, entry) ->
                         copy.entries.put(name, new Entry(new Version(generation.number(), index[0]--), entry.value())));
         return copy;
+    }
+
+    /** Returns a floor above all tokens that these registers can have issued. */
+    long floorAbove(Tokens tokens, long wallMillis) {
+        Map<String, Buffer> values = new HashMap<>();
+        entries.forEach((name, entry) -> values.put(name, entry.value().toBuffer()));
+        return tokens.floorAbove(values, wallMillis);
+    }
+
+    /** Writes each register that could issue a token at or below the floor. */
+    void raise(Version at, Tokens tokens, long floor, boolean incomplete) {
+        Entry last = entries.get(FLOOR);
+        if (!incomplete && last != null && last.value().toBuffer().getLong(0) >= floor) {
+            return; // Each member of a group that has ended asks, and reading all values takes long.
+        }
+        entries.put(FLOOR, new Entry(at, GrowingBytes.of(Buffer.buffer().appendLong(floor))));
+        entries.replaceAll((name, entry) -> tokens.raise(name, entry.value().toBuffer(), floor, incomplete)
+                .map(value -> new Entry(at, GrowingBytes.of(value)))
+                .orElse(entry));
+    }
+
+    /** Cuts the values into pieces of this size, without a copy. The last piece has the counters. */
+    List<Registers> pieces(int bytes) {
+        List<Registers> pieces = new ArrayList<>();
+        Registers piece = new Registers();
+        int room = bytes;
+        for (Map.Entry<String, Entry> entry : inOrder().entrySet()) {
+            Buffer value = entry.getValue().value().toBuffer();
+            int from = 0;
+            do {
+                if (room == 0) {
+                    pieces.add(piece);
+                    piece = new Registers();
+                    room = bytes;
+                }
+                int length = Math.min(room, value.length() - from);
+                piece.entries.put(
+                        entry.getKey(),
+                        new Entry(entry.getValue().version(), GrowingBytes.of(value.slice(from, from + length))));
+                from += length;
+                room -= length;
+            } while (from < value.length());
+        }
+        piece.counters = counters;
+        pieces.add(piece);
+        return pieces;
+    }
+
+    /** Adds the next one of {@link #pieces}. */
+    void append(Registers piece) {
+        piece.entries.forEach((name, more) -> entries.merge(
+                name,
+                more,
+                (before, rest) -> new Entry(
+                        rest.version(), before.value().plus(rest.value().toBuffer()))));
+        counters = piece.counters;
+    }
+
+    /** Returns a checksum of all names, versions, values and counters. */
+    long digest() {
+        CRC32C sum = new CRC32C();
+        BinaryWriter rest = new BinaryWriter(1 << 10);
+        inOrder().forEach((name, entry) -> {
+            entry.value().addTo(sum);
+            OperationCodec.write(rest.text(name).number(entry.value().length()), entry.version());
+        });
+        counters.write(rest);
+        sum.update(rest.toArray());
+        return sum.getValue();
     }
 
     private Map<String, Entry> inOrder() {

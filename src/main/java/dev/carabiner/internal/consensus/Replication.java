@@ -101,7 +101,8 @@ final class Replication {
     }
 
     /** Takes an append that MicroRaft sends. */
-    void offer(String to, AppendEntriesRequest append, long nowNanos) {
+    void offer(String to, AppendEntriesRequest append) {
+        long nowNanos = ticker.nanoTime();
         Follower follower = followers.computeIfAbsent(to, id -> new Follower(id, append));
         if (tellsOnlyTheCommit(append) && nowNanos - follower.appendedNanos < Seat.HEARTBEAT.toNanos() / 2) {
             return;

@@ -47,6 +47,8 @@ import java.util.stream.Stream;
  */
 final class Seat {
     static final Duration HEARTBEAT = Duration.ofMillis(100);
+
+    /** On the {@link SeatClock}, which may run slowly. */
     static final Duration TIMEOUT = Duration.ofMillis(500);
     /**
      * How long a leader may be silent before this seat counts it as gone, even if
@@ -122,6 +124,9 @@ final class Seat {
 
         /** This seat leads, and its log should end. */
         void full();
+
+        /** The registers of this seat cannot be trusted any more. */
+        void failed(Throwable cause);
     }
 
     /**
@@ -141,11 +146,11 @@ final class Seat {
         this.parked = parked;
         this.callbacks = callbacks;
         this.timers = environment.timers();
-        this.clock = new SeatClock(environment.ticker());
+        this.clock = new SeatClock(environment.ticker(), environment.timeout());
         this.executor = new SeatExecutor(timers, clock);
         int place = generation.voters().indexOf(self);
-        this.stateMachine =
-                new RegisterStateMachine(generation, start, logLimits, this::applied, (at, entry, answer) -> {
+        this.stateMachine = new RegisterStateMachine(
+                generation, start, logLimits, environment.tokens(), this::applied, (at, entry, answer) -> {
                     environment.listener().applied(self, at, entry.plain(), answer);
                     if (entry instanceof Operation.Requested own && own.voter() == place) {
                         executor.afterwards(() -> callbacks.answered(own.call(), answer));
@@ -241,7 +246,7 @@ final class Seat {
             ledLast = false;
         }
         if (message instanceof AppendEntriesRequest append) {
-            replication.offer(to, append, clock.agedNanos());
+            replication.offer(to, append);
         } else {
             callbacks.send(to, message);
         }
@@ -524,6 +529,7 @@ final class Seat {
                         callbacks.full();
                     }
                 }
+                case FAILED -> callbacks.failed(stateMachine.failure());
                 case SEALED -> {
                     replication.finish();
                     callbacks.sealed(stateMachine.seal(), stateMachine.now());

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Random;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -16,6 +17,9 @@ import java.util.random.RandomGenerator;
  * <p>A stall of this member makes no other one look silent: however long the event loop stood
  * still, the clock advances by two heartbeats at most. What others said meanwhile is read before
  * the next time-out.
+ *
+ * <p>The time-out of MicroRaft is fixed. Where members may be silent for longer, this clock runs
+ * more slowly by that factor. Heartbeats follow timers, and keep their pace.
  */
 final class SeatClock extends Clock {
     static final int SPEED = 10;
@@ -25,10 +29,12 @@ final class SeatClock extends Clock {
     private static final long FIRST_MILLIS = 1_000_000;
 
     private final Ticker ticker;
+    private final Supplier<Duration> timeout;
     private long lastNanos;
     private long agedNanos;
 
-    SeatClock(Ticker ticker) {
+    SeatClock(Ticker ticker, Supplier<Duration> timeout) {
+        this.timeout = timeout;
         this.ticker = ticker;
         this.lastNanos = ticker.nanoTime();
     }
@@ -36,7 +42,10 @@ final class SeatClock extends Clock {
     /** Advances. Call this at the begin of each turn of the event loop. */
     void turn() {
         long now = ticker.nanoTime();
-        agedNanos += Math.min(now - lastNanos, 2 * HEARTBEAT.toNanos());
+        long least = Seat.TIMEOUT.toMillis();
+        agedNanos += Math.min(now - lastNanos, 2 * HEARTBEAT.toNanos())
+                * least
+                / Math.max(least, timeout.get().toMillis());
         lastNanos = now;
     }
 

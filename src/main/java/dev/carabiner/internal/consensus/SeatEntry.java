@@ -23,6 +23,13 @@ final class SeatEntry implements LogEntry, LogEntry.LogEntryBuilder {
     /** The operation, or its bytes. MicroRaft calls entries serializable, but never serializes one. */
     private transient Object operation = NOTHING;
 
+    /** Returns about how much memory the operation of an entry takes, without unpacking it. */
+    static int bytes(LogEntry entry) {
+        return entry instanceof SeatEntry own && own.operation instanceof byte[] packed
+                ? packed.length
+                : OperationCodec.bytes((Operation) entry.getOperation());
+    }
+
     /** Keeps the operation as bytes from now on. */
     void pack() {
         if (operation instanceof Operation whole && OperationCodec.bytes(whole) <= PACKED_BYTES_LIMIT) {

@@ -17,13 +17,22 @@ import org.jspecify.annotations.Nullable;
 final class VersionedRegister implements Register {
     private final String name;
     private final PendingOperations operations;
+    private final Function<Operation, Future<Answer>> asLeader;
     private final IntSupplier format;
     private Optional<Seen> seen = Optional.empty();
 
     private record Seen(Version version, @Nullable Buffer value) {}
 
-    /** @param format the newest that all connected members know */
-    VersionedRegister(String name, PendingOperations operations, IntSupplier format) {
+    /**
+     * @param asLeader carries out an operation only if this member leads
+     * @param format the newest that all connected members know
+     */
+    VersionedRegister(
+            String name,
+            PendingOperations operations,
+            Function<Operation, Future<Answer>> asLeader,
+            IntSupplier format) {
+        this.asLeader = asLeader;
         this.name = name;
         this.operations = operations;
         this.format = format;
@@ -52,7 +61,12 @@ final class VersionedRegister implements Register {
     @Override
     public Future<Boolean> compareAndSet(@Nullable Buffer expected, Buffer next) {
         // No copy: the caller will expect this very object, and comparing another one reads all of it.
-        return change(expected, next, version -> new Operation.Write(name, version, next));
+        return change(expected, next, version -> operations.begin(new Operation.Write(name, version, next)));
+    }
+
+    @Override
+    public Future<Boolean> compareAndSetAsLeader(@Nullable Buffer expected, Buffer next) {
+        return change(expected, next, version -> asLeader.apply(new Operation.Write(name, version, next)));
     }
 
     @Override
@@ -63,11 +77,12 @@ final class VersionedRegister implements Register {
                 : change(
                         expected,
                         next,
-                        version ->
-                                new Operation.Extend(name, version, next.getBuffer(expected.length(), next.length())));
+                        version -> operations.begin(
+                                new Operation.Extend(name, version, next.getBuffer(expected.length(), next.length()))));
     }
 
-    private Future<Boolean> change(@Nullable Buffer expected, Buffer next, Function<Version, Operation> operation) {
+    private Future<Boolean> change(
+            @Nullable Buffer expected, Buffer next, Function<Version, Future<Answer>> operation) {
         return seen.filter(known -> Objects.equals(known.value(), expected))
                 .map(known -> write(operation.apply(known.version()), next)
                         // The same value may have been written again, under another version.
@@ -77,14 +92,14 @@ final class VersionedRegister implements Register {
     }
 
     private Future<Boolean> lookAndChange(
-            @Nullable Buffer expected, Buffer next, Function<Version, Operation> operation) {
+            @Nullable Buffer expected, Buffer next, Function<Version, Future<Answer>> operation) {
         return look().compose(now -> Objects.equals(now.value(), expected)
                 ? write(operation.apply(now.version()), next)
                 : Future.succeededFuture(false));
     }
 
-    private Future<Boolean> write(Operation operation, Buffer next) {
-        return operations.begin(operation).compose(answer -> {
+    private Future<Boolean> write(Future<Answer> sent, Buffer next) {
+        return sent.compose(answer -> {
             if (!(answer instanceof Answer.Applied applied)) {
                 seen = Optional.empty();
                 return Future.failedFuture(unavailable(answer));

@@ -3,6 +3,7 @@ package dev.carabiner.internal.consensus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -35,13 +36,24 @@ final class VoterSelection {
      * @param since how long it has been so, or not
      * @param unseated how long it has been here without a seat that it should have
      */
-    record Candidate(String id, boolean founder, boolean here, Duration since, Intent intent, Duration unseated) {
+    record Candidate(
+            String id,
+            boolean founder,
+            boolean here,
+            Duration since,
+            Intent intent,
+            Duration unseated,
+            Location location) {
         static Candidate unknown(String id) {
-            return new Candidate(id, true, false, Duration.ZERO, Intent.STAYS, Duration.ZERO);
+            return new Candidate(id, true, false, Duration.ZERO, Intent.STAYS, Duration.ZERO, Location.UNKNOWN);
         }
 
         boolean isGone() {
             return !here && since.compareTo(REPLACEMENT_DELAY) >= 0;
+        }
+
+        boolean lacksSeat() {
+            return here && unseated.compareTo(UNSEATED_TIMEOUT) >= 0;
         }
 
         boolean mayBegin() {
@@ -60,6 +72,9 @@ final class VoterSelection {
      * @param members all that the leader knows, itself included
      */
     static Optional<List<String>> next(Generation present, Collection<Candidate> members, VoterPlan plan) {
+        if (isSettled(present, members, plan)) {
+            return Optional.empty();
+        }
         Map<String, Candidate> known =
                 members.stream().collect(Collectors.toMap(Candidate::id, Function.identity(), (one, other) -> one));
         List<Candidate> voters = present.members()
@@ -69,32 +84,63 @@ final class VoterSelection {
         if (holders < present.majority()) {
             return Optional.empty();
         }
-        List<String> next = choose(present, voters, newcomers(present, members), plan);
+        List<String> next = choose(present, voters, newcomers(present, voters, members, plan), plan);
         boolean begins = next.stream()
                         .filter(id -> known.containsKey(id) && known.get(id).here())
                         .count()
                 > next.size() / 2;
-        boolean unseated = voters.stream()
-                .anyMatch(voter -> voter.here() && voter.unseated().compareTo(UNSEATED_TIMEOUT) >= 0);
+        boolean unseated = voters.stream().anyMatch(Candidate::lacksSeat);
         boolean same = new HashSet<>(next).equals(new HashSet<>(present.voters()));
         return !begins || (same && !unseated) ? Optional.empty() : Optional.of(next);
     }
 
-    private static List<Candidate> newcomers(Generation present, Collection<Candidate> members) {
+    private static List<Candidate> newcomers(
+            Generation present, List<Candidate> voters, Collection<Candidate> members, VoterPlan plan) {
         // Most voters of the next generation should have the registers already. A single voter has
         // to hand them over in any case.
-        int most = present.voters().size() == 1
-                ? Integer.MAX_VALUE
-                : present.voters().size() - present.majority();
-        return members.stream()
-                .filter(Candidate::mayBegin)
-                .filter(member -> !present.voters().contains(member.id()))
-                .sorted(Comparator.comparing(Candidate::founder)
-                        .thenComparing(Candidate::since)
-                        .reversed()
-                        .thenComparing(Candidate::id))
-                .limit(most)
-                .toList();
+        int most =
+                present.voters().size() == 1 ? plan.seats() : present.voters().size() - present.majority();
+        List<Candidate> rest = new ArrayList<>(members);
+        rest.removeIf(member -> !member.mayBegin() || present.voters().contains(member.id()));
+        List<Candidate> seated = new ArrayList<>(voters);
+        seated.removeIf(voter -> !stays(voter));
+        List<Candidate> chosen = new ArrayList<>();
+        while (chosen.size() < most && !rest.isEmpty()) {
+            Candidate best = Collections.min(rest, preference(voters, seated));
+            rest.remove(best);
+            seated.add(best);
+            chosen.add(best);
+        }
+        return chosen;
+    }
+
+    /** Founders first, then a new life of a voter, a host without a voter, a zone without one, and the oldest. */
+    private static Comparator<Candidate> preference(List<Candidate> voters, List<Candidate> seated) {
+        return Comparator.comparing((Candidate member) -> !member.founder())
+                .thenComparing(member -> !shares(member, voters, Location::name))
+                .thenComparing(member -> shares(member, seated, Location::host))
+                .thenComparing(member -> shares(member, seated, Location::zone))
+                .thenComparing(Candidate::since, Comparator.reverseOrder())
+                .thenComparing(Candidate::id);
+    }
+
+    private static boolean shares(Candidate member, List<Candidate> others, Function<Location, String> part) {
+        String own = part.apply(member.location());
+        return !own.isEmpty() && others.stream().anyMatch(other -> own.equals(part.apply(other.location())));
+    }
+
+    /** Whether each seat has a voter that no other member would replace. That is nearly always so. */
+    private static boolean isSettled(Generation present, Collection<Candidate> members, VoterPlan plan) {
+        int well = 0;
+        for (Candidate member : members) {
+            if (member.founder()
+                    && stays(member)
+                    && !member.lacksSeat()
+                    && present.voters().contains(member.id())) {
+                well++;
+            }
+        }
+        return well == plan.seats();
     }
 
     private static List<String> choose(

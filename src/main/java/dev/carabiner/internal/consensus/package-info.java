@@ -25,10 +25,19 @@
  *   <li>{@link VoterPlan} says how many members keep the registers, and whether fewer may serve.
  *   <li>A member that knows of no group joins one, or forms one with others ({@link Joining},
  *       {@link Forming}).
- *   <li>The leader replaces voters that are gone or leave ({@link VoterSelection}).
+ *   <li>The leader replaces voters that are gone or leave ({@link VoterSelection}). New ones fetch the
+ *       registers ({@link StateTransfer}). The voter that hears most members leads
+ *       ({@link LeaderPlacement}).
  *   <li>A member leaves a group that can never go on, and goes on alone only where the plan allows
- *       it ({@link QuorumLossPolicy}).
+ *       it or an operator asks for it ({@link QuorumLossPolicy}). It takes the height of its tokens
+ *       along ({@link TokenFloor}).
  * </ul>
+ *
+ * <p>Two things are left out on purpose. An entry concerns one register: an append already carries
+ * all entries of a turn, and a common compare-and-set would let one lost shard fail the others. And
+ * a new voter fetches the registers after the seal, not before: the other voters serve meanwhile.
+ * Only a single voter that gets company has to wait for that. A transfer begins anew with each
+ * generation, so the network must carry the registers faster than the load fills a log.
  *
  * <p>Glossary: a <b>seat</b> is one node of MicroRaft, the part of one life of a member in one
  * generation ({@link Seat}). It is never used again, and is <b>vacant</b> if a voter has left

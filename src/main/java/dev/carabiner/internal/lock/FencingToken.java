@@ -41,6 +41,11 @@ public record FencingToken(long value) implements Comparable<FencingToken> {
         return (value & ((1L << SECOND_BITS) - 1)) == 0;
     }
 
+    /** The lowest base above this token. */
+    public FencingToken nextBase() {
+        return new FencingToken(Math.min(MAX, ((value >> SECOND_BITS) + 1) << SECOND_BITS));
+    }
+
     FencingToken next() {
         return new FencingToken(value + 1);
     }

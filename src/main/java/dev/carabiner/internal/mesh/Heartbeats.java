@@ -14,6 +14,7 @@ final class Heartbeats {
     private final long timeoutNanos;
     private final Stalls stalls;
     private long lastNanos;
+    private long longestPeerStallNanos;
 
     Heartbeats(Duration heartbeat, Duration timeout, long nowNanos) {
         this.heartbeatNanos = heartbeat.toNanos();
@@ -27,7 +28,9 @@ final class Heartbeats {
         long passed = nowNanos - lastNanos;
         lastNanos = nowNanos;
         stalls.note(Math.max(0, passed - heartbeatNanos), nowNanos);
+        longestPeerStallNanos = 0;
         for (MeshConnection connection : connections) {
+            longestPeerStallNanos = Math.max(longestPeerStallNanos, connection.peerStallNanos());
             long silent = connection.beat(Math.min(passed, heartbeatNanos), stalls.longestNanos());
             if (silent > allowedNanos(connection.peerStallNanos())) {
                 connection.close("silent for " + silent / 1_000_000 + " ms");
@@ -38,6 +41,11 @@ final class Heartbeats {
     /** Returns how long a peer may be silent that does not stall more than this member. */
     long timeoutNanos() {
         return allowedNanos(0);
+    }
+
+    /** Returns how long the peer that stalls most may be silent. */
+    long longestTimeoutNanos() {
+        return allowedNanos(longestPeerStallNanos);
     }
 
     private long allowedNanos(long peerStallNanos) {

@@ -226,12 +226,21 @@ public final class Mesh {
         return connections.format();
     }
 
+    /** Returns how long a member may be silent now, by the stalls of this one and all connected ones. */
+    public Duration timeout() {
+        return Duration.ofNanos(heartbeats.longestTimeoutNanos());
+    }
+
+    /** Returns what a connected member has said of itself; empty if it has not said it yet. */
+    public Optional<Hello> helloOf(String memberId) {
+        return connections.to(memberId).flatMap(MeshConnection::hello);
+    }
+
     /**
      * Returns the address that a connected member has said it has; empty if it has not said so yet.
      */
     public Optional<String> addressOf(String memberId) {
-        return connections.to(memberId).flatMap(MeshConnection::hello).map(hello -> hello.notices()
-                .get(ADDRESS));
+        return helloOf(memberId).map(hello -> hello.notices().get(ADDRESS));
     }
 
     /**

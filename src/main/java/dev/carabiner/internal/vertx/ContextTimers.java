@@ -41,15 +41,18 @@ public final class ContextTimers implements Timers {
 
     @Override
     public Timer within(Duration delay, Runnable task) {
-        return after(untilTick(delay, System.nanoTime()), task);
+        return after(untilTick(delay, System.nanoTime() - FIRST_TICK_NANOS), task);
     }
 
-    /** Shortens a delay so that it ends at a tick. One that is shorter than a tick stays. */
-    static Duration untilTick(Duration delay, long nowNanos) {
+    /**
+     * Shortens a delay so that it ends at a tick. One that is shorter than a tick stays.
+     *
+     * @param nowNanos the time since any tick
+     */
+    public static Duration untilTick(Duration delay, long nowNanos) {
         return delay.compareTo(TICK_INTERVAL) < 0
                 ? delay
-                : delay.minusNanos(
-                        Math.floorMod(nowNanos - FIRST_TICK_NANOS + delay.toNanos(), TICK_INTERVAL.toNanos()));
+                : delay.minusNanos(Math.floorMod(nowNanos + delay.toNanos(), TICK_INTERVAL.toNanos()));
     }
 
     /** A task that waits for its time, or in the queue of the context. */

@@ -267,6 +267,7 @@ final class ConsensusSimulation {
     private final class Member implements MemberBus, OpenContacts {
         private final String id;
         private final int place;
+        private Duration timeout = Seat.TIMEOUT;
         private final SimContext context;
         private final Consensus consensus;
         private final long searchedNanos = scheduler.nowNanos()
@@ -281,7 +282,14 @@ final class ConsensusSimulation {
                     id,
                     this,
                     this,
-                    new ConsensusEnvironment(context, context, new Random(random.nextLong()), logLimits, history),
+                    new ConsensusEnvironment(
+                            context,
+                            context,
+                            new Random(random.nextLong()),
+                            logLimits,
+                            history,
+                            Tokens.NONE,
+                            () -> timeout),
                     new VoterPlan(seats, true),
                     true);
         }
@@ -365,6 +373,8 @@ final class ConsensusSimulation {
         while (scheduler.elapsed().compareTo(STORM) < 0) {
             scheduler.runFor(scheduler.between(Duration.ZERO, Duration.ofMillis(400)));
             govern();
+            // So the fault meets a seal at any of its steps.
+            scheduler.runFor(scheduler.between(Duration.ZERO, Duration.ofMillis(8)));
             strike(random.nextInt(24));
         }
         calmDown();
@@ -483,6 +493,7 @@ final class ConsensusSimulation {
                     all.forEach(each -> joinLater(each.place));
                 }
             }
+            case 13 -> member.timeout = scheduler.between(Seat.TIMEOUT, Seat.TIMEOUT.multipliedBy(3));
             default -> {}
         }
     }

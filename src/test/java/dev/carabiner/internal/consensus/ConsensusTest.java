@@ -39,7 +39,7 @@ class ConsensusTest {
             true);
 
     private void hears(String from, boolean committed) {
-        Packet.News news = new Packet.News(GENERATION, committed, "a", Intent.STAYS, false, true);
+        Packet.News news = new Packet.News(GENERATION, committed, "a", Intent.STAYS, false, true, 0);
         member.receive(from, PacketCodec.encode(news, Format.NEWEST));
         time.pass(Duration.ofMillis(300));
     }

@@ -1,16 +1,23 @@
 package dev.carabiner.internal.consensus;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.carabiner.internal.cluster.ports.ManualTime;
 import dev.carabiner.internal.cluster.ports.ScriptedBus;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -22,23 +29,134 @@ final class ConsensusTestCluster {
     private final Map<String, Consensus> members = new LinkedHashMap<>();
     private final Set<String> dead = new HashSet<>();
 
+    private final Set<String> ended = new HashSet<>();
+    private final VoterPlan plan;
+    private final LogLimits logLimits;
+
+    /** Whether the link from one member to another is cut. */
+    BiPredicate<String, String> cut = (from, to) -> false;
+
+    /** Sees each packet after it has arrived. */
+    Consumer<Packet> arrived = packet -> {};
+
+    Duration timeout = Seat.TIMEOUT;
+
+    /** Whether the addresses of dead members refuse connections. */
+    boolean refuses;
+
+    /** The member that fails once when it raises tokens. */
+    String outOfMemory = "";
+
+    /** Each register is one number, its newest token. Clocks play no part. */
+    private final class NumberTokens implements Tokens {
+        private final String id;
+
+        NumberTokens(String id) {
+            this.id = id;
+        }
+
+        @Override
+        public long floorAbove(Map<String, Buffer> registers, long wallMillis) {
+            return registers.values().stream()
+                    .mapToLong(value -> value.getLong(0) + 1)
+                    .max()
+                    .orElse(0);
+        }
+
+        @Override
+        public Optional<Buffer> raise(String register, Buffer value, long floor, boolean incomplete) {
+            if (outOfMemory.equals(id)) {
+                outOfMemory = "";
+                throw new OutOfMemoryError("simulated");
+            }
+            return value.getLong(0) < floor ? Optional.of(number(floor)) : Optional.empty();
+        }
+    }
+
     /** Starts the members, and waits until they serve. */
     ConsensusTestCluster(String... ids) {
-        for (String id : ids) {
-            ScriptedBus bus = new ScriptedBus((to, message) -> transmit(id, to, message.copy()));
-            OpenContacts contacts = () ->
-                    members.keySet().stream().filter(other -> !other.equals(id)).toList();
-            ConsensusEnvironment environment =
-                    new ConsensusEnvironment(time, time, new Random(1), LogLimits.DEFAULT, ConsensusListener.NONE);
-            members.put(id, new Consensus(id, bus, contacts, environment, new VoterPlan(3, true), true));
-        }
+        this(new VoterPlan(3, true), LogLimits.DEFAULT, ids);
+    }
+
+    ConsensusTestCluster(VoterPlan plan, LogLimits logLimits, String... ids) {
+        this.plan = plan;
+        this.logLimits = logLimits;
+        Stream.of(ids).forEach(this::start);
         pass(Duration.ofSeconds(10));
     }
 
+    void start(String id) {
+        ScriptedBus bus = new ScriptedBus((to, message) -> transmit(id, to, message.copy()));
+        OpenContacts contacts = new OpenContacts() {
+            @Override
+            public Collection<String> connected() {
+                return members.keySet().stream()
+                        .filter(other -> !other.equals(id) && !cut.test(id, other))
+                        .toList();
+            }
+
+            @Override
+            public boolean hasEnded(String other) {
+                return dead.contains(other) && (refuses || isReplaced(other));
+            }
+
+            @Override
+            public boolean isReplaced(String other) {
+                return ended.contains(other);
+            }
+        };
+        ConsensusEnvironment environment = new ConsensusEnvironment(
+                time,
+                time,
+                new Random(id.hashCode()),
+                logLimits,
+                ConsensusListener.NONE,
+                new NumberTokens(id),
+                () -> timeout);
+        members.put(id, new Consensus(id, bus, contacts, environment, plan, true));
+    }
+
     private void transmit(String from, String to, Buffer message) {
-        var unused = time.after(Duration.ofMillis(1), () -> Optional.ofNullable(members.get(to))
-                .filter(there -> !dead.contains(to) && !dead.contains(from))
-                .ifPresent(there -> there.receive(from, message)));
+        var unused = time.after(Duration.ofMillis(1), () -> {
+            if (!dead.contains(to) && !dead.contains(from) && !cut.test(from, to)) {
+                member(to).receive(from, message);
+                arrived.accept(PacketCodec.decode(from, message));
+            }
+        });
+    }
+
+    Consensus member(String id) {
+        return Objects.requireNonNull(members.get(id));
+    }
+
+    static Buffer number(long value) {
+        return Buffer.buffer().appendLong(value);
+    }
+
+    /** Replaces the value of the register {@code r} through a member. */
+    void write(String id, Buffer value) {
+        assertThat(outcome(member(id).register("r").compareAndSet(read(id).orElse(null), value))
+                        .result())
+                .isTrue();
+    }
+
+    /** Reads the register {@code r} through a member; empty if it has no value, or gives no answer. */
+    Optional<Buffer> read(String id) {
+        return Optional.ofNullable(outcome(member(id).register("r").read()).result());
+    }
+
+    /** Waits for a call of a register, which has a time-out of its own. */
+    <T> Future<T> outcome(Future<T> call) {
+        while (!call.isComplete()) {
+            time.passMillis(1);
+        }
+        return call;
+    }
+
+    /** Lets members die, and all others find proof of that. */
+    void end(String... ids) {
+        dead.addAll(List.of(ids));
+        ended.addAll(List.of(ids));
     }
 
     void pass(Duration duration) {

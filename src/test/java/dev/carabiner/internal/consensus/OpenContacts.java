@@ -1,6 +1,7 @@
 package dev.carabiner.internal.consensus;
 
 import dev.carabiner.internal.binary.Format;
+import java.util.Optional;
 
 /** Contacts that have found all others. Each may form a group, and none has ended. */
 public interface OpenContacts extends Contacts {
@@ -35,5 +36,10 @@ public interface OpenContacts extends Contacts {
     @Override
     default boolean isFounder(String id) {
         return true;
+    }
+
+    @Override
+    default Optional<Location> locationOf(String id) {
+        return Optional.empty();
     }
 }

@@ -28,7 +28,11 @@ class PacketCodecTest {
 
     private static final List<Packet> PACKETS = List.of(
             new Packet.Silence("g", 1),
-            new Packet.News(GENERATION, true, "b", Intent.LEAVES, true, false),
+            new Packet.News(GENERATION, true, "b", Intent.LEAVES, true, false, 0),
+            new Packet.Piece(new Packet.Start(GENERATION, "a", registers()), 2, Optional.of(77L)),
+            new Packet.More(GENERATION, 3),
+            new Packet.BeginAnew("1/a"),
+            new Packet.Call(9, "g", 3, new Operation.Raise(1L << 50)),
             new Packet.Ask("g", 2),
             new Packet.Fresh(true, 5, List.of("b", "c"), "1/a", 7),
             new Packet.Promise(1),

@@ -1,6 +1,7 @@
 package dev.carabiner.internal.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.internal.consensus.RegisterStateMachine.Event;
 import io.vertx.core.buffer.Buffer;
@@ -16,7 +17,12 @@ class RegisterStateMachineTest {
 
     private final List<Event> events = new ArrayList<>();
     private final RegisterStateMachine stateMachine = new RegisterStateMachine(
-            GENERATION, new Registers(), new LogLimits(10, 1 << 20, 5), events::add, (at, operation, answer) -> {});
+            GENERATION,
+            new Registers(),
+            new LogLimits(10, 1 << 20, 5),
+            Tokens.NONE,
+            events::add,
+            (at, operation, answer) -> {});
 
     private static Operation write(Version expected, String value) {
         return new Operation.Write("r", expected, Buffer.buffer(value));
@@ -63,7 +69,12 @@ class RegisterStateMachineTest {
     @Test
     void log_ofLargeValues_endsSooner() {
         RegisterStateMachine small = new RegisterStateMachine(
-                GENERATION, new Registers(), new LogLimits(100, 1_000, 5), events::add, (at, operation, answer) -> {});
+                GENERATION,
+                new Registers(),
+                new LogLimits(100, 1_000, 5),
+                Tokens.NONE,
+                events::add,
+                (at, operation, answer) -> {});
         Operation large = new Operation.Write("r", Version.NONE, Buffer.buffer(new byte[900]));
 
         assertThat(small.runOperation(1, large)).isInstanceOf(Answer.Applied.class);
@@ -86,5 +97,14 @@ class RegisterStateMachineTest {
                 .contains(Buffer.buffer("a"));
         assertThat(((Answer.Applied) registers.apply(Version.NONE, known)).value())
                 .isEmpty();
+    }
+
+    @Test
+    void snapshot_ofTheLibrary_endsTheSeatAndAllChanges() {
+        assertThatThrownBy(() -> stateMachine.takeSnapshot(1, chunk -> {})).hasMessageContaining("a seal before");
+
+        assertThat(stateMachine.runOperation(2, write(Version.NONE, "x"))).isEqualTo(new Answer.Unknown());
+        assertThat(stateMachine.now()).isEqualTo(new Registers());
+        assertThat(events).containsExactly(Event.FAILED);
     }
 }

@@ -39,7 +39,7 @@ class ReplicationTest {
         add(READ);
         add(READ);
         for (String follower : followers) {
-            replication.offer(follower, appendAfter(0), 0);
+            replication.offer(follower, appendAfter(0));
             replication.matched(follower, 3);
             applied = 3;
         }
@@ -70,7 +70,7 @@ class ReplicationTest {
         replication.proposes(operation);
         add(operation);
         for (String follower : idle) {
-            replication.offer(follower, appendAfter(log.lastIndex() - 1), 0);
+            replication.offer(follower, appendAfter(log.lastIndex() - 1));
         }
     }
 

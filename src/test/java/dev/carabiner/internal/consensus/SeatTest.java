@@ -58,6 +58,11 @@ class SeatTest {
             public void leads() {}
 
             @Override
+            public void failed(Throwable cause) {
+                throw new AssertionError(cause);
+            }
+
+            @Override
             public void sealed(Operation.Seal seal, Registers registers) {}
 
             @Override

@@ -25,7 +25,7 @@ final class VersionedRegisterTest {
     private long index;
 
     private VersionedRegister register(int format) {
-        return new VersionedRegister("r", operations, () -> format);
+        return new VersionedRegister("r", operations, operations::once, () -> format);
     }
 
     private Optional<String> carry(long id, Operation operation) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.consensus.VoterSelection.Candidate;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -21,7 +22,7 @@ class VoterSelectionTest {
     }
 
     private static Candidate member(String id, boolean here, int seconds, Intent intent) {
-        return new Candidate(id, true, here, Duration.ofSeconds(seconds), intent, Duration.ZERO);
+        return new Candidate(id, true, here, Duration.ofSeconds(seconds), intent, Duration.ZERO, Location.UNKNOWN);
     }
 
     private static Candidate leaves(String id) {
@@ -102,7 +103,8 @@ class VoterSelectionTest {
 
     @Test
     void voter_withoutTheSeatThatItShouldHave_getsOneInANewGeneration() {
-        Candidate unseated = new Candidate("c", true, true, Duration.ofSeconds(9), Intent.STAYS, Duration.ofSeconds(1));
+        Candidate unseated = new Candidate(
+                "c", true, true, Duration.ofSeconds(9), Intent.STAYS, Duration.ofSeconds(1), Location.UNKNOWN);
         assertThat(next(here("a", 9), here("b", 9), unseated)).contains(List.of("a", "b", "c"));
     }
 
@@ -116,11 +118,40 @@ class VoterSelectionTest {
 
     @Test
     void founder_takesThePlaceOfAnotherMember_whenItHasBeenHereForLongAndAllIsWell() {
-        Candidate guest = new Candidate("c", false, true, Duration.ofSeconds(99), Intent.STAYS, Duration.ZERO);
+        Candidate guest =
+                new Candidate("c", false, true, Duration.ofSeconds(99), Intent.STAYS, Duration.ZERO, Location.UNKNOWN);
 
         assertThat(next(here("a", 9), here("b", 9), guest, here("d", 30)))
                 .hasValueSatisfying(voters -> assertThat(voters).containsExactly("a", "b", "d"));
         assertThat(next(here("a", 9), here("b", 9), guest, here("d", 29))).isEmpty();
         assertThat(next(here("a", 9), away("b", 1), guest, here("d", 30))).isEmpty();
+    }
+
+    private static Candidate at(Candidate member, String name, String host, String zone) {
+        return new Candidate(
+                member.id(),
+                true,
+                member.here(),
+                member.since(),
+                member.intent(),
+                Duration.ZERO,
+                new Location(name, host, zone));
+    }
+
+    @Test
+    void newcomers_arePreferredByNameThenHostThenZoneThenAge() {
+        List<Candidate> members = new ArrayList<>(List.of(
+                at(here("a", 9), "one", "h1", "z1"),
+                at(here("b", 9), "two", "h2", "z2"),
+                at(away("c", 3), "three", "h3", "z3")));
+
+        for (Candidate better : List.of(
+                at(here("d", 8), "four", "h1", "z1"),
+                at(here("e", 7), "five", "h5", "z1"),
+                at(here("f", 6), "six", "h6", "z3"),
+                at(here("g", 5), "three", "h3", "z3"))) {
+            members.add(better);
+            assertThat(next(members.toArray(Candidate[]::new))).contains(List.of("a", "b", better.id()));
+        }
     }
 }

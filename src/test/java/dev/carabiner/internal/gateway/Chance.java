@@ -83,6 +83,7 @@ public final class Chance {
             "ring.diff",
             "members.list",
             "members.drain",
+            "cluster.beginAnew",
             "cluster.get",
             "watch.start",
             "watch.stop",
@@ -177,6 +178,7 @@ public final class Chance {
             Map.entry("ring.owner", List.of("key", "replicas")),
             Map.entry("ring.diff", List.of("from", "to")),
             Map.entry("members.drain", List.of("name")),
+            Map.entry("cluster.beginAnew", List.of("member", "reason")),
             Map.entry("watch.start", List.of("topics")),
             Map.entry("watch.stop", List.of("topics")),
             Map.entry("auth", List.of("token")));

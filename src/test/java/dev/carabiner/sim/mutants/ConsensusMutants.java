@@ -238,7 +238,7 @@ final class ConsensusMutants {
                     "A majority of the next voters has the registers.",
                     failing(
                             "internal.consensus.VoterSelectionTest#voters_thatLeaveTogether_areReplacedOneAfterTheOther"),
-                    edit(SELECTION, ".limit(most)", "")),
+                    edit(SELECTION, "chosen.size() < most &&", "")),
             Mutant.of(
                     "voters change while most are away",
                     "A seal is proposed only if a majority can commit it.",

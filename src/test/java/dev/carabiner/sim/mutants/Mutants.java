@@ -15,7 +15,8 @@ final class Mutants {
                         EndingMutants.ALL,
                         CoordinatorMutants.ALL,
                         MemberMutants.ALL,
-                        ConsensusMutants.ALL)
+                        ConsensusMutants.ALL,
+                        GroupMutants.ALL)
                 .flatMap(List::stream)
                 .toList();
     }

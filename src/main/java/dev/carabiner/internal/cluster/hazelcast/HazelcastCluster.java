@@ -291,7 +291,7 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
 
     /** The registers need the mesh only, and form while Hazelcast is still starting. */
     private void openRegisters() {
-        registers = Optional.of(MemberRegisters.open(vertx(), mesh.get(), memberId, options.cluster()));
+        registers = Optional.of(MemberRegisters.open(vertx(), mesh.get(), memberId, options));
     }
 
     private void tellHazelcastAddress() {

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.cluster.membership;
 
+import dev.carabiner.Member;
 import dev.carabiner.internal.timing.Deadlines;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -7,7 +8,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * Writes the ring register, and finds out which writes were applied. A write may be applied
@@ -72,7 +75,14 @@ final class MembershipWrites {
         return deadlines.within(
                 settings.callTimeout(),
                 "write of the ring register",
-                ports.register().compareAndSet(before.bytes(), bytes));
+                removesOthers(before.descriptor(), after)
+                        ? ports.register().compareAndSetAsLeader(before.bytes(), bytes)
+                        : ports.register().compareAndSet(before.bytes(), bytes));
+    }
+
+    private boolean removesOthers(RingDescriptor before, RingDescriptor after) {
+        Set<String> kept = after.members().stream().map(Member::id).collect(Collectors.toSet());
+        return before.members().stream().map(Member::id).anyMatch(id -> !id.equals(selfId) && !kept.contains(id));
     }
 
     /**

@@ -36,4 +36,12 @@ public interface Register {
     default Future<Boolean> extend(Buffer expected, Buffer next) {
         return compareAndSet(expected, next);
     }
+
+    /**
+     * As {@link #compareAndSet}, but fails unless this member leads the registers now. A former leader
+     * that wakes from a pause must not act on what it believed then.
+     */
+    default Future<Boolean> compareAndSetAsLeader(@Nullable Buffer expected, Buffer next) {
+        return compareAndSet(expected, next);
+    }
 }

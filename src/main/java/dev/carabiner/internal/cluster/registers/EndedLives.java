@@ -47,7 +47,7 @@ final class EndedLives {
         }
         long now = System.nanoTime();
         Look last = looks.getOrDefault(life, new Look(Answer.NONE, now - DIAL_INTERVAL_NANOS));
-        long pause = last.answer() == Answer.NONE ? DIAL_INTERVAL_NANOS : RECHECK_INTERVAL_NANOS;
+        long pause = last.answer() == Answer.NONE || certainly ? DIAL_INTERVAL_NANOS : RECHECK_INTERVAL_NANOS;
         if (last.answer() != Answer.REPLACED && now - last.dialledNanos() >= pause) {
             if (looks.size() >= MAX_LOOKS) {
                 looks.clear();

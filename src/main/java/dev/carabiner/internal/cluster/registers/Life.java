@@ -16,6 +16,10 @@ record Life(String id, String address) {
         return at < 0 ? new Life(text, "") : new Life(text.substring(0, at), text.substring(at + 1));
     }
 
+    String host() {
+        return address.substring(0, Math.max(0, address.lastIndexOf(':')));
+    }
+
     Optional<Endpoint> endpoint() {
         return Endpoint.find(address);
     }

@@ -6,8 +6,10 @@ import dev.carabiner.internal.cluster.ports.RaftStatus;
 import dev.carabiner.internal.cluster.ports.Register;
 import dev.carabiner.internal.consensus.Consensus;
 import dev.carabiner.internal.consensus.ConsensusEnvironment;
+import dev.carabiner.internal.consensus.ConsensusListener;
 import dev.carabiner.internal.consensus.ConsensusStatus;
 import dev.carabiner.internal.consensus.Contacts;
+import dev.carabiner.internal.consensus.Location;
 import dev.carabiner.internal.consensus.LogLimits;
 import dev.carabiner.internal.consensus.VoterPlan;
 import dev.carabiner.internal.mesh.Mesh;
@@ -24,6 +26,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -45,9 +48,13 @@ public final class MemberRegisters implements LiveMembers {
      */
     private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(1);
 
+    /** The notice with the zone of a member. */
+    private static final String ZONE = "zone";
+
     private final Vertx vertx;
     private final Mesh mesh;
     private final Life self;
+    private final Location location;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final Promise<Void> ready = Promise.promise();
     private final Part part;
@@ -78,10 +85,22 @@ public final class MemberRegisters implements LiveMembers {
             this.ended = new EndedLives(mesh, this::look);
         }
 
-        void begin(boolean votes) {
-            ConsensusEnvironment environment =
-                    new ConsensusEnvironment(timers, new SystemTicker(), new SplittableRandom(), LogLimits.DEFAULT);
-            Consensus begun = new Consensus(self.toString(), bus, this, environment, plan, votes);
+        void begin(CarabinerOptions.Cluster settings) {
+            if (!location.zone().isEmpty()) {
+                mesh.notice(ZONE, location.zone());
+            }
+            ConsensusEnvironment environment = new ConsensusEnvironment(
+                    timers,
+                    new SystemTicker(),
+                    new SplittableRandom(),
+                    LogLimits.DEFAULT,
+                    ConsensusListener.NONE,
+                    new ShardTokens(),
+                    mesh::timeout);
+            Consensus begun = new Consensus(self.toString(), bus, this, environment, plan, settings.vote());
+            if (settings.form()) {
+                begun.formAlone();
+            }
             consensus = begun;
             bus.listen(begun::receive);
             mesh.onClosed(id -> look());
@@ -194,6 +213,16 @@ public final class MemberRegisters implements LiveMembers {
         }
 
         @Override
+        public Optional<Location> locationOf(String id) {
+            Life life = Life.of(id);
+            return life.equals(self)
+                    ? Optional.of(location)
+                    : mesh.helloOf(life.id())
+                            .map(hello -> new Location(
+                                    hello.name(), life.host(), hello.notices().getOrDefault(ZONE, "")));
+        }
+
+        @Override
         public int founders() {
             List<Set<String>> found = mesh.found();
             boolean oneEach = found.stream().allMatch(at -> at.size() <= 1);
@@ -206,10 +235,14 @@ public final class MemberRegisters implements LiveMembers {
         }
     }
 
-    private MemberRegisters(Vertx vertx, Mesh mesh, String memberId, VoterPlan plan) {
+    private MemberRegisters(Vertx vertx, Mesh mesh, String memberId, VoterPlan plan, CarabinerOptions options) {
         this.vertx = vertx;
         this.mesh = mesh;
         this.self = new Life(memberId, mesh.address().toString());
+        this.location = new Location(
+                options.name().orElse(self.address()),
+                self.host(),
+                options.zone().orElse(""));
         this.alive = Set.of(memberId);
         this.part = new Part(plan);
     }
@@ -219,10 +252,11 @@ public final class MemberRegisters implements LiveMembers {
      *
      * @param memberId of this life of the member
      */
-    public static MemberRegisters open(Vertx vertx, Mesh mesh, String memberId, CarabinerOptions.Cluster settings) {
+    public static MemberRegisters open(Vertx vertx, Mesh mesh, String memberId, CarabinerOptions options) {
+        CarabinerOptions.Cluster settings = options.cluster();
         VoterPlan plan = new VoterPlan(settings.voters(), settings.isStrict());
-        MemberRegisters registers = new MemberRegisters(vertx, mesh, memberId, plan);
-        mesh.context().runOnContext(now -> registers.part.begin(settings.vote()));
+        MemberRegisters registers = new MemberRegisters(vertx, mesh, memberId, plan, options);
+        mesh.context().runOnContext(now -> registers.part.begin(settings));
         return registers;
     }
 
@@ -254,6 +288,11 @@ public final class MemberRegisters implements LiveMembers {
             }
 
             @Override
+            public Future<Boolean> compareAndSetAsLeader(@Nullable Buffer expected, Buffer next) {
+                return call(() -> part.register(name).compareAndSetAsLeader(expected, next));
+            }
+
+            @Override
             public Future<Boolean> extend(Buffer expected, Buffer next) {
                 return isHome() ? part.register(name).extend(expected, next) : compareAndSet(expected, next);
             }
@@ -263,6 +302,16 @@ public final class MemberRegisters implements LiveMembers {
     /** Changes a counter once; see {@link Consensus#count}. */
     Future<Long> count(String counter, OptionalLong expected, long value) {
         return call(() -> part.consensus().count(counter, expected, value));
+    }
+
+    /**
+     * Has a voter begin a new group with what it knows, after a majority of the voters has ended.
+     *
+     * @param memberId of that voter
+     * @return the id of the new group; fails with {@code conflict} or {@code unavailable}
+     */
+    public Future<String> beginAnew(String memberId) {
+        return call(() -> Recovery.run(part.consensus(), part.timers, memberId));
     }
 
     /** Completes once the registers answer. */

@@ -96,8 +96,9 @@ final class RaftReport {
             case LOST ->
                 "no majority of the raft members answers, " + here + ": nothing is granted, renewed or released. If the"
                         + " missing ones still run, connect them again, and all goes on by itself. If they have ended,"
-                        + " starting them again does not help, for what they knew was in their memory: stop all members,"
-                        + " then start them; leases are gone then, and tokens go on rising";
+                        + " start them again, and run carabiner cluster --begin-anew with a voter that is left: leases and"
+                        + " counters stay, except their last changes."
+                        + " If none is left, stop all members, then start them";
         };
     }
 

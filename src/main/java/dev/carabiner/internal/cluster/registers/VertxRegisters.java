@@ -53,6 +53,11 @@ public final class VertxRegisters {
         }
 
         @Override
+        public Future<Boolean> compareAndSetAsLeader(@Nullable Buffer expected, Buffer next) {
+            return own.compareAndSetAsLeader(expected, next);
+        }
+
+        @Override
         public Future<Boolean> extend(Buffer expected, Buffer next) {
             return own.extend(expected, next);
         }

@@ -1,7 +1,8 @@
 /**
  * The registers of the cluster, as this member reaches them.
  *
- * <p>May use {@code config}, {@code cluster.ports}, {@code consensus}, {@code mesh}, {@code vertx},
+ * <p>May use {@code dev.carabiner}, {@code config}, {@code cluster.ports}, {@code consensus}, {@code mesh},
+ * {@code lock}, {@code wire}, {@code vertx},
  * and Vert.x.
  *
  * <p>Entry classes: {@link MemberRegisters} runs the part of this member in the consensus, over the

@@ -8,8 +8,6 @@ import dev.carabiner.internal.access.Subject;
 import dev.carabiner.internal.binary.Format;
 import dev.carabiner.internal.cluster.hazelcast.ClusterMember;
 import dev.carabiner.internal.cluster.membership.MembershipVerticle;
-import dev.carabiner.internal.cluster.ports.RaftStatus;
-import dev.carabiner.internal.cluster.ports.RingView;
 import dev.carabiner.internal.cluster.ports.SharedRing;
 import dev.carabiner.internal.cluster.ports.StopReason;
 import dev.carabiner.internal.cluster.registers.VertxRegisters;
@@ -26,7 +24,6 @@ import dev.carabiner.internal.service.shareddata.SharedDataLocks;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.SystemTicker;
 import dev.carabiner.internal.vertx.VertxTimers;
-import dev.carabiner.internal.wire.ClusterDocument;
 import dev.carabiner.internal.wire.LockFailures;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -35,12 +32,9 @@ import io.vertx.core.Vertx;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /**
  * A member's services on a Vert.x that {@code CarabinerClusterManager} has clustered: membership,
@@ -257,7 +251,7 @@ public final class MemberService {
                 locks.member(),
                 ring,
                 settings.bounds(),
-                () -> clusterDocument(ring),
+                new VoterOperations(cluster, ring, startedMillis / 1000),
                 here.drain(),
                 messaging.hotKeys()));
         sharedDataLocks.complete(here.sharedDataLocks());
@@ -287,38 +281,6 @@ public final class MemberService {
                 Format.NEWEST,
                 version(),
                 options.cluster().vote());
-    }
-
-    private Future<ClusterDocument> clusterDocument(SharedRing ring) {
-        RingView view = ring.view();
-        Map<String, String> names = view.members().stream().collect(Collectors.toMap(Member::id, Member::name));
-        return Future.succeededFuture(new ClusterDocument(
-                cluster.clusterName(),
-                name(),
-                view.members().size(),
-                raftDocument(id -> names.getOrDefault(id, id)),
-                version(),
-                startedMillis / 1000,
-                view.format()));
-    }
-
-    private ClusterDocument.Raft raftDocument(UnaryOperator<String> name) {
-        RaftStatus status = cluster.raftStatus();
-        Optional<RaftStatus.Group> group = status.group();
-        return new ClusterDocument.Raft(
-                cluster.raftMode(),
-                group.stream()
-                        .flatMap(known -> known.voters().stream())
-                        .map(name)
-                        .toList(),
-                group.map(RaftStatus.Group::missing).orElse(List.of()),
-                status.required(),
-                status.survives(),
-                status.state().label() + ": " + status.explanation(),
-                group.flatMap(RaftStatus.Group::leader).map(name),
-                group.map(RaftStatus.Group::id),
-                group.map(RaftStatus.Group::generation).orElse(0L),
-                group.map(RaftStatus.Group::begun));
     }
 
     /** Returns the version of the program, as its jar states it. */

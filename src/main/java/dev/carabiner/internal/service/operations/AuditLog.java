@@ -9,11 +9,14 @@ import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Logs who took something away from others: one line for each {@code lock.break} and
- * {@code members.drain}, including those that were refused. The log has a name of its own,
+ * Logs who took something away from others: one line for each {@code lock.break},
+ * {@code members.drain} and {@code cluster.beginAnew},
+ * including those that were refused. The log has a name of its own,
  * {@value #NAME}, so that it can be kept apart and for longer. Each line tells who asked, through
  * which gateway and from which address, for what, and with what outcome. It does so as
  * {@code name=value}, with values in the form of JSON; text from a caller cannot add a second line
@@ -25,13 +28,22 @@ final class AuditLog {
     private static final Logger LOG = System.getLogger(NAME);
     private static final int LONGEST = 600;
 
+    /** The operations that are logged, with their arguments. */
+    private static final Map<Op, List<String>> FIELDS = Map.of(
+            Op.LOCK_BREAK,
+            List.of("lock", "leaseId", "tokens", "reason"),
+            Op.MEMBERS_DRAIN,
+            List.of("name"),
+            Op.CLUSTER_BEGIN_ANEW,
+            List.of("member", "reason"));
+
     private AuditLog() {}
 
     /**
-     * Carries out an operation, and logs it if it is a {@code lock.break} or {@code members.drain}.
+     * Carries out an operation, and logs it if it is one of those.
      */
     static Future<JsonObject> noted(Caller caller, Op op, JsonObject args, Supplier<Future<JsonObject>> operation) {
-        if (op != Op.LOCK_BREAK && op != Op.MEMBERS_DRAIN) {
+        if (!FIELDS.containsKey(op)) {
             return operation.get();
         }
         String asked = line(caller, op, args); // Made first: the arguments belong to the caller, and may change.
@@ -51,8 +63,7 @@ final class AuditLog {
                 .append(shown(caller.subject()))
                 .append(" from=")
                 .append(shown(caller.from()));
-        for (String field :
-                op == Op.LOCK_BREAK ? new String[] {"lock", "leaseId", "tokens", "reason"} : new String[] {"name"}) {
+        for (String field : FIELDS.getOrDefault(op, List.of())) {
             if (args.containsKey(field)) {
                 line.append(' ').append(field).append('=').append(shown(String.valueOf(args.getValue(field))));
             }

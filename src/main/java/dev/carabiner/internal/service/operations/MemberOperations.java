@@ -17,6 +17,7 @@ import dev.carabiner.internal.trace.RequestIds;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.wire.AcquireArgs;
+import dev.carabiner.internal.wire.BeginAnewArgs;
 import dev.carabiner.internal.wire.BreakArgs;
 import dev.carabiner.internal.wire.Broken;
 import dev.carabiner.internal.wire.Cancelled;
@@ -79,7 +80,7 @@ public final class MemberOperations implements Operations {
     private final TopicStates states;
     private final SharedRing ring;
     private final LockBounds bounds;
-    private final Supplier<Future<ClusterDocument>> cluster;
+    private final ClusterOperations cluster;
     private final MemberDrain drain;
     private final RequestIds requests = new RequestIds();
     private final HotKeyed hotKeys;
@@ -90,7 +91,7 @@ public final class MemberOperations implements Operations {
             LockMember locks,
             SharedRing ring,
             LockBounds bounds,
-            Supplier<Future<ClusterDocument>> cluster,
+            ClusterOperations cluster,
             MemberDrain drain,
             HotKeyed hotKeys) {
         this.vertx = vertx;
@@ -226,6 +227,8 @@ public final class MemberOperations implements Operations {
             case RING_DIFF -> ringDiff(DiffArgs.parse(args));
             case MEMBERS_LIST -> without(args, this::membersList);
             case CLUSTER_GET -> without(args, this::clusterGet);
+            case CLUSTER_BEGIN_ANEW ->
+                cluster.beginAnew(BeginAnewArgs.parse(args)).map(group -> JsonObject.of("group", group));
             case WATCH_START -> session.watch().start(WatchArgs.parse(args));
             case WATCH_STOP -> Future.succeededFuture(session.watch().stop(WatchArgs.parse(args)));
             case MEMBERS_DRAIN -> drain.drain(DrainArgs.parse(args));

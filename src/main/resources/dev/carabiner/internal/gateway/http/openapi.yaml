@@ -662,6 +662,51 @@ paths:
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /v1/cluster/begin-anew:
+    post:
+      operationId: cluster.beginAnew
+      tags: [members]
+      summary: Goes on with what one voter knows, after a majority of the voters has ended
+      description: |
+        The leases that this voter knows stay, and tokens rise. The newest leases may be missing, so nothing is granted for
+        `locks.coldStartGrace`. Answers `conflict` unless the end of a majority is proven.
+      security: [{}, {token: [admin]}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [member]
+              properties:
+                member: {$ref: '#/components/schemas/Label'}
+                reason: {$ref: '#/components/schemas/Label'}
+            examples:
+              survivor: {value: {member: node-3, reason: rack 2 lost power}}
+      responses:
+        '200':
+          description: The new group has begun. It serves once a majority of its seats is taken.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [group]
+                properties:
+                  group: {type: string, description: The id of the new group.}
+              examples:
+                begun: {value: {group: '117667706470400000/5d0c7c5e@10.0.0.3:5901'}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '404': {$ref: '#/components/responses/NotFound'}
+        '409': {$ref: '#/components/responses/HeldOrConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/Unsupported'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /health/live:
     get:
       operationId: health.live

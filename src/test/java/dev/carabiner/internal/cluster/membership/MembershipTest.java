@@ -61,6 +61,19 @@ class MembershipTest {
     }
 
     @Test
+    void removal_ofAnotherMember_isTheOnlyWriteThatNeedsTheLeader() {
+        List<SimMember> members = startAll(3);
+        Future<Void> left = members.remove(0).membership().remove();
+        scheduler.runUntil("left", SOON, left::succeeded);
+        assertThat(cluster.register().leaderWrites()).isZero();
+
+        cluster.kill(members.remove(0));
+        awaitAgreement(members, SOON);
+
+        assertThat(cluster.register().leaderWrites()).isPositive();
+    }
+
+    @Test
     void kill_ofAnyMember_takesItOutSoon() {
         List<SimMember> members = startAll(5);
         for (int last = 4; last >= 1; last--) {

@@ -119,6 +119,7 @@ class ContractMemberIT {
         get(200, "cluster.get", "/v1/cluster");
         get(200, "health.live", "/health/live");
         get(200, "health.ready", "/health/ready");
+        ask(404, "cluster.beginAnew", "POST", "/v1/cluster/begin-anew", "{\"member\":\"unknown\"}");
         ask(404, "members.drain", "POST", "/v1/members/nobody/drain", "");
     }
 

@@ -9,6 +9,7 @@ import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.lock.LeaseId;
 import dev.carabiner.internal.lock.LockName;
 import dev.carabiner.internal.wire.AcquireArgs;
+import dev.carabiner.internal.wire.BeginAnewArgs;
 import dev.carabiner.internal.wire.BreakArgs;
 import dev.carabiner.internal.wire.CheckArgs;
 import dev.carabiner.internal.wire.DiffArgs;
@@ -79,6 +80,7 @@ class ContractTest {
                         case LOCK_BREAK -> BreakArgs.parse(args);
                         case RING_OWNER -> OwnerArgs.parse(args);
                         case RING_DIFF -> DiffArgs.parse(args);
+                        case CLUSTER_BEGIN_ANEW -> BeginAnewArgs.parse(args);
                         case MEMBERS_DRAIN -> DrainArgs.parse(args);
                         case RING_GET, MEMBERS_LIST, CLUSTER_GET, WATCH_START, WATCH_STOP ->
                             throw new AssertionError(op + " has no arguments there");

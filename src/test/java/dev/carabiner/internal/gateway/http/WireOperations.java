@@ -124,6 +124,7 @@ public final class WireOperations implements Operations {
             case RING_OWNER -> RingDocuments.owner(OwnerArgs.parse(args), 7, RING);
             case RING_DIFF -> RingDocuments.diff(6, 7, OLD.diff(RING));
             case WATCH_START -> watching(args.getJsonArray("topics"));
+            case CLUSTER_BEGIN_ANEW -> JsonObject.of("group", "117667706470400000/5d0c7c5e@10.0.0.3:5901");
             case MEMBERS_DRAIN ->
                 new JsonObject().put("name", args.getString("name")).put("drained", true);
             case CLUSTER_GET ->

@@ -13,6 +13,7 @@ import dev.carabiner.internal.gateway.http.HostOriginCheck;
 import dev.carabiner.internal.gateway.ws.BridgeFrames.Framing;
 import dev.carabiner.internal.gateway.ws.MessageAssembler.Unacceptable;
 import dev.carabiner.internal.wire.AcquireArgs;
+import dev.carabiner.internal.wire.BeginAnewArgs;
 import dev.carabiner.internal.wire.BreakArgs;
 import dev.carabiner.internal.wire.CheckArgs;
 import dev.carabiner.internal.wire.DiffArgs;
@@ -203,6 +204,7 @@ class DecoderFuzzTest {
                     case LOCK_BREAK -> BreakArgs.parse(args);
                     case RING_OWNER -> OwnerArgs.parse(args);
                     case RING_DIFF -> DiffArgs.parse(args);
+                    case CLUSTER_BEGIN_ANEW -> BeginAnewArgs.parse(args);
                     case MEMBERS_DRAIN -> DrainArgs.parse(args);
                     case WATCH_START, WATCH_STOP -> WatchArgs.parse(args);
                     case RING_GET, MEMBERS_LIST, CLUSTER_GET -> NoArgs.parse(args);

@@ -1,0 +1,34 @@
+package dev.carabiner.internal.consensus;
+
+import io.vertx.core.buffer.Buffer;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds and raises the fencing tokens in registers, whose values the consensus cannot read. A port.
+ * All voters must get the same results, so these depend on nothing but the arguments.
+ */
+public interface Tokens {
+    /** For registers without tokens. */
+    Tokens NONE = new Tokens() {
+        @Override
+        public long floorAbove(Map<String, Buffer> registers, long wallMillis) {
+            return 0;
+        }
+
+        @Override
+        public Optional<Buffer> raise(String register, Buffer value, long floor, boolean incomplete) {
+            return Optional.empty();
+        }
+    };
+
+    /** Returns a floor above all tokens that a group with about these values can have issued by now. */
+    long floorAbove(Map<String, Buffer> registers, long wallMillis);
+
+    /**
+     * Returns a value that issues only tokens above the floor; empty if this one does so already.
+     *
+     * @param incomplete whether the value may lack writes that were committed
+     */
+    Optional<Buffer> raise(String register, Buffer value, long floor, boolean incomplete);
+}

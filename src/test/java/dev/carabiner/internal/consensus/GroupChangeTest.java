@@ -1,0 +1,154 @@
+package dev.carabiner.internal.consensus;
+
+import static dev.carabiner.internal.consensus.ConsensusTestCluster.number;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Tests how registers and their tokens pass from one group to another. */
+class GroupChangeTest {
+    private static final VoterPlan AUTO = new VoterPlan(3, false);
+    private static final Duration LONG = Duration.ofSeconds(15);
+
+    /** Returns two groups of one member each, of which {@code b} is the younger one. */
+    private static ConsensusTestCluster twoGroups() {
+        ConsensusTestCluster cluster = new ConsensusTestCluster(AUTO, LogLimits.DEFAULT, "a");
+        cluster.cut = (from, to) -> true;
+        cluster.start("b");
+        cluster.pass(LONG);
+        cluster.write("a", number(5));
+        cluster.write("b", number(900));
+        return cluster;
+    }
+
+    @Test
+    void groups_thatMeet_goOnInTheOlderOne_aboveTheTokensOfBoth() {
+        ConsensusTestCluster cluster = twoGroups();
+        Optional<String> older = group(cluster, "a");
+
+        cluster.cut = (from, to) -> false;
+        for (int millis = 0; millis < 5_000 && !group(cluster, "b").equals(older); millis++) {
+            cluster.pass(Duration.ofMillis(1));
+        }
+
+        assertThat(group(cluster, "b")).isEqualTo(older);
+        assertThat(cluster.read("b")).as("the first thing that b sees there").contains(number(901));
+        assertThat(cluster.read("a")).contains(number(901));
+    }
+
+    private static Optional<String> group(ConsensusTestCluster cluster, String id) {
+        return cluster.member(id).generation().map(Generation::group);
+    }
+
+    @Test
+    void member_thatGoesOnAlone_raisesTheTokens() {
+        ConsensusTestCluster cluster = new ConsensusTestCluster(AUTO, LogLimits.DEFAULT, "a", "b");
+        cluster.write("a", number(5));
+
+        cluster.end("a");
+        cluster.pass(LONG);
+
+        assertThat(cluster.read("b")).contains(number(6));
+    }
+
+    @Test
+    void lastVoter_thatMayLackCommits_waitsForAnOperator() {
+        ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
+        Optional<String> before = group(cluster, "c");
+
+        cluster.end("a", "b");
+        cluster.pass(LONG);
+
+        cluster.start("d");
+        cluster.start("e");
+        cluster.pass(LONG);
+        cluster.start("f");
+        cluster.pass(LONG);
+
+        assertThat(group(cluster, "c")).isEqualTo(before);
+    }
+
+    @Test
+    void beginAnew_withoutProofThatAMajorityHasEnded_isRefused() {
+        ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
+        Optional<String> before = group(cluster, "c");
+        assertThat(cluster.member("c").beginAnew("c").orElseThrow()).contains("have a leader");
+
+        cluster.end("a");
+        cluster.kill("b");
+        cluster.refuses = true;
+        cluster.pass(LONG);
+
+        assertThat(cluster.member("c").beginAnew("c").orElseThrow()).contains("may still run");
+        assertThat(group(cluster, "c")).isEqualTo(before);
+    }
+
+    @Test
+    void beginAnew_askedOfAnotherMember_goesOnWithTheRegistersOfTheVoter() {
+        ConsensusTestCluster cluster =
+                new ConsensusTestCluster(new VoterPlan(5, true), LogLimits.DEFAULT, "a", "b", "c", "d", "e");
+        cluster.write("e", number(5));
+        cluster.end("a", "b", "c");
+        cluster.start("f");
+        cluster.pass(LONG);
+
+        assertThat(cluster.member("d").beginAnew("a").orElseThrow()).contains("does not answer");
+        assertThat(cluster.member("d").beginAnew("e")).isEmpty();
+        cluster.pass(LONG);
+
+        assertThat(group(cluster, "d").orElseThrow()).endsWith("/e");
+        assertThat(cluster.read("f")).contains(number(6));
+    }
+
+    @Test
+    void formAlone_servesFromTheSecondMemberOn() {
+        ConsensusTestCluster cluster = new ConsensusTestCluster("b");
+        cluster.member("b").formAlone();
+        cluster.pass(LONG);
+        assertThat(cluster.outcome(cluster.member("b").register("r").read()).failed())
+                .isTrue();
+
+        cluster.start("a");
+        cluster.pass(LONG);
+        cluster.write("a", number(5));
+
+        assertThat(cluster.read("b")).contains(number(5));
+    }
+
+    @Test
+    void formAlone_besideARunningGroup_joinsIt() {
+        ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
+        List<String> groups = new ArrayList<>();
+        cluster.arrived = packet -> {
+            if (packet instanceof Packet.News news) {
+                groups.add(news.generation().group());
+            }
+        };
+        cluster.cut = (from, to) -> to.equals("d");
+        cluster.start("d");
+        cluster.member("d").formAlone();
+        cluster.pass(Duration.ofSeconds(1));
+        cluster.cut = (from, to) -> false;
+        cluster.pass(LONG);
+
+        assertThat(groups).containsOnly(group(cluster, "d").orElseThrow());
+    }
+
+    @Test
+    void voter_thatCannotApplyAnEntry_getsTheRegistersAnew() {
+        ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
+        cluster.write("a", number(5));
+        cluster.outOfMemory = "b";
+
+        var unused = cluster.leader().call(new Operation.Raise(70));
+        cluster.pass(LONG);
+        cluster.end("c");
+
+        assertThat(cluster.outOfMemory).isEmpty();
+        assertThat(cluster.read("b")).contains(number(70));
+    }
+}

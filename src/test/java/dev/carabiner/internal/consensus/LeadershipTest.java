@@ -1,0 +1,58 @@
+package dev.carabiner.internal.consensus;
+
+import static dev.carabiner.internal.consensus.ConsensusTestCluster.number;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Tests who leads. At first, {@code a} does. */
+class LeadershipTest {
+    private final ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
+
+    @Test
+    void leader_thatOneMemberCannotReach_givesWayToAVoterThatAllReach() {
+        cluster.write("a", number(5));
+
+        cluster.cut = (from, to) -> !from.equals("b") && !to.equals("b");
+        cluster.pass(Duration.ofSeconds(5));
+
+        assertThat(cluster.leader()).isSameAs(cluster.member("b"));
+        assertThat(cluster.read("c")).contains(number(5));
+    }
+
+    @Test
+    void leader_thatMissesADeadMemberFirst_stays() {
+        Optional<Generation> before = cluster.leader().generation();
+        cluster.cut = (from, to) -> from.equals("c") && to.equals("a");
+        cluster.pass(Duration.ofSeconds(1));
+
+        cluster.kill("c");
+        cluster.pass(Duration.ofSeconds(10));
+
+        assertThat(cluster.leader().generation()).isEqualTo(before);
+    }
+
+    @Test
+    void leader_thatIsSilent_isReplacedOnlyAfterThePresentTimeout() {
+        cluster.timeout = Duration.ofMillis(1_500);
+        cluster.kill("a");
+
+        cluster.pass(Duration.ofMillis(1_300));
+        assertThat(cluster.member("b").leader()).contains("a");
+
+        cluster.pass(Duration.ofMillis(1_300));
+        assertThat(cluster.member("b").leader().orElseThrow()).isNotEqualTo("a");
+    }
+
+    @Test
+    void compareAndSetAsLeader_ofAFollower_isNotForwarded() {
+        assertThat(cluster.outcome(cluster.member("b").register("r").compareAndSetAsLeader(null, number(1)))
+                        .failed())
+                .isTrue();
+        assertThat(cluster.outcome(cluster.member("a").register("r").compareAndSetAsLeader(null, number(2)))
+                        .result())
+                .isTrue();
+    }
+}

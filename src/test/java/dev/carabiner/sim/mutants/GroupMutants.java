@@ -1,0 +1,94 @@
+package dev.carabiner.sim.mutants;
+
+import static dev.carabiner.sim.mutants.Mutant.edit;
+import static dev.carabiner.sim.mutants.Mutant.failing;
+
+import java.util.List;
+
+/** Mutants of how groups begin and end, who leads them, and how their registers are handed over. */
+final class GroupMutants {
+    static final List<Mutant> ALL = List.of(
+            Mutant.of(
+                    "a group that ends takes its tokens with it",
+                    "Its members raise the tokens of the group that they join.",
+                    failing(
+                            "internal.consensus.GroupChangeTest#groups_thatMeet_goOnInTheOlderOne_aboveTheTokensOfBoth"),
+                    edit(
+                            "internal.consensus.TokenFloor",
+                            "new Operation.Raise(asked.floor())",
+                            "new Operation.Raise(0)")),
+            Mutant.of(
+                    "a member uses the registers before it has raised them",
+                    "Its clients never get a lower token than before.",
+                    failing(
+                            "internal.consensus.GroupChangeTest#groups_thatMeet_goOnInTheOlderOne_aboveTheTokensOfBoth"),
+                    edit("internal.consensus.Consensus", "floor.isDueIn(generation.get()) &&", "false &&")),
+            Mutant.of(
+                    "the older of two groups ends",
+                    "The younger one does.",
+                    failing(
+                            "internal.consensus.GroupChangeTest#groups_thatMeet_goOnInTheOlderOne_aboveTheTokensOfBoth"),
+                    edit("internal.consensus.Consensus", "isLeader() && outlasted", "isLeader() && !outlasted")),
+            Mutant.of(
+                    "a member goes on alone with the old tokens",
+                    "The others may have issued more.",
+                    failing("internal.consensus.GroupChangeTest#member_thatGoesOnAlone_raisesTheTokens"),
+                    edit("internal.consensus.Consensus", "raised.renewed(first)", "registers.renewed(first)")),
+            Mutant.of(
+                    "the last of three voters goes on alone",
+                    "The other two may have committed without it.",
+                    failing("internal.consensus.GroupChangeTest#lastVoter_thatMayLackCommits_waitsForAnOperator"),
+                    edit("internal.consensus.QuorumLossPolicy", "!plan.strict() || hasEverything(view)", "true")),
+            Mutant.of(
+                    "an operator begins anew behind a firewall",
+                    "A refused connection proves nothing.",
+                    failing("internal.consensus.GroupChangeTest#beginAnew_withoutProofThatAMajorityHasEnded_isRefused"),
+                    edit(
+                            "internal.consensus.QuorumLossPolicy",
+                            "others.count(present, others::isReplaced)",
+                            "others.count(present, others::hasEnded)")),
+            Mutant.of(
+                    "a member forms alone before it has heard the others",
+                    "One of them may know a group.",
+                    failing("internal.consensus.GroupChangeTest#formAlone_besideARunningGroup_joinsIt"),
+                    edit("internal.consensus.Joining", "others.fresh().containsAll(connected)", "true")),
+            Mutant.of(
+                    "a voter skips an entry that it cannot apply",
+                    "Its registers would differ from those of the others.",
+                    failing("internal.consensus.GroupChangeTest#voter_thatCannotApplyAnEntry_getsTheRegistersAnew"),
+                    edit("internal.consensus.RegisterStateMachine", "fail(thrown);", "")),
+            Mutant.of(
+                    "a leader stays out of a member's reach",
+                    "The voter that hears most members leads.",
+                    failing(
+                            "internal.consensus.LeadershipTest#leader_thatOneMemberCannotReach_givesWayToAVoterThatAllReach"),
+                    edit("internal.consensus.Consensus", "duties.hears(from, news, now);", "")),
+            Mutant.of(
+                    "a leader gives way at once",
+                    "Voters miss a dead member at different times.",
+                    failing("internal.consensus.LeadershipTest#leader_thatMissesADeadMemberFirst_stays"),
+                    edit("internal.consensus.LeaderPlacement", ">= DELAY.toNanos()", ">= 0")),
+            Mutant.of(
+                    "the time-out ignores stalls",
+                    "A machine that stalls costs no election.",
+                    failing(
+                            "internal.consensus.LeadershipTest#leader_thatIsSilent_isReplacedOnlyAfterThePresentTimeout"),
+                    edit("internal.consensus.SeatClock", "timeout.get().toMillis()", "0")),
+            Mutant.of(
+                    "a former leader removes members",
+                    "Its write is not forwarded.",
+                    failing("internal.consensus.LeadershipTest#compareAndSetAsLeader_ofAFollower_isNotForwarded"),
+                    edit("internal.consensus.Consensus", "this::asLeader", "operations::begin")),
+            Mutant.of(
+                    "new members form an empty group beside the last voter",
+                    "They wait for an operator.",
+                    failing("internal.consensus.GroupChangeTest#lastVoter_thatMayLackCommits_waitsForAnOperator"),
+                    edit("internal.consensus.Joining", "plan.strict() && there.voters().contains(from)", "false")),
+            Mutant.of(
+                    "pieces are not checked",
+                    "A seat begins only with registers that have the digest of their source.",
+                    failing("internal.consensus.StateTransferTest#registers_withAWrongPiece_areDropped"),
+                    edit("internal.consensus.StateTransfer", "digest == registers.digest()", "true")));
+
+    private GroupMutants() {}
+}
