@@ -179,7 +179,7 @@ public final class Consensus {
                 present,
                 others.partners().size() + 1,
                 plan.founding(contacts.founders()),
-                others.fresh().size() - others.partners().size());
+                others.fresh().size() - others.partners().size(), joining.lastVoter());
     }
 
     /** Takes a packet of another member. */

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param needed how many that takes
  * @param strangers how many members know of no group either, but form none with this one, for they
  *     were given other addresses
+ * @param lastVoter a voter of a group that has lost its majority; no new group forms beside it
  */
 public record ConsensusStatus(
         Optional<Generation> generation,
@@ -19,10 +20,10 @@ public record ConsensusStatus(
         List<String> present,
         int ready,
         int needed,
-        int strangers) {
+        int strangers, Optional<String> lastVoter) {
     /** What a member knows before it has looked. */
     public static final ConsensusStatus UNKNOWN =
-            new ConsensusStatus(Optional.empty(), Optional.empty(), List.of(), 0, 0, 0);
+            new ConsensusStatus(Optional.empty(), Optional.empty(), List.of(), 0, 0, 0, Optional.empty());
 
     public ConsensusStatus {
         present = List.copyOf(present);

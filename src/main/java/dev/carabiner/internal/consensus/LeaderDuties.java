@@ -8,8 +8,7 @@ import java.util.stream.Collectors;
 
 /**
  * What the leader does besides carrying out operations: it has a new generation begin if voters
- * have to be replaced or another one should lead, and
- * forgets the counters' callers that are gone.
+ * have to be replaced or another one should lead, and forgets the counters' callers that are gone.
  */
 final class LeaderDuties {
     /** How long a leader keeps the results of counters for a member that is not here. */

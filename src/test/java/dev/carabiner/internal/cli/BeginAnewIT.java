@@ -53,7 +53,7 @@ class BeginAnewIT {
         third.close();
         ChildProcess again = node(1);
         for (ChildProcess restarted : List.of(again, node(2))) {
-            restarted.awaitError("waiting for 3 members", TIMEOUT);
+            restarted.awaitError("waiting for an operator", TIMEOUT);
         }
         awaitState("lost");
         assertThat(beginAnew(0).out()).singleElement().asString().startsWith("begun anew as group ");

@@ -40,7 +40,10 @@ final class RaftReport {
         if (!plan.strict()) {
             return "looking for other members";
         }
-        return outside
+        if (status.lastVoter().isPresent()) {
+return "waiting for an operator: the cluster has lost its majority, and the voter at " + Life.of(status.lastVoter().get()).address() + " is left; carabiner cluster there says what to do";
+}
+return outside
                 ? "waiting for the members that cluster.join names, for this one is not among them"
                 : "waiting for " + status.needed() + " members, " + status.ready() + " here"
                         + (status.strangers() == 0 ? "" : ", " + status.strangers() + " with another cluster.join");

@@ -15,9 +15,10 @@ import java.util.function.Supplier;
 
 /**
  * Logs who took something away from others: one line for each {@code lock.break},
- * {@code members.drain} and {@code cluster.beginAnew},
- * including those that were refused. The log has a name of its own,
- * {@value #NAME}, so that it can be kept apart and for longer. Each line tells who asked, through
+ * {@code members.drain} and {@code cluster.beginAnew}, including those that were refused. The log
+ * has a name of its own, {@value #NAME}, so that it can be kept apart and for longer.
+ *
+ * <p>Each line tells who asked, through
  * which gateway and from which address, for what, and with what outcome. It does so as
  * {@code name=value}, with values in the form of JSON; text from a caller cannot add a second line
  * or a second value.
