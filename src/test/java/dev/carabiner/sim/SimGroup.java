@@ -48,6 +48,7 @@ public final class SimGroup {
 
     private final SimScheduler scheduler;
     private final SimNetwork network;
+    private final int hosts;
     private final Map<String, Seat> members = new LinkedHashMap<>();
     private final Map<String, SimRegister> registers = new HashMap<>();
     private final Set<Version> applied = new HashSet<>();
@@ -81,6 +82,11 @@ public final class SimGroup {
             List<String> others = new ArrayList<>(members.keySet());
             others.remove(id);
             return others;
+        }
+
+        @Override
+        public int founders() {
+            return hosts;
         }
 
         @Override
@@ -141,7 +147,8 @@ public final class SimGroup {
         }
     }
 
-    SimGroup(SimScheduler scheduler, SimNetwork network) {
+    SimGroup(SimScheduler scheduler, SimNetwork network, int hosts) {
+        this.hosts = hosts;
         this.scheduler = scheduler;
         this.network = network;
         scheduler.world().runAfter(GOVERN, this::govern);

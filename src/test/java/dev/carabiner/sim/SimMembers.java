@@ -49,11 +49,12 @@ public final class SimMembers {
     }
 
     /**
-     * Lets the members keep the registers themselves, by consensus. Call this before the first
-     * one starts.
+     * Lets the members keep the registers themselves, by consensus. Call this before the first one starts.
+     *
+     * @param hosts how many {@code cluster.join} names: all, as the guarantees ask
      */
-    public SimGroup keepRegisters() {
-        SimGroup here = new SimGroup(scheduler, network);
+    public SimGroup keepRegisters(int hosts) {
+        SimGroup here = new SimGroup(scheduler, network, hosts);
         register.keptBy(here);
         group = Optional.of(here);
         return here;

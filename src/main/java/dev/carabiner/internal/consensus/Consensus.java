@@ -179,7 +179,8 @@ public final class Consensus {
                 present,
                 others.partners().size() + 1,
                 plan.founding(contacts.founders()),
-                others.fresh().size() - others.partners().size(), joining.lastVoter());
+                others.fresh().size() - others.partners().size(),
+                joining.lastVoter());
     }
 
     /** Takes a packet of another member. */
@@ -330,7 +331,7 @@ public final class Consensus {
                 reach(from, news);
             }
         } else if (generations.isForeign(there)) {
-            meet(news);
+            meet(from, news);
         } else if (generations.hears(there, news.committed())) {
             reach(from, news);
         } else if (isLeader() && generations.isPresent(there) && there.voters().contains(from)) {
@@ -369,13 +370,18 @@ public final class Consensus {
     }
 
     /** Another member belongs to another group. One of the two groups has to end. */
-    private void meet(Packet.News news) {
+    private void meet(String from, Packet.News news) {
         Generation present = generation().orElseThrow();
         if (others.count(present, others::isGone) >= present.majority()) {
             leaveGroup("its voters have gone over to " + news.generation());
             return;
         }
         if (!news.committed() || news.leader().isEmpty()) {
+            return;
+        }
+        if (!news.leader().equals(from)) {
+            // Only its leader proves that a group lives. Other members may believe in one that has ended.
+            contacts.meet(news.leader());
             return;
         }
         boolean outlasted = news.generation().outlasts(present);

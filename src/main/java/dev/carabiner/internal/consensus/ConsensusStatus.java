@@ -20,7 +20,8 @@ public record ConsensusStatus(
         List<String> present,
         int ready,
         int needed,
-        int strangers, Optional<String> lastVoter) {
+        int strangers,
+        Optional<String> lastVoter) {
     /** What a member knows before it has looked. */
     public static final ConsensusStatus UNKNOWN =
             new ConsensusStatus(Optional.empty(), Optional.empty(), List.of(), 0, 0, 0, Optional.empty());

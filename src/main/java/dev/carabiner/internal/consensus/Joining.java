@@ -31,8 +31,8 @@ final class Joining {
 
     /** Whether an operator has told this member to form the first group without others. */
     private boolean formsAlone;
-/** The voter of a lost group from which the last news came. */
-private Optional<String> lastVoter = Optional.empty();
+    /** The voter of a lost group from which the last news came. */
+    private Optional<String> lastVoter = Optional.empty();
     /** The generation whose registers this member has asked for. */
     private Optional<Generation> asked = Optional.empty();
     /** When this member last heard of a group that it may join. */
@@ -96,11 +96,13 @@ private Optional<String> lastVoter = Optional.empty();
         if (news.leader().isEmpty() && others.isLost(there)) {
             // A new, empty group would end the last copy of the registers. That is for an operator to decide.
             if (plan.strict() && there.voters().contains(from) && !news.unseated()) {
-                lastVoter = Optional.of(from); newsNanos = Optional.of(ticker.nanoTime());
+                lastVoter = Optional.of(from);
+                newsNanos = Optional.of(ticker.nanoTime());
                 forming.giveUp();
             }
             return false;
-        } lastVoter = Optional.empty();
+        }
+        lastVoter = Optional.empty();
         newsNanos = Optional.of(ticker.nanoTime());
         if (!forming.isFree()) {
             forming.giveUp();
@@ -164,9 +166,11 @@ private Optional<String> lastVoter = Optional.empty();
     }
 
     /** Returns the voter of a lost group because of which this member forms no new one. */
-Optional<String> lastVoter() { return lastVoter.filter(id -> hasNews()); }
+    Optional<String> lastVoter() {
+        return lastVoter.filter(id -> hasNews());
+    }
 
-/** Lets this member form a group without others, unless it joins one first. */
+    /** Lets this member form a group without others, unless it joins one first. */
     void formAlone() {
         formsAlone = true;
     }

@@ -1,6 +1,7 @@
 package dev.carabiner.internal.consensus;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -114,13 +115,19 @@ final class QuorumLossPolicy {
 
     /**
      * Whether the seat of this member has all that was ever committed: nothing was without it, and
-     * no other voters that live may have gone on.
+     * no other voters may have gone on.
      */
     private boolean hasEverything(View view) {
         Generation present = view.present();
         return present.members().filter(id -> !isUnseated(view, id)).count() <= present.majority()
-                && view.seat().stream()
-                        .flatMap(Seat::successors)
-                        .allMatch(id -> id.equals(self) || Generation.isVacant(id) || others.isReplaced(id));
+                && view.seat().stream().flatMap(Seat::successors).allMatch(this::cameToNothing);
+    }
+
+    /** That its other voters have ended is not enough: a majority of them may have found successors before. */
+    private boolean cameToNothing(List<String> voters) {
+        List<String> rest = voters.stream()
+                .filter(id -> !id.equals(self) && !Generation.isVacant(id))
+                .toList();
+        return rest.size() <= voters.size() / 2 && rest.stream().allMatch(others::isReplaced);
     }
 }

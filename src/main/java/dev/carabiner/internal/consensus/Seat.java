@@ -482,14 +482,14 @@ final class Seat {
     }
 
     /**
-     * Returns the voters of all generations that may have begun after this one without this
+     * Returns the voters of each generation that may have begun after this one without this
      * seat's knowledge.
      */
-    Stream<String> successors() {
+    Stream<List<String>> successors() {
         // If this seat was the last to lead, it alone can have committed a seal.
         return log.unapplied().values().stream()
                 .filter(entry -> entry instanceof Operation.Seal && !ledLast)
-                .flatMap(seal -> ((Operation.Seal) seal).voters().stream());
+                .map(seal -> ((Operation.Seal) seal).voters());
     }
 
     Registers now() {

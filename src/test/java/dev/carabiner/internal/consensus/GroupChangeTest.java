@@ -3,6 +3,7 @@ package dev.carabiner.internal.consensus;
 import static dev.carabiner.internal.consensus.ConsensusTestCluster.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.binary.Format;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -150,5 +151,45 @@ class GroupChangeTest {
 
         assertThat(cluster.outOfMemory).isEmpty();
         assertThat(cluster.read("b")).contains(number(70));
+    }
+
+    /** Seeds 3038543 and 3975982: the new group gave way to the old one, and all registers were lost. */
+    @Test
+    void newGroup_doesNotEndOnTheWordOfAMemberThatStillBelievesInTheOldOne() {
+        ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
+        cluster.write("a", number(5));
+        Packet.News stale =
+                new Packet.News(cluster.leader().generation().orElseThrow(), true, "a", Intent.STAYS, false, false, 0);
+        cluster.end("b", "c");
+        cluster.start("d");
+        cluster.pass(LONG);
+        assertThat(cluster.member("a").beginAnew("a")).isEmpty();
+
+        cluster.member("a").receive("d", PacketCodec.encode(stale, Format.NEWEST));
+        cluster.pass(LONG);
+
+        assertThat(cluster.read("d")).contains(number(6));
+    }
+
+    /** Seed 3082217: the voters of that seal had gone on, and were replaced in order. */
+    @Test
+    void voter_withASealThatOthersCouldCarryOutWithoutIt_doesNotGoOnAlone() {
+        ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
+        var unused = cluster.member("c").leave();
+        cluster.pass(LONG);
+        Optional<Generation> ofTwo = cluster.member("b").generation();
+        cluster.arrived = packet -> {
+            if (!cluster.member("a").generation().equals(ofTwo)) {
+                cluster.cut = (from, to) -> from.equals("b") || to.equals("b");
+            }
+        };
+        cluster.start("d");
+        cluster.pass(LONG);
+        cluster.write("a", number(5));
+
+        cluster.end("a", "d");
+        cluster.pass(LONG);
+
+        assertThat(cluster.member("b").generation()).isEqualTo(ofTwo);
     }
 }

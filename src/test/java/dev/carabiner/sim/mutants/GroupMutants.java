@@ -85,6 +85,18 @@ final class GroupMutants {
                     failing("internal.consensus.GroupChangeTest#lastVoter_thatMayLackCommits_waitsForAnOperator"),
                     edit("internal.consensus.Joining", "plan.strict() && there.voters().contains(from)", "false")),
             Mutant.of(
+                    "a group ends on hearsay",
+                    "Only its leader proves that the other group lives.",
+                    failing(
+                            "internal.consensus.GroupChangeTest#newGroup_doesNotEndOnTheWordOfAMemberThatStillBelievesInTheOldOne"),
+                    edit("internal.consensus.Consensus", "!news.leader().equals(from)", "false")),
+            Mutant.of(
+                    "a voter goes on alone behind a seal that did not need it",
+                    "The others may have gone on.",
+                    failing(
+                            "internal.consensus.GroupChangeTest#voter_withASealThatOthersCouldCarryOutWithoutIt_doesNotGoOnAlone"),
+                    edit("internal.consensus.QuorumLossPolicy", "rest.size() <= voters.size() / 2 &&", "")),
+            Mutant.of(
                     "pieces are not checked",
                     "A seat begins only with registers that have the digest of their source.",
                     failing("internal.consensus.StateTransferTest#registers_withAWrongPiece_areDropped"),

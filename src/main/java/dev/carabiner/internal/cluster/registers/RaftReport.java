@@ -41,9 +41,10 @@ final class RaftReport {
             return "looking for other members";
         }
         if (status.lastVoter().isPresent()) {
-return "waiting for an operator: the cluster has lost its majority, and the voter at " + Life.of(status.lastVoter().get()).address() + " is left; carabiner cluster there says what to do";
-}
-return outside
+            return "waiting for an operator: the cluster has lost its majority, and the voter at "
+                    + Life.of(status.lastVoter().get()).address() + " is left; carabiner cluster there says what to do";
+        }
+        return outside
                 ? "waiting for the members that cluster.join names, for this one is not among them"
                 : "waiting for " + status.needed() + " members, " + status.ready() + " here"
                         + (status.strangers() == 0 ? "" : ", " + status.strangers() + " with another cluster.join");

@@ -23,7 +23,9 @@ class RaftReportTest {
         Generation generation = new Generation("1000/" + A, 1, voters);
         Optional<String> known = Optional.of(leader).filter(id -> !id.isEmpty());
         return RaftReport.of(
-                new ConsensusStatus(Optional.of(generation), known, List.of(present), 1, 3, 0, Optional.empty()), plan, false);
+                new ConsensusStatus(Optional.of(generation), known, List.of(present), 1, 3, 0, Optional.empty()),
+                plan,
+                false);
     }
 
     @Test
@@ -63,7 +65,8 @@ class RaftReportTest {
     @Test
     void forming_forAMemberThatIsNotNamed_saysSo() {
         assertThat(RaftReport.of(
-                                new ConsensusStatus(Optional.empty(), Optional.empty(), List.of(), 2, 3, 0, Optional.empty()),
+                                new ConsensusStatus(
+                                        Optional.empty(), Optional.empty(), List.of(), 2, 3, 0, Optional.empty()),
                                 STRICT,
                                 false)
                         .explanation())

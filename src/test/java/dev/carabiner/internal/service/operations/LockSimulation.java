@@ -137,7 +137,10 @@ final class LockSimulation {
             for (SimulationNode node : serving()) {
                 Probe probe = new Probe(node, new LeaseKey(lock, new LeaseId("probe")));
                 probe.ask();
-                await("an answer for " + lock + " from " + node, end, () -> probe.answered);
+                await(
+                        "an answer for " + lock + " from " + node,
+                        end,
+                        () -> probe.answered || !serving().contains(node));
             }
         }
     }

@@ -63,7 +63,7 @@ final class SimulationCluster {
         }
         if (profile.consensus()) {
             history.reached("registers that members keep");
-            SimGroup group = members.keepRegisters();
+            SimGroup group = members.keepRegisters(profile.members());
             registers.forEach(register -> register.keptBy(group));
         }
     }
