@@ -20,7 +20,7 @@ record LeaseBench(Stage stage, MeasuredCluster cluster) {
     private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(10);
     private static final Duration QUICK_RENEWAL_INTERVAL = Duration.ofSeconds(2);
     private static final int FEW_LEASES = 10;
-    /** By then, owners have dropped their tombstones. */
+    /** By then, owners no longer need their tombstones. */
     private static final Duration FORGETTING_DELAY = LockLimits.TOMBSTONE_LIFETIME.plusSeconds(15);
 
     static LeaseBench on(Stage stage) throws Exception {
