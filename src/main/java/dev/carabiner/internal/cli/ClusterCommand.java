@@ -36,6 +36,10 @@ final class ClusterCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        if (reason.isPresent() && survivor.isEmpty()) {
+            terminal.complain("--begin-anew: missing (expected: a member, because --reason is given)");
+            return ExitStatus.USAGE;
+        }
         if (survivor.isPresent()) {
             JsonObject args = new JsonObject().put("member", survivor.get());
             reason.ifPresent(text -> args.put("reason", text));

@@ -103,6 +103,7 @@ class CommandTreeTest {
                 "node --join a:b | cluster.join: a:b (expected: ",
                 "node --host 10.1.1.1 | http.host: 10.1.1.1 (expected: a loopback address",
                 "node --config /no/such/file | config: /no/such/file (expected: a readable UTF-8 file)",
+                "cluster --reason drill | --begin-anew: missing (expected: ",
                 "lock | Missing required parameter: 'NAME'",
                 "lock a --ttl soon | --ttl: soon (expected: a number with its unit",
                 "lock a --permits 2 | --limit: missing (expected: ",
