@@ -1,5 +1,6 @@
 package dev.carabiner.sim;
 
+import dev.carabiner.internal.cluster.ports.LiveMembers;
 import dev.carabiner.internal.cluster.ports.MemberBus;
 import dev.carabiner.internal.cluster.ports.Register;
 import dev.carabiner.internal.consensus.Answer;
@@ -165,6 +166,22 @@ public final class SimGroup {
 
     Register register(String id, String key) {
         return Optional.ofNullable(members.get(id)).orElseThrow().consensus.register(key);
+    }
+
+    /** Lets a member remove others only while it leads, as in production. */
+    LiveMembers asLeader(String id, LiveMembers engine) {
+        Consensus consensus = Optional.ofNullable(members.get(id)).orElseThrow().consensus;
+        return new LiveMembers() {
+            @Override
+            public Set<String> ids() {
+                return engine.ids();
+            }
+
+            @Override
+            public boolean mayRemoveOthers() {
+                return consensus.isLeader();
+            }
+        };
     }
 
     void killed(String id) {

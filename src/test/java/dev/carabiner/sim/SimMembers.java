@@ -6,6 +6,7 @@ import dev.carabiner.internal.binary.Format;
 import dev.carabiner.internal.cluster.membership.Membership;
 import dev.carabiner.internal.cluster.membership.MembershipPorts;
 import dev.carabiner.internal.cluster.membership.MembershipSettings;
+import dev.carabiner.internal.cluster.ports.LiveMembers;
 import dev.carabiner.internal.cluster.ports.RingView;
 import dev.carabiner.ring.RingHash;
 import io.vertx.core.Future;
@@ -122,8 +123,9 @@ public final class SimMembers {
         String id = name + "#" + (members.size() + 1);
         SimContext context = scheduler.context(id, drift);
         scheduler.note("start " + id);
-        var live = engine.join(id, context);
+        LiveMembers seen = engine.join(id, context);
         group.ifPresent(here -> here.join(id, context));
+        LiveMembers live = group.map(here -> here.asLeader(id, seen)).orElse(seen);
         Member self = new Member(
                 name,
                 id,

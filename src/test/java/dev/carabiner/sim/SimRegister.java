@@ -250,6 +250,13 @@ public final class SimRegister {
             return register.extend(expected, next);
         }
 
+        @Override
+        public Future<Boolean> compareAndSetAsLeader(@Nullable Buffer expected, Buffer next) {
+            leaderWrites++;
+            note(expected, next);
+            return register.compareAndSetAsLeader(expected, next);
+        }
+
         private void note(@Nullable Buffer expected, Buffer next) {
             calls++;
             Duration since = attempts.since(expected);

@@ -41,7 +41,5 @@ public interface Register {
      * As {@link #compareAndSet}, but fails unless this member leads the registers now. A former leader
      * that wakes from a pause must not act on what it believed then.
      */
-    default Future<Boolean> compareAndSetAsLeader(@Nullable Buffer expected, Buffer next) {
-        return compareAndSet(expected, next);
-    }
+    Future<Boolean> compareAndSetAsLeader(@Nullable Buffer expected, Buffer next);
 }

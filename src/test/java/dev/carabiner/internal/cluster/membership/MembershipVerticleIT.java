@@ -177,6 +177,11 @@ class MembershipVerticleIT {
                 Buffer now = value.get();
                 return Future.succeededFuture(Objects.equals(now, expected) && value.compareAndSet(now, next));
             }
+
+            @Override
+            public Future<Boolean> compareAndSetAsLeader(@Nullable Buffer expected, Buffer next) {
+                return compareAndSet(expected, next);
+            }
         };
     }
 

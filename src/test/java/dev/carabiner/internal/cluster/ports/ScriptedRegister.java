@@ -152,6 +152,11 @@ public final class ScriptedRegister implements Register {
         return promise.future();
     }
 
+    @Override
+    public Future<Boolean> compareAndSetAsLeader(@Nullable Buffer expected, Buffer next) {
+        return compareAndSet(expected, next);
+    }
+
     private void soon(Runnable action) {
         Timers.Timer unused = time.after(Duration.ofMillis(1), action);
     }
