@@ -130,7 +130,13 @@ public final class Carabiner {
 
     private static Future<Carabiner> openGateways(
             Vertx vertx, CarabinerOptions options, Optional<GatewaySecurity.Tls> tls) {
-        Observation observation = Observation.begin(MemberService.version());
+        // On a worker, because loading the classes of the metrics takes seconds on a busy host.
+        return vertx.executeBlocking(() -> Observation.begin(MemberService.version()), false)
+                .compose(observation -> openGateways(vertx, options, tls, observation));
+    }
+
+    private static Future<Carabiner> openGateways(
+            Vertx vertx, CarabinerOptions options, Optional<GatewaySecurity.Tls> tls, Observation observation) {
         // Closed with this Vert.x, however that is closed: one process may run several
         // members in turn.
         Contexts.onClose(vertx, closed -> {

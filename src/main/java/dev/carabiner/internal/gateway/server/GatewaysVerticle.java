@@ -61,6 +61,9 @@ final class GatewaysVerticle extends VerticleBase {
     /** What every router is built of. */
     private record Routers(GatewayRouter router, Authenticator authenticator) {}
 
+    /** What the member's own server answers with. */
+    private record OwnRoutes(EntryChecks checks, Router router) {}
+
     GatewaysVerticle(
             Operations operations,
             Readiness readiness,
@@ -88,34 +91,39 @@ final class GatewaysVerticle extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        return Authenticator.open(vertx, settings.auth()).compose(this::open);
+        return Authenticator.open(vertx, settings.auth())
+                .compose(authenticator -> vertx.executeBlocking(() -> buildRoutes(authenticator), false))
+                .compose(this::open);
     }
 
-    private Future<?> open(Authenticator authenticator) {
+    /** Runs on a worker: it reads the contract from the jar, and loads hundreds of classes. */
+    private OwnRoutes buildRoutes(Authenticator authenticator) {
         Optional<MetricsEndpoint> metrics = watch.metrics()
                 .map(page -> new MetricsEndpoint(page, () -> new GatewayGauges(limiter.open(), web.openSockets())));
         GatewayRouter router = new GatewayRouter(vertx, Contract.load(), web, new Health(readiness), metrics);
         routers = new Routers(router, authenticator);
-        web.open(limiter);
-        Caller cluster = Caller.inside(settings.auth(), Subject.CLUSTER, "event bus");
-        return listen(router, new RequestAuthenticator(authenticator))
-                .compose(server -> EventBusGateway.open(vertx, observed(Gateway.BUS), cluster)
-                        .map(bus -> {
-                            if (watch.observer() != GatewayObserver.NONE) {
-                                LoopDelay.measure(new VertxTimers(vertx), watch.observer()::loopDelay);
-                            }
-                            open = Optional.of(new Open(bus, server));
-                            return bus;
-                        }));
+        EntryChecks checks = checks(new RequestAuthenticator(authenticator), Optional.of(limiter));
+        return new OwnRoutes(checks, router.build(checks));
     }
 
-    private Future<Optional<HttpServer>> listen(GatewayRouter router, RequestAuthenticator authenticator) {
+    private Future<?> open(OwnRoutes routes) {
+        web.open(limiter);
+        Caller cluster = Caller.inside(settings.auth(), Subject.CLUSTER, "event bus");
+        return listen(routes).compose(server -> EventBusGateway.open(vertx, observed(Gateway.BUS), cluster)
+                .map(bus -> {
+                    if (watch.observer() != GatewayObserver.NONE) {
+                        LoopDelay.measure(new VertxTimers(vertx), watch.observer()::loopDelay);
+                    }
+                    open = Optional.of(new Open(bus, server));
+                    return bus;
+                }));
+    }
+
+    private Future<Optional<HttpServer>> listen(OwnRoutes routes) {
         if (settings.port().isEmpty()) {
             return Future.succeededFuture(Optional.empty());
         }
-        EntryChecks checks = checks(authenticator, Optional.of(limiter));
-        Router routes = router.build(checks);
-        return Ports.listen(settings, settings.port().getAsInt(), () -> server(checks, routes))
+        return Ports.listen(settings, settings.port().getAsInt(), () -> server(routes.checks, routes.router))
                 .map(server -> {
                     actualPort = OptionalInt.of(server.actualPort());
                     settings.guard().tls().ifPresent(tls -> watch(tls, server));
