@@ -17,7 +17,7 @@ record Life(String id, String address) {
     }
 
     String host() {
-        return address.substring(0, Math.max(0, address.lastIndexOf(':')));
+        return endpoint().map(Endpoint::host).orElse("");
     }
 
     Optional<Endpoint> endpoint() {

@@ -138,8 +138,8 @@ public final class LockCoordinator {
                     ErrorCode.TOO_MANY, "waits at this member: " + bound + " (expected: below " + bound + ")"));
         }
         if (entry == null && memory.isFull()) {
-            return Future.failedFuture(
-                    new OperationFailure(ErrorCode.TOO_MANY, memory.refusal().message()));
+            LockReply.Refused full = memory.refusal();
+            return Future.failedFuture(LockFailures.failure(full.reason(), full.message()));
         }
         Promise<Grant> caller = Promise.promise();
         long now = ticker.nanoTime();
