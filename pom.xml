@@ -818,6 +818,8 @@
               <includes>
                 <include>**/LiveCampaign.java</include>
               </includes>
+              <!-- The clients share the processors with the members: see MemberCommand. -->
+              <argLine>-Xmx2g -XX:TieredStopAtLevel=1 -Djava.net.preferIPv4Stack=true -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
             </configuration>
           </plugin>
         </plugins>

@@ -27,6 +27,13 @@ final class MemberCommand {
             dev.carabiner.level = INFO
             """;
 
+    /**
+     * All members share the processors of one host. With the optimizing compiler, each restart keeps two
+     * cores busy for half a minute, and the report shows how long members waited for a processor.
+     */
+    private static final List<String> JVM_FLAGS = List.of(
+            System.getProperty("carabiner.live.jvm", "-XX:TieredStopAtLevel=1").split(" +", -1));
+
     private final Path directory;
     private final Path jar;
     private final List<String> flags = new ArrayList<>();
@@ -72,6 +79,7 @@ final class MemberCommand {
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError"));
+        words.addAll(JVM_FLAGS);
         words.addAll(flags);
         words.add("-Djava.util.logging.config.file=" + directory.resolve("logging.properties"));
         words.add("-Dcom.hazelcast.clock.impl=" + SteeredClock.class.getName());
