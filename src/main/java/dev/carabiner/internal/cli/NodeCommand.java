@@ -81,7 +81,7 @@ final class NodeCommand implements Callable<Integer> {
     @Option(
             names = "--form",
             description =
-                    "Form the cluster without waiting for all that --join names. Only for the first start, and for one member.")
+                    "Form the cluster without waiting for all that --join names. Only for one member, and only while no other has a cluster.")
     private boolean form;
 
     @Option(names = "--zone", paramLabel = "Z", description = "What fails together with this member, such as a rack.")
@@ -158,7 +158,7 @@ final class NodeCommand implements Callable<Integer> {
             LOG.log(
                     Level.WARNING,
                     "fewer than three members may keep the locks (cluster.raft: auto): when one dies or is cut off, a lock"
-                            + " may be granted twice; run three members with --raft 3 for what is promised");
+                            + " may be granted twice; run three members and name them in --join (on loopback: --raft 3)");
         }
         return new RestartingMember(terminal, options).run();
     }

@@ -32,9 +32,15 @@ public interface Contacts {
 
     /**
      * Returns how many addresses the members were given at which they may form a group; 0 if that
-     * is not known, or too few for a group. Then any member may take part.
+     * is not known, or too few for a group. Then any member takes part that {@link #mayForm}.
      */
     int founders();
+
+    /**
+     * Whether this member may form a group without the word of an operator. It must not if other
+     * hosts may exist that it was not told of: behind a partition, they could keep a group already.
+     */
+    boolean mayForm();
 
     /** Whether a member is at one of these addresses. */
     boolean isFounder(String id);

@@ -135,7 +135,8 @@ final class Joining {
         int founders = contacts.founders();
         Predicate<String> isFounder = id -> founders == 0 || contacts.isFounder(id);
         Collection<String> connected = contacts.connected();
-        boolean founds = intent == Intent.STAYS && (formsAlone || isFounder.test(self)) && !hasNews();
+        boolean entitled = formsAlone || (contacts.mayForm() && isFounder.test(self));
+        boolean founds = intent == Intent.STAYS && entitled && !hasNews();
         if (founds) {
             form(founders, connected, isFounder);
         }

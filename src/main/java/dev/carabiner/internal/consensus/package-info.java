@@ -53,7 +53,8 @@
  *   <li>A sealed generation changes nothing any more.
  *   <li>Two groups never serve at the same time, if the plan is strict and the addresses of all
  *       members that may form a group are known. It takes so many fresh members to form one that no
- *       majority of another group can be among the rest.
+ *       majority of another group can be among the rest. Members without these addresses wait for
+ *       an operator ({@link Contacts#mayForm}).
  *   <li>An operation is applied at most once. An outcome that is not known is never taken for
  *       a failure.
  *   <li>A message reaches only the seat for which it was meant.

@@ -47,6 +47,9 @@ final class ConsensusTestCluster {
     /** The member that fails once when it raises tokens. */
     String outOfMemory = "";
 
+    /** Whether members form a group without an operator. */
+    boolean mayForm = true;
+
     /** Each register is one number, its newest token. Clocks play no part. */
     private final class NumberTokens implements Tokens {
         private final String id;
@@ -88,6 +91,11 @@ final class ConsensusTestCluster {
     void start(String id) {
         ScriptedBus bus = new ScriptedBus((to, message) -> transmit(id, to, message.copy()));
         OpenContacts contacts = new OpenContacts() {
+            @Override
+            public boolean mayForm() {
+                return mayForm;
+            }
+
             @Override
             public Collection<String> connected() {
                 return members.keySet().stream()

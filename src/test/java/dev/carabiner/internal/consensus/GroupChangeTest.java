@@ -108,6 +108,7 @@ class GroupChangeTest {
     @Test
     void formAlone_servesFromTheSecondMemberOn() {
         ConsensusTestCluster cluster = new ConsensusTestCluster("b");
+        cluster.mayForm = false;
         cluster.member("b").formAlone();
         cluster.pass(LONG);
         assertThat(cluster.outcome(cluster.member("b").register("r").read()).failed())
@@ -118,6 +119,24 @@ class GroupChangeTest {
         cluster.write("a", number(5));
 
         assertThat(cluster.read("b")).contains(number(5));
+    }
+
+    /** Seeds 3125285, 3175388 and 3837919: the new members formed a second group. */
+    @Test
+    void threeNewMembers_behindAPartitionWithoutAJoinList_waitForTheGroup() {
+        ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
+        cluster.write("a", number(5));
+        List<String> fresh = List.of("d", "e", "f");
+        cluster.mayForm = false;
+        cluster.cut = (from, to) -> fresh.contains(from) != fresh.contains(to);
+        fresh.forEach(cluster::start);
+        cluster.pass(LONG);
+        assertThat(fresh).allSatisfy(id -> assertThat(group(cluster, id)).isEmpty());
+
+        cluster.cut = (from, to) -> false;
+        cluster.pass(LONG);
+
+        assertThat(cluster.read("f")).contains(number(5));
     }
 
     @Test

@@ -34,6 +34,11 @@ public interface OpenContacts extends Contacts {
     }
 
     @Override
+    default boolean mayForm() {
+        return true;
+    }
+
+    @Override
     default boolean isFounder(String id) {
         return true;
     }

@@ -53,6 +53,12 @@ final class GroupMutants {
                     failing("internal.consensus.GroupChangeTest#formAlone_besideARunningGroup_joinsIt"),
                     edit("internal.consensus.Joining", "others.fresh().containsAll(connected)", "true")),
             Mutant.of(
+                    "members form a group without a join list",
+                    "A partition may hide the group that runs.",
+                    failing(
+                            "internal.consensus.GroupChangeTest#threeNewMembers_behindAPartitionWithoutAJoinList_waitForTheGroup"),
+                    edit("internal.consensus.Joining", "contacts.mayForm()", "true")),
+            Mutant.of(
                     "a voter skips an entry that it cannot apply",
                     "Its registers would differ from those of the others.",
                     failing("internal.consensus.GroupChangeTest#voter_thatCannotApplyAnEntry_getsTheRegistersAnew"),

@@ -279,19 +279,27 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
         String clusterName = file.filter(found -> !options.isSet("cluster.name"))
                 .map(found -> found.config().getClusterName())
                 .orElse(cluster.name());
-        return mesh.open(vertx(), clusterName, cluster.host(), cluster.host()).onSuccess(open -> openRegisters());
+        return mesh.open(vertx(), clusterName, cluster.host(), cluster.host())
+                .onSuccess(open -> openRegisters(cluster.isLoopback()));
     }
 
     private Future<Void> openMeshBesideHazelcast() {
         String announced = hazelcastAddress().getHost();
         // There is no host if the announced address is that of another one, which forwards.
         String host = Optional.ofNullable(clusterHost()).orElse("0.0.0.0");
-        return mesh.open(vertx(), clusterName(), host, announced).onSuccess(open -> openRegisters());
+        // Hazelcast has resolved its own address already.
+        boolean loopback = getHazelcastInstance()
+                .getCluster()
+                .getLocalMember()
+                .getSocketAddress()
+                .getAddress()
+                .isLoopbackAddress();
+        return mesh.open(vertx(), clusterName(), host, announced).onSuccess(open -> openRegisters(loopback));
     }
 
     /** The registers need the mesh only, and form while Hazelcast is still starting. */
-    private void openRegisters() {
-        registers = Optional.of(MemberRegisters.open(vertx(), mesh.get(), memberId, options));
+    private void openRegisters(boolean loopback) {
+        registers = Optional.of(MemberRegisters.open(vertx(), mesh.get(), memberId, mesh.name(), loopback, options));
     }
 
     private void tellHazelcastAddress() {

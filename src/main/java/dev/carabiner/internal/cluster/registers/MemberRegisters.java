@@ -60,8 +60,7 @@ public final class MemberRegisters implements LiveMembers {
     private final Part part;
 
     private volatile ConsensusStatus status = ConsensusStatus.UNKNOWN;
-    /** Whether {@code cluster.join} leaves out this member, so that only others can begin. */
-    private volatile boolean waitsToBeFound;
+    private volatile JoinList joinList;
 
     private volatile Set<String> alive;
     private volatile boolean leads;
@@ -122,7 +121,10 @@ public final class MemberRegisters implements LiveMembers {
             boolean newLeader = !now.leader().equals(status.leader());
             boolean changed = !now.equals(status);
             status = now;
-            waitsToBeFound = founders() > 0 && !isFounder(self.toString());
+            if (mayForm()) {
+                boolean named = founders() == 0 || isFounder(self.toString());
+                joinList = named ? JoinList.SUFFICIENT : JoinList.WITHOUT_THIS_MEMBER;
+            }
             if (changed) {
                 statusLog.look(status());
             }
@@ -230,33 +232,39 @@ public final class MemberRegisters implements LiveMembers {
         }
 
         @Override
+        public boolean mayForm() {
+            return joinList != JoinList.TOO_SHORT;
+        }
+
+        @Override
         public boolean isFounder(String id) {
             return mesh.found().stream().anyMatch(at -> at.contains(Life.of(id).id()));
         }
     }
 
-    private MemberRegisters(Vertx vertx, Mesh mesh, String memberId, VoterPlan plan, CarabinerOptions options) {
+    private MemberRegisters(
+            Vertx vertx, Mesh mesh, String memberId, String name, boolean loopback, CarabinerOptions options) {
+        CarabinerOptions.Cluster settings = options.cluster();
         this.vertx = vertx;
         this.mesh = mesh;
         this.self = new Life(memberId, mesh.address().toString());
-        this.location = new Location(
-                options.name().orElse(self.address()),
-                self.host(),
-                options.zone().orElse(""));
+        this.location = new Location(name, self.host(), options.zone().orElse(""));
         this.alive = Set.of(memberId);
-        this.part = new Part(plan);
+        this.joinList = JoinList.of(settings, loopback);
+        this.part = new Part(new VoterPlan(settings.voters(), settings.isStrict()));
     }
 
     /**
      * Begins to take part.
      *
      * @param memberId of this life of the member
+     * @param name of the member, in all its lives
+     * @param loopback whether only this host can reach the mesh
      */
-    public static MemberRegisters open(Vertx vertx, Mesh mesh, String memberId, CarabinerOptions options) {
-        CarabinerOptions.Cluster settings = options.cluster();
-        VoterPlan plan = new VoterPlan(settings.voters(), settings.isStrict());
-        MemberRegisters registers = new MemberRegisters(vertx, mesh, memberId, plan, options);
-        mesh.context().runOnContext(now -> registers.part.begin(settings));
+    public static MemberRegisters open(
+            Vertx vertx, Mesh mesh, String memberId, String name, boolean loopback, CarabinerOptions options) {
+        MemberRegisters registers = new MemberRegisters(vertx, mesh, memberId, name, loopback, options);
+        mesh.context().runOnContext(now -> registers.part.begin(options.cluster()));
         return registers;
     }
 
@@ -321,7 +329,7 @@ public final class MemberRegisters implements LiveMembers {
 
     /** Returns how the registers stood a moment ago. */
     public RaftStatus status() {
-        return RaftReport.of(status, part.plan, waitsToBeFound);
+        return RaftReport.of(status, part.plan, joinList);
     }
 
     @Override

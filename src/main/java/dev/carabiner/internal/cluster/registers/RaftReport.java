@@ -28,15 +28,14 @@ final class RaftReport {
                 .toList();
     }
 
-    /** @param outside whether {@code cluster.join} does not name this member */
-    static RaftStatus of(ConsensusStatus status, VoterPlan plan, boolean outside) {
+    static RaftStatus of(ConsensusStatus status, VoterPlan plan, JoinList joinList) {
         return status.generation()
                 .map(generation -> new RaftReport(plan, generation, status).status())
                 .orElseGet(() -> new RaftStatus(
-                        State.FORMING, 0, plan.seats(), 0, forming(status, plan, outside), Optional.empty()));
+                        State.FORMING, 0, plan.seats(), 0, forming(status, plan, joinList), Optional.empty()));
     }
 
-    private static String forming(ConsensusStatus status, VoterPlan plan, boolean outside) {
+    private static String forming(ConsensusStatus status, VoterPlan plan, JoinList joinList) {
         if (!plan.strict()) {
             return "looking for other members";
         }
@@ -44,7 +43,11 @@ final class RaftReport {
             return "waiting for an operator: the cluster has lost its majority, and the voter at "
                     + Life.of(status.lastVoter().get()).address() + " is left; carabiner cluster there says what to do";
         }
-        return outside
+        if (joinList == JoinList.TOO_SHORT) {
+            return "waiting for a cluster to join; to form one, name " + plan.seats() + " members in cluster.join,"
+                    + " or start exactly one member with --form (cluster.form)";
+        }
+        return joinList == JoinList.WITHOUT_THIS_MEMBER
                 ? "waiting for the members that cluster.join names, for this one is not among them"
                 : "waiting for " + status.needed() + " members, " + status.ready() + " here"
                         + (status.strangers() == 0 ? "" : ", " + status.strangers() + " with another cluster.join");

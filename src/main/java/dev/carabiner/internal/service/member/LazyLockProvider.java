@@ -54,8 +54,8 @@ public final class LazyLockProvider implements LockProvider {
             LOG.log(
                     Level.WARNING,
                     "fewer than three members may keep the locks (cluster.raft: auto): when one dies or is cut off, a lock"
-                            + " may be granted twice, or be forgotten; for locks that hold set cluster.raft to 3 and run"
-                            + " at least three members");
+                            + " may be granted twice, or be forgotten; for locks that hold run at least three members,"
+                            + " and name them in cluster.join");
         }
     }
 

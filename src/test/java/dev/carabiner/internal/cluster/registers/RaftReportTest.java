@@ -3,6 +3,7 @@ package dev.carabiner.internal.cluster.registers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.Warnings;
+import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.cluster.ports.RaftStatus;
 import dev.carabiner.internal.cluster.ports.RaftStatus.State;
 import dev.carabiner.internal.consensus.ConsensusStatus;
@@ -11,6 +12,8 @@ import dev.carabiner.internal.consensus.VoterPlan;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RaftReportTest {
     private static final VoterPlan STRICT = new VoterPlan(3, true);
@@ -25,7 +28,7 @@ class RaftReportTest {
         return RaftReport.of(
                 new ConsensusStatus(Optional.of(generation), known, List.of(present), 1, 3, 0, Optional.empty()),
                 plan,
-                false);
+                JoinList.SUFFICIENT);
     }
 
     @Test
@@ -68,11 +71,32 @@ class RaftReportTest {
                                 new ConsensusStatus(
                                         Optional.empty(), Optional.empty(), List.of(), 2, 3, 0, Optional.empty()),
                                 STRICT,
-                                false)
+                                JoinList.SUFFICIENT)
                         .explanation())
                 .isEqualTo("waiting for 3 members, 2 here");
-        assertThat(RaftReport.of(ConsensusStatus.UNKNOWN, STRICT, true).explanation())
+        assertThat(RaftReport.of(ConsensusStatus.UNKNOWN, STRICT, JoinList.WITHOUT_THIS_MEMBER)
+                        .explanation())
                 .contains("cluster.join");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3, a, false, true",
+        "5, 'a,b,c', false, true",
+        "3, 'a,b,c', false, false",
+        "3, a, true, false",
+        "auto, a, false, false"
+    })
+    void forming_onANetworkWithFewerEntriesThanVoters_asksForAnOperator(
+            String raft, String join, boolean loopback, boolean asks) {
+        CarabinerOptions options =
+                CarabinerOptions.defaults().with("cluster.raft", raft).with("cluster.join", join);
+
+        RaftStatus status = RaftReport.of(ConsensusStatus.UNKNOWN, STRICT, JoinList.of(options.cluster(), loopback));
+
+        assertThat(status.explanation().contains("--form"))
+                .as(status.explanation())
+                .isEqualTo(asks);
     }
 
     @Test
