@@ -148,7 +148,7 @@ final class ShardClaim {
             if (living.isPresent() && !asked.equals(living)) {
                 askToHandOver(living.get());
             } else {
-                claim(found.result(), state, view);
+                claim(found.result(), state);
             }
         });
     }
@@ -186,7 +186,7 @@ final class ShardClaim {
         look();
     }
 
-    private void claim(@Nullable Buffer bytes, Optional<ShardState> found, RingView view) {
+    private void claim(@Nullable Buffer bytes, Optional<ShardState> found) {
         if (isRingOld()) {
             later(this::look);
             return;
@@ -197,7 +197,7 @@ final class ShardClaim {
                     outcomeOfWrite.succeeded() && outcomeOfWrite.result().isPresent();
             if (stands && !isRingOld()) {
                 outcome.complete(
-                        Optional.of(begin(found, outcomeOfWrite.result().get(), view)));
+                        Optional.of(begin(found, outcomeOfWrite.result().get())));
             } else {
                 // Another member commits to this register, and perhaps the former owner never
                 // received the request. Or the claim stands, but took so long that it has to be
@@ -212,14 +212,15 @@ final class ShardClaim {
         return context.now().nanos() - lookedNanos > RING_AGE_LIMIT.toNanos();
     }
 
-    private ShardLane.Serving begin(Optional<ShardState> found, StoredShard committed, RingView view) {
+    private ShardLane.Serving begin(Optional<ShardState> found, StoredShard committed) {
         // What was handed over belongs to exactly the state that the handover committed, and to no
         // later one.
         Optional<Handed> orderly = handed.get()
                 .filter(what -> found.filter(state -> state.commitId().equals(what.commitId()))
                         .isPresent());
+        // By the newest ring: a member that has joined during the claim may have waits already.
         Set<String> coordinators = new HashSet<>();
-        view.members().forEach(member -> coordinators.add(member.id()));
+        context.ring().view().members().forEach(member -> coordinators.add(member.id()));
         orderly.ifPresent(what -> what.ackedBelow().forEach((coordinator, lowest) -> {
             if (coordinators.contains(coordinator)) { // Numbers of members that have left would never be dropped.
                 context.ackWatermarks().update(coordinator, lowest);

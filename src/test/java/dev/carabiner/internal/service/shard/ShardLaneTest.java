@@ -117,6 +117,29 @@ final class ShardLaneTest {
         assertThat(cluster.register.state().epoch()).isEqualTo(epoch + 2);
     }
 
+    /** Seed 6372991: the new owner asked that member for its waits, but granted before the answer. */
+    @Test
+    void claim_memberJoinsWhileItCommits_itsWaitsKeepTheirPlace() {
+        LockTestCluster cluster = LockTestCluster.served("m2", "m3");
+        cluster.hold("m1", "a");
+        cluster.acquire("m3", "earlier", 30_000);
+        cluster.time.passMillis(100);
+        cluster.kill("m1");
+        cluster.lose((to, message) -> to.equals("m3"));
+        cluster.ring("m2", ManualRing.viewOf(2, List.of("m2"), List.of()));
+        cluster.time.passMillis(1); // The register was read, and the claim is on its way.
+        RingView joined = ManualRing.viewOf(3, List.of("m2"), List.of("m3"));
+        cluster.ring("m2", joined);
+        cluster.acquire("m2", "later", 30_000);
+        cluster.now(cluster.release("m2", "a"));
+
+        cluster.loseNothing();
+        cluster.ring("m3", joined);
+        cluster.time.passMillis(500);
+
+        assertThat(cluster.holders()).containsExactly("earlier");
+    }
+
     @Test
     void claim_coordinatorDiesDuringTheHandover_itsWaitsDelayNoOther() {
         LockTestCluster cluster = LockTestCluster.served("m2", "m3");
