@@ -117,7 +117,9 @@ public final class ConnectionLimiter {
      */
     public boolean begin(HttpConnection connection) {
         Use use = open.get(connection);
-        if (use == null || use.last) {
+        // While it closes a connection, Vert.x delivers all pipelined requests in one turn: some
+        // 20,000. It stops at the first one that gets no answer.
+        if (use == null || use.last || use.closingSinceNanos.isPresent()) {
             return false;
         }
         use.underWay++;

@@ -69,6 +69,16 @@ class ConnectionLimiterTest {
     }
 
     @Test
+    void connection_thatIsClosing_hearsNoMore() {
+        HttpConnection connection = connected();
+
+        Future<Void> gone = limiter.closeAll(SECOND);
+
+        assertThat(gone.isComplete()).isFalse();
+        assertThat(limiter.begin(connection)).isFalse();
+    }
+
+    @Test
     void webSocket_isLeftAlone() {
         HttpConnection socket = connected();
         assertThat(limiter.begin(socket)).isTrue();
