@@ -9,11 +9,21 @@ final class Grants {
     private final Batch batch;
     private final SoftState soft;
     private final Now now;
+    private boolean suspended;
 
     Grants(Batch batch) {
         this.batch = batch;
         this.soft = batch.soft;
         this.now = batch.now;
+    }
+
+    /** Defers all grants from the queue until {@link #resume} and {@link #grantDeferred}. */
+    void suspend() {
+        suspended = true;
+    }
+
+    void resume() {
+        suspended = false;
     }
 
     @CanIgnoreReturnValue
@@ -56,7 +66,7 @@ final class Grants {
             if (head.isEmpty() || !fits(head.get().request)) {
                 return;
             }
-            if (batch.isFull()) {
+            if (suspended || batch.isFull()) {
                 soft.deferred.add(lock);
                 return;
             }
@@ -64,7 +74,7 @@ final class Grants {
         }
     }
 
-    /** Grants to the waiters that fitted but found the shard full, once it has room again. */
+    /** Grants to the waiters that fitted but had to wait, if the shard has room. */
     void grantDeferred() {
         if (!soft.deferred.isEmpty() && !batch.isFull()) {
             List<LockName> deferred = List.copyOf(soft.deferred);

@@ -20,8 +20,8 @@ public final class LockRules {
     }
 
     /**
-     * Takes one step: first breaks, then what is due by the clock, then the other commands in their
-     * order, and reads last.
+     * Takes one step: first breaks, then what is due by the clock, then reclaims, then the other
+     * commands in their order, and reads last.
      */
     public LockStep step(ShardState state, SoftState soft, List<LockCommand> commands, Now now) {
         Batch batch = new Batch(state, soft, limits, now);
@@ -30,28 +30,31 @@ public final class LockRules {
         Admission admission = new Admission(batch, grants, renewals);
         Endings endings = new Endings(batch, grants);
         Commands cases = new Commands(batch, admission, renewals, endings);
+        // A reclaim can bring a wait that is older than all in the queue. So the queues grant nothing,
+        // and the reclaim period does not end, until they have all waits of this batch.
+        grants.suspend();
         // Breaks come first, since they apply only to grants that the register held before this
         // batch. Commands that arrived together may be applied in any order.
-        boolean reclaims = false;
         for (LockCommand command : commands) {
-            reclaims |= command instanceof LockCommand.Reclaim;
             if (isBreak(command)) {
                 carryOut(command, cases, batch);
             }
         }
         soft.tombstones.dropOld(now.nanos());
         endings.expireDue();
-        // Reclaims in this batch may have arrived in time and only waited for the batch. So apply
-        // them before the reclaim period ends.
-        if (!reclaims) {
-            endReclaimPeriod(batch, admission);
+        for (LockCommand command : commands) {
+            if (isReclaim(command)) {
+                carryOut(command, cases, batch);
+            }
         }
-        grants.grantDeferred(); // They have waited for the room that has just become free.
+        grants.resume();
+        endReclaimPeriod(batch, admission);
+        grants.grantDeferred();
         List<LockCommand> looks = new ArrayList<>();
         for (LockCommand command : commands) {
             if (isLook(command)) {
                 looks.add(command);
-            } else if (!isBreak(command)) {
+            } else if (!isBreak(command) && !isReclaim(command)) {
                 carryOut(command, cases, batch);
                 // Do this at once: a later command in the batch must not take the room from a
                 // request that has waited for it.
@@ -69,6 +72,10 @@ public final class LockRules {
 
     private static boolean isBreak(LockCommand command) {
         return command instanceof LockCommand.Break;
+    }
+
+    private static boolean isReclaim(LockCommand command) {
+        return command instanceof LockCommand.Reclaim;
     }
 
     private static boolean isLook(LockCommand command) {

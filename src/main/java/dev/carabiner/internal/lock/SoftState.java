@@ -28,7 +28,7 @@ public final class SoftState {
      */
     final LinkedHashMap<LeaseKey, LockCommand.Acquire> tries = new LinkedHashMap<>();
 
-    /** Locks whose next waiter fits, but found the shard full of leases. */
+    /** Locks whose next waiter fits, but found the shard full or its grants suspended. */
     final LinkedHashSet<LockName> deferred = new LinkedHashSet<>();
 
     final long epoch;

@@ -207,4 +207,42 @@ class LockRulesBatchTest {
         bench.run(Duration.ofSeconds(5));
         assertThat(bench.waiters()).containsExactly("b");
     }
+
+    /** Seed 7229900: a handover had lacked the older wait, and its reclaim was in the batch. */
+    @Test
+    void expiry_inTheStepThatReclaimsAnOlderWait_grantsToThatWait() {
+        LockCommand reclaim = laterWaitsBehindAHolder();
+        bench.after(Duration.ofSeconds(1)).step(reclaim);
+        assertThat(bench.holders()).containsExactly("older");
+        assertThat(bench.waiters()).containsExactly("later");
+    }
+
+    @Test
+    void release_aheadOfTheReclaimOfAnOlderWait_grantsToThatWait() {
+        LockCommand reclaim = laterWaitsBehindAHolder();
+        bench.step(release("a"), reclaim);
+        assertThat(bench.holders()).containsExactly("older");
+    }
+
+    @Test
+    void breakLeases_inTheStepThatReclaimsAnOlderWait_grantsToThatWait() {
+        LockCommand reclaim = laterWaitsBehindAHolder();
+        bench.step(reclaim, breaking(1));
+        assertThat(bench.holders()).containsExactly("older");
+    }
+
+    @Test
+    void reclaim_ofAFreeLockByTwoCoordinators_grantsByTicket() {
+        bench.step(
+                reclaim("one", waiting(exclusive("later"), 1, new Ticket(1, 2))),
+                reclaim("two", waiting(exclusive("older"), 1, new Ticket(1, 1))));
+        assertThat(bench.holders()).containsExactly("older");
+    }
+
+    /** Returns the reclaim of an older wait, which the owner does not know. */
+    private LockCommand laterWaitsBehindAHolder() {
+        bench.say(tryFor(exclusive("a", 1_000)));
+        bench.say(Commands.waitAgain(exclusive("later"), new Ticket(1, 2)));
+        return reclaim("other", waiting(exclusive("older"), 1, new Ticket(1, 1)));
+    }
 }

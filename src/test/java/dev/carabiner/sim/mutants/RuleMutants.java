@@ -181,6 +181,12 @@ final class RuleMutants {
                             "return command instanceof LockCommand.Get",
                             "return command.origin().number() < 0 && command instanceof LockCommand.Get")),
             Mutant.of(
+                    "grant before the reclaims of the batch",
+                    "A wait that has reached its owner is not passed by a later one.",
+                    failing(
+                            "internal.lock.LockRulesBatchTest#expiry_inTheStepThatReclaimsAnOlderWait_grantsToThatWait"),
+                    edit(RULES, "grants.suspend();", "")),
+            Mutant.of(
                     "break what is about to be granted",
                     "No client is told of a lease that the register never held.",
                     failing(
