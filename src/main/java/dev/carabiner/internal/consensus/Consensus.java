@@ -5,7 +5,6 @@ import dev.carabiner.internal.cluster.ports.Register;
 import dev.carabiner.internal.cluster.ports.Timers;
 import io.microraft.model.message.RaftMessage;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -39,19 +38,12 @@ public final class Consensus {
     private final LeaderDuties duties;
     private final StateTransfer transfer;
     private final TokenFloor floor;
+    private final Departure departure;
 
     private Optional<Seat> seat = Optional.empty();
     private Optional<String> leader = Optional.empty();
-
-    private Intent intent;
-    private Optional<Promise<Void>> leaving = Optional.empty();
     private long begunNanos;
     private long leaderNanos;
-    /** The generation whose leader knows that this member goes. */
-    private Optional<Generation> leaveKnownIn = Optional.empty();
-
-    private boolean announcingLeave;
-
     private boolean closed;
 
     /**
@@ -71,7 +63,6 @@ public final class Consensus {
         this.contacts = contacts;
         this.environment = environment;
         this.plan = plan;
-        this.intent = votes ? Intent.STAYS : Intent.WATCHES;
         this.generations = new GenerationTracker(self);
         this.operations = new PendingOperations(environment.timers(), this::carry);
         this.counters = new CounterSession(self, operations);
@@ -81,6 +72,7 @@ public final class Consensus {
         this.duties = new LeaderDuties(self, plan, contacts, others, operations, this::send);
         this.transfer = new StateTransfer(generations, contacts, environment, this::send);
         this.floor = new TokenFloor(operations, contacts);
+        this.departure = new Departure(self, votes ? Intent.STAYS : Intent.WATCHES, generations, operations, others);
         bus.onClosed(this::closed);
         look();
     }
@@ -242,10 +234,6 @@ public final class Consensus {
         return environment.ticker().nanoTime();
     }
 
-    private static boolean isOver(Duration timeout, long sinceNanos, long nowNanos) {
-        return nowNanos - sinceNanos >= timeout.toNanos();
-    }
-
     private Optional<Seat> seatIn(String group, long generation) {
         return seat.filter(here ->
                 here.generation().group().equals(group) && here.generation().number() == generation);
@@ -385,8 +373,7 @@ public final class Consensus {
             return;
         }
         boolean outlasted = news.generation().outlasts(present);
-        if (isOver(QuorumLossPolicy.LEADERLESS_TIMEOUT, leaderNanos, now())
-                && (outlasted || seat.isEmpty() || others.isLost(present))) {
+        if (isLeaderless() && (outlasted || seat.isEmpty() || others.isLost(present))) {
             leaveGroup("it has no leader, and " + news.generation() + " has one");
         } else if (isLeader() && outlasted) {
             LOG.log(
@@ -463,7 +450,7 @@ public final class Consensus {
         }
         Timers.Timer unused = environment.timers().within(LOOK_INTERVAL, this::look);
         long now = now();
-        others.liveness().heard(self, intent, true, now);
+        others.liveness().heard(self, departure.intent(), true, now);
         List<String> voters =
                 generation().map(present -> present.members().toList()).orElse(List.of());
         others.look(voters, now);
@@ -472,12 +459,16 @@ public final class Consensus {
                 contacts.meet(id);
             }
         }
-        generation().ifPresentOrElse(present -> watch(present, now), () -> joining.look(intent, generations));
+        generation()
+                .ifPresentOrElse(present -> watch(present, now), () -> joining.look(departure.intent(), generations));
         generation().ifPresent(floor::look);
         lead(now);
         announce();
-        leaving.flatMap(left -> generation()).ifPresent(this::announceLeave);
-        leaving.filter(left -> isReleased()).ifPresent(Promise::tryComplete);
+        departure.look(isLeaderless());
+    }
+
+    private boolean isLeaderless() {
+        return now() - leaderNanos >= QuorumLossPolicy.LEADERLESS_TIMEOUT.toNanos();
     }
 
     /** Leaves a group that cannot go on, or goes on alone, where that is allowed. */
@@ -538,8 +529,7 @@ public final class Consensus {
      * It can use the registers until {@link #leave}.
      */
     public void prepareToLeave() {
-        if (intent != Intent.GOES) {
-            intent = Intent.LEAVES;
+        if (departure.prepare()) {
             announce();
         }
     }
@@ -549,38 +539,10 @@ public final class Consensus {
      * no other member needs the registers.
      */
     public Future<Void> leave() {
-        intent = Intent.GOES;
-        Promise<Void> left = leaving.orElseGet(Promise::promise);
-        leaving = Optional.of(left);
+        Future<Void> released = departure.begin();
         announce();
-        generation().ifPresent(this::announceLeave);
-        return left.future();
-    }
-
-    /**
-     * Has the leader carry out a last operation of this member, once for each generation. A seal
-     * that names this member may be on its way. The log keeps the order: such a seal ends the
-     * generation, and the operation behind it is refused. After this operation, the leader names
-     * this member no more.
-     */
-    private void announceLeave(Generation present) {
-        if (announcingLeave || generations.isVoter() || leaveKnownIn.equals(Optional.of(present))) {
-            return;
-        }
-        announcingLeave = true;
-        operations.once(new Operation.Forget(self)).onComplete(done -> {
-            announcingLeave = false;
-            if (done.succeeded() && done.result() instanceof Answer.Applied) {
-                leaveKnownIn = Optional.of(present);
-            }
-        });
-    }
-
-    private boolean isReleased() {
-        boolean outside = !generations.isVoter() && generation().isPresent() && leaveKnownIn.equals(generation());
-        boolean lost = isOver(QuorumLossPolicy.LEADERLESS_TIMEOUT, leaderNanos, now())
-                && generation().filter(others::isLost).isPresent();
-        return generation().isEmpty() || outside || lost || others.staying().allMatch(contacts::hasEnded);
+        departure.tellLeader();
+        return released;
     }
 
     /** Tells all others the present generation, for those that have missed it or are new. */
@@ -591,7 +553,7 @@ public final class Consensus {
                     generations.hasCommitted()
                             && (!isLeader() || seat.filter(Seat::isConfirmed).isPresent()),
                     leader().orElse(""),
-                    intent,
+                    departure.intent(),
                     generations.isVoter() && seat.isEmpty(),
                     generations.start().isPresent(),
                     others.liveness().countHere());

@@ -1,0 +1,98 @@
+package dev.carabiner.internal.consensus;
+
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.Optional;
+
+/** Knows whether this member means to stay, and decides when one that leaves may go. */
+final class Departure {
+    private final String self;
+    private final GenerationTracker generations;
+    private final PendingOperations operations;
+    private final OtherMembers others;
+
+    // Owned by the context of the consensus.
+    private Intent intent;
+    private Optional<Promise<Void>> released = Optional.empty();
+    /** The generation whose leader knows that this member goes. */
+    private Optional<Generation> knownIn = Optional.empty();
+
+    private boolean tellingLeader;
+
+    /** @param intent of this member until it leaves */
+    Departure(
+            String self,
+            Intent intent,
+            GenerationTracker generations,
+            PendingOperations operations,
+            OtherMembers others) {
+        this.self = self;
+        this.intent = intent;
+        this.generations = generations;
+        this.operations = operations;
+        this.others = others;
+    }
+
+    Intent intent() {
+        return intent;
+    }
+
+    /** Offers the seat of this member to another one. Returns false if it is going already. */
+    boolean prepare() {
+        if (intent == Intent.GOES) {
+            return false;
+        }
+        intent = Intent.LEAVES;
+        return true;
+    }
+
+    /** Begins to go. Completes when the others no longer need this member. */
+    Future<Void> begin() {
+        intent = Intent.GOES;
+        Promise<Void> left = released.orElseGet(Promise::promise);
+        released = Optional.of(left);
+        return left.future();
+    }
+
+    /**
+     * Releases a member that goes, if it is not needed any more.
+     *
+     * @param leaderless whether this member has long heard no leader
+     */
+    void look(boolean leaderless) {
+        released.ifPresent(left -> {
+            tellLeader();
+            if (isReleased(leaderless)) {
+                left.tryComplete();
+            }
+        });
+    }
+
+    /**
+     * Has the leader carry out a last operation of this member, once for each generation. A seal
+     * that names this member may be on its way. The log keeps the order: such a seal ends the
+     * generation, and the operation behind it is refused. After this operation, the leader names
+     * this member no more.
+     */
+    void tellLeader() {
+        Optional<Generation> present = generations.present();
+        if (present.isEmpty() || tellingLeader || generations.isVoter() || knownIn.equals(present)) {
+            return;
+        }
+        tellingLeader = true;
+        operations.once(new Operation.Forget(self)).onComplete(done -> {
+            tellingLeader = false;
+            if (done.succeeded() && done.result() instanceof Answer.Applied) {
+                knownIn = present;
+            }
+        });
+    }
+
+    private boolean isReleased(boolean leaderless) {
+        Optional<Generation> present = generations.present();
+        return present.isEmpty()
+                || (!generations.isVoter() && knownIn.equals(present))
+                || (leaderless && others.isLost(present.get()))
+                || others.staying().allMatch(others::hasEnded);
+    }
+}
