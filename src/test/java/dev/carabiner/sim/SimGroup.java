@@ -102,7 +102,6 @@ public final class SimGroup {
 
         @Override
         public void send(String to, Buffer message) {
-
             network.mesh()
                     .send(id, to, () -> Optional.ofNullable(members.get(to)).ifPresent(other -> {
                         other.heardNanos.put(id, scheduler.nowNanos());
@@ -164,13 +163,17 @@ public final class SimGroup {
         members.put(id, new Seat(id, context));
     }
 
+    private Seat seat(String id) {
+        return Optional.ofNullable(members.get(id)).orElseThrow();
+    }
+
     Register register(String id, String key) {
-        return Optional.ofNullable(members.get(id)).orElseThrow().consensus.register(key);
+        return seat(id).consensus.register(key);
     }
 
     /** Lets a member remove others only while it leads, as in production. */
     LiveMembers asLeader(String id, LiveMembers engine) {
-        Consensus consensus = Optional.ofNullable(members.get(id)).orElseThrow().consensus;
+        Consensus consensus = seat(id).consensus;
         return new LiveMembers() {
             @Override
             public Set<String> ids() {
@@ -264,7 +267,7 @@ public final class SimGroup {
 
     /** Has a member replaced that is about to leave. */
     Future<Void> leave(String id) {
-        Seat seat = Optional.ofNullable(members.get(id)).orElseThrow();
+        Seat seat = seat(id);
         Promise<Void> left = Promise.promise();
         seat.context.run(() -> seat.consensus.leave().onComplete(left));
         return left.future();

@@ -54,7 +54,7 @@ public final class Ownership {
      * @param grace how long a register that was created anew grants nothing, whichever member
      *     owns it. So a second life of the cluster cannot start in the second in which the
      *     first one ended
-     * @param memory the bound on tombstones, which this shard shares with the others of the member
+     * @param memory the bounds that this shard shares with the others of the member
      */
     public static SoftState begin(
             Optional<ShardState> found,
@@ -62,7 +62,7 @@ public final class Ownership {
             Optional<SoftTransfer> transfer,
             Set<String> coordinators,
             Duration grace,
-            TombstoneMemory memory,
+            SoftMemory memory,
             Now now) {
         SoftState soft = new SoftState(claimed.epoch(), memory);
         Map<LeaseKey, Long> remaining = found.map(ShardState::remainingMillis).orElse(Map.of());

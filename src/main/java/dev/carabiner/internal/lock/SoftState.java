@@ -18,7 +18,7 @@ import java.util.TreeSet;
  */
 public final class SoftState {
     // Owned by the lane of the shard.
-    final WaitQueue waits = new WaitQueue();
+    final WaitQueue waits;
     final Map<LeaseKey, LeaseTimer> timers = new HashMap<>();
     final TreeSet<LeaseTimer> deadlines = new TreeSet<>(LeaseTimer::byDeadline);
     final Tombstones tombstones;
@@ -45,9 +45,10 @@ public final class SoftState {
     private OptionalLong reclaimEndNanos = OptionalLong.empty();
     private OptionalLong graceEndNanos = OptionalLong.empty();
 
-    SoftState(long epoch, TombstoneMemory memory) {
+    SoftState(long epoch, SoftMemory memory) {
         this.epoch = epoch;
-        this.tombstones = new Tombstones(memory);
+        this.waits = new WaitQueue(memory.waits());
+        this.tombstones = new Tombstones(memory.tombstones());
     }
 
     /**
@@ -56,12 +57,7 @@ public final class SoftState {
      */
     public void discard() {
         tombstones.clear();
-        waits.countIn(new WaitMemory(Long.MAX_VALUE));
-    }
-
-    /** Bounds the waits of this shard together with all others of the member. */
-    public void countWaitsIn(WaitMemory memory) {
-        waits.countIn(memory);
+        waits.clear();
     }
 
     Ticket nextTicket() {

@@ -20,19 +20,21 @@ final class WaitQueue {
     private final Map<LockName, TreeMap<Ticket, Waiter>> byLock = new HashMap<>();
     private final LinkedHashMap<LeaseKey, Waiter> byReclaim = new LinkedHashMap<>();
 
-    private WaitMemory memory = new WaitMemory(Long.MAX_VALUE);
+    private final WaitMemory memory;
+
+    WaitQueue(WaitMemory memory) {
+        this.memory = memory;
+    }
 
     WaitMemory memory() {
         return memory;
     }
 
-    /** Counts the present and all future waits in another memory. */
-    void countIn(WaitMemory next) {
-        for (Waiter waiter : byReclaim.values()) {
-            memory.removeQueued(waiter);
-            next.addQueued(waiter);
-        }
-        memory = next;
+    /** Drops all waits, and gives their memory back. */
+    void clear() {
+        byReclaim.values().forEach(memory::removeQueued);
+        byReclaim.clear();
+        byLock.clear();
     }
 
     int size() {

@@ -48,8 +48,8 @@ final class ShardBench {
         return new ShardBench(limits, claimed, soft, now.nanos());
     }
 
-    static TombstoneMemory memory() {
-        return new TombstoneMemory(LockLimits.DEFAULT.tombstoneBytes());
+    static SoftMemory memory() {
+        return new SoftMemory(new TombstoneMemory(LockLimits.DEFAULT.tombstoneBytes()), new WaitMemory(Long.MAX_VALUE));
     }
 
     /** Another member claims the shard without a handover from this one, on a clock of its own. */

@@ -7,6 +7,7 @@ import dev.carabiner.internal.cluster.ports.Timers;
 import dev.carabiner.internal.lock.LockLimits;
 import dev.carabiner.internal.lock.LockRules;
 import dev.carabiner.internal.lock.Now;
+import dev.carabiner.internal.lock.SoftMemory;
 import dev.carabiner.internal.lock.TombstoneMemory;
 import dev.carabiner.internal.lock.WaitMemory;
 import dev.carabiner.internal.service.LockObserver;
@@ -33,8 +34,7 @@ public final class LaneContext {
     private final Deadlines deadlines;
     private final LockObserver observer;
     private final RequestLogContext logContext;
-    private final TombstoneMemory tombstones;
-    private final WaitMemory waits;
+    private final SoftMemory memory;
 
     // Owned by the coordination context.
     private long commits;
@@ -57,8 +57,8 @@ public final class LaneContext {
         this.ackWatermarks = numbers;
         this.output = output;
         this.logContext = logContext;
-        this.tombstones = new TombstoneMemory(settings.limits().tombstoneBytes());
-        this.waits = new WaitMemory(settings.waitBytes());
+        this.memory = new SoftMemory(
+                new TombstoneMemory(settings.limits().tombstoneBytes()), new WaitMemory(settings.waitBytes()));
         this.replicated = settings.replicated();
         this.coldStartGrace = settings.coldStartGrace();
         this.deadlines = new Deadlines(timers);
@@ -113,14 +113,13 @@ public final class LaneContext {
         return ackWatermarks;
     }
 
-    /** The bound on the tombstones of all shards of this member. */
-    TombstoneMemory tombstones() {
-        return tombstones;
+    SoftMemory memory() {
+        return memory;
     }
 
     /** The bound on all waits of this member, also on those of its coordinator. */
     public WaitMemory waits() {
-        return waits;
+        return memory.waits();
     }
 
     /** Knows which requests the commands belong to, for the log. */

@@ -233,9 +233,8 @@ final class ShardClaim {
                 orderly.map(Handed::transfer),
                 coordinators,
                 context.coldStartGrace(),
-                context.tombstones(),
+                context.memory(),
                 now);
-        soft.countWaitsIn(context.waits());
         return new ShardLane.Serving(committed, soft);
     }
 
