@@ -117,8 +117,8 @@ public final class ConnectionLimiter {
      */
     public boolean begin(HttpConnection connection) {
         Use use = open.get(connection);
-        // While it closes a connection, Vert.x delivers all pipelined requests in one turn: some
-        // 20,000. It stops at the first one that gets no answer.
+        // While it closes a connection, Vert.x delivers all pipelined requests that it has read in
+        // one turn. It stops at the first one that gets no answer.
         if (use == null || use.last || use.closingSinceNanos.isPresent()) {
             return false;
         }

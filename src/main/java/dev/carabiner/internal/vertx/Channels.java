@@ -2,6 +2,7 @@ package dev.carabiner.internal.vertx;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelOption;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.WebSocketBase;
@@ -28,6 +29,14 @@ public final class Channels {
     /** Returns the channel of a connection that a server has accepted. */
     public static ChannelHandlerContext of(HttpConnection connection) {
         return ((HttpServerConnection) connection).channelHandlerContext();
+    }
+
+    /** Sets how many unread bytes of a connection the operating system keeps. */
+    public static void setSocketBuffer(HttpConnection connection, int bytes) {
+        Channel channel = of(connection).channel();
+        if (channel.isOpen()) {
+            channel.config().setOption(ChannelOption.SO_RCVBUF, bytes);
+        }
     }
 
     /**

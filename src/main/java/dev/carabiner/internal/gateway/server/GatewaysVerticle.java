@@ -20,12 +20,14 @@ import dev.carabiner.internal.gateway.http.MetricsEndpoint;
 import dev.carabiner.internal.gateway.ws.SocketTimeouts;
 import dev.carabiner.internal.service.operations.Operations;
 import dev.carabiner.internal.tls.CertificateWatch;
+import dev.carabiner.internal.vertx.Channels;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.LoopDelay;
 import dev.carabiner.internal.vertx.VertxTimers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.ext.web.Router;
@@ -40,6 +42,15 @@ import org.jspecify.annotations.Nullable;
  * the routers that applications mount in their servers.
  */
 final class GatewaysVerticle extends VerticleBase {
+    /**
+     * How many bytes the server reads from one connection in one turn. Vert.x parses all of them
+     * before it can pause, and a tiny request then takes twenty times its size. Its default is 1 MiB.
+     */
+    private static final int READ_LIMIT = 8 << 10;
+
+    /** How many unread bytes of one connection the operating system keeps. */
+    private static final int SOCKET_BUFFER_LIMIT = 128 << 10;
+
     private final Operations operations;
     private final Readiness readiness;
     private final GatewaySettings settings;
@@ -166,6 +177,7 @@ final class GatewaysVerticle extends VerticleBase {
         HttpServerOptions options = new HttpServerOptions()
                 .setHttp2ClearTextEnabled(false) // This port needs no feature of HTTP/2, so leave the protocol out.
                 .setMaxInitialLineLength(16 << 10) // Ring keys in the target have no length limit of their own.
+                .setReceiveBufferSize(READ_LIMIT)
                 .setMaxWebSocketFrameSize(settings.frame())
                 .setMaxWebSocketMessageSize(settings.frame())
                 .setWebSocketClosingTimeout(2)
@@ -174,8 +186,14 @@ final class GatewaysVerticle extends VerticleBase {
                 .setPerFrameWebSocketCompressionSupported(false);
         settings.guard().tls().ifPresent(tls -> GatewayTls.apply(options, tls.identity()));
         return vertx.createHttpServer(options)
-                .connectionHandler(connection -> limiter.opened(connection, System.nanoTime()))
+                .connectionHandler(this::opened)
                 .invalidRequestHandler(checks::refuseUnreadable)
                 .requestHandler(router);
+    }
+
+    private void opened(HttpConnection connection) {
+        // Vert.x has only one option for both sizes, and a small socket buffer would slow distant clients.
+        Channels.setSocketBuffer(connection, SOCKET_BUFFER_LIMIT);
+        limiter.opened(connection, System.nanoTime());
     }
 }

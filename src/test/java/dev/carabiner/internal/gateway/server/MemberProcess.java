@@ -15,15 +15,20 @@ import java.util.regex.Pattern;
 record MemberProcess(Process process, int port) implements AutoCloseable {
     private static final Pattern READY = Pattern.compile("carabiner ready .* http=http://127\\.0\\.0\\.1:(\\d+) .*");
 
-    /** Starts a member of the build on this class path, and waits until it is ready. */
-    static MemberProcess start(String classPath) throws IOException {
+    /**
+     * Starts a member of the build on this class path, and waits until it is ready.
+     *
+     * @param flags further ones for its JVM; they can set another heap
+     */
+    static MemberProcess start(String classPath, String... flags) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
                 .filter(flag -> flag.startsWith("--add-"))
                 .forEach(command::add);
+        command.add("-Xmx1g");
+        command.addAll(List.of(flags));
         command.addAll(List.of(
-                "-Xmx1g",
                 "-Djava.util.concurrent.ForkJoinPool.common.parallelism=4",
                 "-cp",
                 classPath,
