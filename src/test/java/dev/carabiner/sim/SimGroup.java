@@ -55,6 +55,8 @@ public final class SimGroup {
     private final Set<Version> applied = new HashSet<>();
     private boolean spare;
     private long lastDeath = -1;
+    private long lastLed;
+    private Consumer<Boolean> parkedListener = parked -> {};
 
     /** One member's part. */
     private final class Seat implements MemberBus, OpenContacts {
@@ -144,6 +146,10 @@ public final class SimGroup {
         @Override
         public void leads(String member, Generation generation, int term) {
             scheduler.detail(() -> member + " leads " + generation + " in term " + term);
+            if (generation.number() > lastLed) {
+                lastLed = generation.number();
+                parkedListener.accept(generation.voters().size() < PLAN.seats());
+            }
         }
     }
 
@@ -156,6 +162,11 @@ public final class SimGroup {
 
     void add(String key, SimRegister register) {
         registers.put(key, register);
+    }
+
+    /** Tells {@code listener} of each generation that gets a leader whether it has too few voters to serve. */
+    public void onLed(Consumer<Boolean> listener) {
+        parkedListener = listener;
     }
 
     /** Adds a member. The first ones form the group. */

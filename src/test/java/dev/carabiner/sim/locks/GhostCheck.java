@@ -52,7 +52,8 @@ public final class GhostCheck implements LockCheck {
 
     /**
      * The state in which the lease stands for too long, counted from the end for its caller or from
-     * its grant, whichever came later.
+     * its grant, whichever came later. Nothing can end it while the registers are parked, so that
+     * time does not count (seed 9126202).
      */
     private static Optional<Stand> standing(LockHistory history, LeaseKey key, long endNanos) {
         Optional<Stand> grant = Optional.empty();
@@ -60,7 +61,7 @@ public final class GhostCheck implements LockCheck {
         for (Stand stand : history.stands(key, 0, Long.MAX_VALUE)) {
             Optional<HeldLease> lease = stand.find(key);
             if (lease.isEmpty()) {
-                grant = grant.filter(before -> stand.atNanos() > Math.max(before.atNanos(), endNanos) + BOUND_NANOS);
+                grant = grant.filter(before -> history.servedNanos(Math.max(before.atNanos(), endNanos), stand.atNanos()) > BOUND_NANOS);
                 if (grant.isPresent()) {
                     return grant;
                 }

@@ -56,6 +56,7 @@ public final class LockHistory implements SimBus.Tap {
     private final Map<String, Long> gone = new HashMap<>();
     private final Set<Told> told = new HashSet<>();
     private final List<Long> losses = new ArrayList<>();
+    private final NavigableMap<Long, Boolean> parkedSince = new TreeMap<>();
     private final List<List<Stand>> stands = new ArrayList<>();
     private @Nullable List<Asked> breaks;
 
@@ -163,6 +164,23 @@ public final class LockHistory implements SimBus.Tap {
     /** Notes that all registers were lost. */
     public void lost() {
         losses.add(scheduler.nowNanos());
+    }
+
+    /** Notes whether the registers have too few voters to serve, from now on. */
+    public void parked(boolean parked) {
+        parkedSince.put(scheduler.nowNanos(), parked);
+    }
+
+    /** The length of this span, without the times at which the registers had too few voters. */
+    long servedNanos(long fromNanos, long untilNanos) {
+        long served = 0;
+        for (long at = fromNanos; at < untilNanos; ) {
+            Map.Entry<Long, Boolean> state = parkedSince.floorEntry(at);
+            long next = Math.min(untilNanos, Objects.requireNonNullElse(parkedSince.higherKey(at), untilNanos));
+            served += state != null && state.getValue() ? 0 : next - at;
+            at = next;
+        }
+        return served;
     }
 
     boolean wasLost() {

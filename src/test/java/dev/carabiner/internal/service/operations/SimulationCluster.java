@@ -64,6 +64,7 @@ final class SimulationCluster {
         if (profile.consensus()) {
             history.reached("registers that members keep");
             SimGroup group = members.keepRegisters(profile.members());
+            group.onLed(history::parked);
             registers.forEach(register -> register.keptBy(group));
         }
     }
