@@ -23,12 +23,12 @@ import java.util.stream.Stream;
  */
 public final class ChildProcess implements AutoCloseable {
     /**
-     * Warnings that libraries log when the process did not get enough processor time, and those of
-     * Hazelcast's Raft nodes, whose loggers have the name of a group in parentheses: then elections
-     * are repeated, and entries of an earlier leader replaced. None of them shows a fault.
+     * Warnings that libraries log when the process did not get enough processor time. Among them are
+     * those of Hazelcast when it moves data to a member that is still starting; it then tries again.
      */
-    private static final Pattern OF_A_BUSY_MACHINE =
-            Pattern.compile("\\S+ WARN  (BlockedThreadChecker|ClusterHeartbeatManager|\\S+\\(\\S+\\)): .*");
+    private static final Pattern OF_A_BUSY_MACHINE = Pattern.compile(
+            "\\S+ WARN  (BlockedThreadChecker: |ClusterHeartbeatManager: |MigrationManagerImpl: .* Migration failed: "
+                    + "|.* startup is (not )?completed).*");
 
     private final Process process;
     private final Path out;
