@@ -5,6 +5,7 @@ import dev.carabiner.internal.cluster.ports.Ticker;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
+import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.util.NetUtil;
 import io.vertx.core.Context;
@@ -17,6 +18,7 @@ import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -334,6 +336,11 @@ public final class Mesh {
                     greet(connection);
                     return outcome.future();
                 });
+    }
+
+    /** Whether a dial has failed because nothing listens at its address. */
+    public static boolean isRefused(Throwable failure) {
+        return failure instanceof ConnectException && !(failure instanceof ConnectTimeoutException);
     }
 
     private static Future<NetSocket> namingStrangers(Throwable failure) {

@@ -43,8 +43,8 @@ public record MeshSettings(
      * @param address with a name or an address as host; a name may stand for several addresses, and
      *     a member may be at each
      * @param guessed whether the address is only one where members are by default. The mesh
-     *     dials it once, or until it is connected if a member answers there, and does not
-     *     complain if none does
+     *     dials it once if nothing listens there, and again if something does. It does not
+     *     complain if no member answers
      */
     public record Seed(Endpoint address, boolean guessed) {}
 

@@ -32,6 +32,11 @@ final class Seeds {
     private static final long SEARCH_TIMEOUT_NANOS = Duration.ofSeconds(3).toNanos();
     /** How long an address without a member is no news. Members need that long to start. */
     private static final long REPORT_DELAY_NANOS = Duration.ofSeconds(30).toNanos();
+    /**
+     * How often a guessed address is dialled while something listens there, but no member greets. On a
+     * busy host, a member that starts can miss the time-out of a greeting.
+     */
+    private static final int GUESS_DIAL_LIMIT = 4;
 
     private final List<Place> places = new ArrayList<>();
     private final Resolver resolver;
@@ -57,7 +62,10 @@ final class Seeds {
         private final Map<String, String> lives = new HashMap<>();
 
         private boolean dialling;
+        /** Whether a dial has ended with an outcome that counts. */
         private boolean dialled;
+
+        private int dials;
         /** Whether a member was connected from each address at the last look. */
         private boolean quiet;
 
@@ -170,7 +178,9 @@ final class Seeds {
                 })
                 .onComplete(outcome -> {
                     place.dialling = false;
-                    place.dialled = true;
+                    place.dials++;
+                    boolean unclear = outcome.failed() && !Mesh.isRefused(outcome.cause());
+                    place.dialled |= !place.seed.guessed() || !unclear || place.dials >= GUESS_DIAL_LIMIT;
                     place.strange = outcome.cause() instanceof StrangerException;
                     if (outcome.succeeded() && isConnected(place)) {
                         place.pauses.reset();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.mesh.MeshSettings.Seed;
 import io.vertx.core.Future;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -61,6 +62,51 @@ final class SeedsTest {
             seeds.look(Duration.ofMillis(millis).toNanos());
         }
         assertThat(dials.get()).isBetween(4, 12);
+    }
+
+    /** On a busy host, a member that starts can miss the time-out of a greeting. */
+    @Test
+    void look_aGuessedMemberGreetsTooLate_dialsItAgainBeforeTheSearchEnds() {
+        AtomicInteger dials = new AtomicInteger();
+        Seeds seeds = seeds(true, () -> {
+            if (dials.incrementAndGet() == 1) {
+                return Future.failedFuture(new StrangerException("no greeting within 2000 ms"));
+            }
+            connected.add("b");
+            return Future.succeededFuture("b");
+        });
+        seeds.look(0);
+        assertThat(seeds.areDialled()).isFalse();
+
+        seeds.look(Duration.ofSeconds(5).toNanos());
+
+        assertThat(connected).containsExactly("b");
+        assertThat(seeds.areDialled()).isTrue();
+    }
+
+    @Test
+    void look_aStrangerListensAtAGuess_dialsItAFewTimesOnly() {
+        assertThat(dialsOfAGuessThatFailsWith(new StrangerException("another cluster")))
+                .isEqualTo(4);
+    }
+
+    @Test
+    void look_nothingListensAtAGuess_dialsItOnce() {
+        assertThat(dialsOfAGuessThatFailsWith(new ConnectException("Connection refused")))
+                .isEqualTo(1);
+    }
+
+    private int dialsOfAGuessThatFailsWith(Throwable failure) {
+        AtomicInteger dials = new AtomicInteger();
+        Seeds seeds = seeds(true, () -> {
+            dials.incrementAndGet();
+            return Future.failedFuture(failure);
+        });
+        for (int second = 0; second < 60; second++) {
+            seeds.look(Duration.ofSeconds(second).toNanos());
+        }
+        assertThat(seeds.areDialled()).isTrue();
+        return dials.get();
     }
 
     @Test

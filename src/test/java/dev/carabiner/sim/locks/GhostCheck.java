@@ -61,7 +61,8 @@ public final class GhostCheck implements LockCheck {
         for (Stand stand : history.stands(key, 0, Long.MAX_VALUE)) {
             Optional<HeldLease> lease = stand.find(key);
             if (lease.isEmpty()) {
-                grant = grant.filter(before -> history.servedNanos(Math.max(before.atNanos(), endNanos), stand.atNanos()) > BOUND_NANOS);
+                grant = grant.filter(before ->
+                        history.servedNanos(Math.max(before.atNanos(), endNanos), stand.atNanos()) > BOUND_NANOS);
                 if (grant.isPresent()) {
                     return grant;
                 }

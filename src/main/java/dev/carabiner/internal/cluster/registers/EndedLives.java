@@ -2,8 +2,6 @@ package dev.carabiner.internal.cluster.registers;
 
 import dev.carabiner.internal.mesh.Endpoint;
 import dev.carabiner.internal.mesh.Mesh;
-import io.netty.channel.ConnectTimeoutException;
-import java.net.ConnectException;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -62,15 +60,11 @@ final class EndedLives {
         mesh.lifeAt(address).onComplete(outcome -> {
             Answer answer = outcome.succeeded()
                     ? outcome.result().equals(life.id()) ? Answer.NONE : Answer.REPLACED
-                    : isRefused(outcome.cause()) ? Answer.REFUSED : Answer.NONE;
+                    : Mesh.isRefused(outcome.cause()) ? Answer.REFUSED : Answer.NONE;
             Look before = looks.put(life, new Look(answer, nowNanos));
             if (answer != Answer.NONE && (before == null || before.answer() != answer)) {
                 found.run();
             }
         });
-    }
-
-    private static boolean isRefused(Throwable failure) {
-        return failure instanceof ConnectException && !(failure instanceof ConnectTimeoutException);
     }
 }
