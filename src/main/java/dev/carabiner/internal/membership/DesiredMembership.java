@@ -9,7 +9,10 @@ enum DesiredMembership {
     NONE,
     /** Registered, and active. */
     ACTIVE,
-    /** No longer active: registered as leaving, or already removed by another member. */
+    /**
+     * Registered as leaving, or already removed by another member. But active while no other member
+     * is.
+     */
     LEAVING,
     /** Not registered. */
     OUT

@@ -83,8 +83,9 @@ public final class Membership implements SharedRing {
     }
 
     /**
-     * Takes this member out of the ring, but leaves it in the register as leaving. Repeating it is
-     * harmless. Fails after {@link MembershipSettings#leaveTimeout}, but the attempts go on until
+     * Takes this member out of the ring, but leaves it in the register as leaving. Whenever no
+     * other member is active, this one is. Repeating it is harmless.
+     * Fails after {@link MembershipSettings#leaveTimeout}, but the attempts go on until
      * the membership is closed.
      */
     public Future<Void> leave() {

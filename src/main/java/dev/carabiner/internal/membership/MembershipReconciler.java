@@ -74,7 +74,13 @@ final class MembershipReconciler {
                     members.add(own(MemberState.ACTIVE, nextVersion, format));
                 }
             }
-            case LEAVING -> become(MemberState.LEAVING, members, format);
+            case LEAVING -> {
+                // Somebody has to serve the holders of members that leave. The compare-and-set
+                // picks one of several that leave at once.
+                boolean relieved =
+                        members.stream().anyMatch(other -> !isSelf(other) && other.state() == MemberState.ACTIVE);
+                become(relieved ? MemberState.LEAVING : MemberState.ACTIVE, members, format);
+            }
             case OUT -> members.removeIf(this::isSelf);
         }
     }

@@ -63,10 +63,24 @@ class MembershipReconcilerTest {
     @Test
     void leaving_changesItsStateOnly_andNothingIfItIsOut() {
         Member standing = life("self", "s1", MemberState.ACTIVE, 1);
-        assertWrites(plan(standing(standing), DesiredMembership.LEAVING), next -> assertThat(next.members())
-                .containsExactly(standing.withState(MemberState.LEAVING)));
-        assertSettled(plan(standing(standing.withState(MemberState.LEAVING)), DesiredMembership.LEAVING));
+        Member other = life("other", "o1", MemberState.ACTIVE, 1);
+        liveness.look(() -> Set.of("s1", "o1"), List.of(other), 0);
+        assertWrites(plan(standing(other, standing), DesiredMembership.LEAVING), next -> assertThat(next.members())
+                .containsExactly(other, standing.withState(MemberState.LEAVING)));
+        assertSettled(plan(standing(other, standing.withState(MemberState.LEAVING)), DesiredMembership.LEAVING));
         assertSettled(plan(standing(), DesiredMembership.LEAVING));
+    }
+
+    @Test
+    void leaving_whileNoOtherMemberIsActive_staysActiveOrReturns() {
+        Member self = life("self", "s1", MemberState.ACTIVE, 1);
+        Member other = life("other", "o1", MemberState.LEAVING, 1);
+        liveness.look(() -> Set.of("s1", "o1"), List.of(other), 0);
+        assertSettled(plan(standing(self), DesiredMembership.LEAVING));
+        assertSettled(plan(standing(other, self), DesiredMembership.LEAVING));
+        assertWrites(
+                plan(standing(other, self.withState(MemberState.LEAVING)), DesiredMembership.LEAVING),
+                next -> assertThat(next.members()).containsExactly(other, self));
     }
 
     @Test
