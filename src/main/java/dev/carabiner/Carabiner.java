@@ -16,10 +16,12 @@ import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.Gateways;
 import dev.carabiner.internal.gateway.server.MemberLibraries;
 import dev.carabiner.internal.lock.holder.LinkedLocks;
-import dev.carabiner.internal.member.InProcessLink;
+import dev.carabiner.internal.lock.holder.VertxDeployer;
+import dev.carabiner.internal.member.CloseFutures;
 import dev.carabiner.internal.member.MemberService;
 import dev.carabiner.internal.observe.Observation;
 import dev.carabiner.internal.vertx.Contexts;
+import dev.carabiner.internal.vertx.Verticles;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -55,7 +57,6 @@ public final class Carabiner {
     private final MemberService service;
     private final Gateways gateways;
     private final Optional<String> http;
-    private final InProcessLink link;
     private final LinkedLocks locks;
     private final AtomicBoolean closing = new AtomicBoolean();
     private final Promise<Void> closed = Promise.promise();
@@ -69,11 +70,9 @@ public final class Carabiner {
         this.service = service;
         this.gateways = gateways;
         this.http = http;
-        this.link = new InProcessLink(
-                ObservedOperations.behind(Gateway.JAVA, service.operations(), observer), service.caller());
-        this.locks = LinkedLocks.at(vertx, service.home(), link, service.name());
+        this.locks = service.locks(ObservedOperations.behind(Gateway.JAVA, service.operations(), observer)::told);
         this.stopped = service.stopped().map(Stopped::of); // Mapped once: this future lives as long as the member.
-        this.keyed = new Keyed(service::keyed, locks);
+        this.keyed = new Keyed(service::keyed, locks::acquireForWork);
         this.ring = new Ring(vertx, service.name(), service::ring);
     }
 
@@ -156,7 +155,7 @@ public final class Carabiner {
                             observation.gateways());
                     // If the application closes Vert.x directly, callers of these locks would
                     // otherwise wait for ever.
-                    service.whenLeaving(opened.locks::close);
+                    service.whenLeaving(() -> opened.keyed.close().eventually(opened.locks::close));
                     service.whenDrained(() -> opened.close().onFailure(Carabiner::noteFailure));
                     return opened;
                 });
@@ -223,7 +222,7 @@ public final class Carabiner {
     /**
      * The locks of this cluster, requested through this member. Unless
      * {@link LockOptions#holder} is set, the member's name is shown as the holder.
-     * {@link #close} releases the leases held here.
+     * They stay usable while {@link #close} stops the verticles.
      */
     public Locks locks() {
         return locks;
@@ -250,14 +249,15 @@ public final class Carabiner {
      * {@link Leadership#term} along with everything that the verticle writes to other systems: a
      * paused process cannot notice in time that its lease has ended.
      *
-     * <p>{@link #close} undeploys the verticle; if that takes less than 5 s, another member can
-     * take over at once.
+     * <p>{@link #close} undeploys the verticle, and renews the lease until it has stopped. The
+     * singleton also ends when the verticle that called this method is undeployed. If other code
+     * undeploys the singleton's verticle, that counts as a failed start.
      *
      * @param verticle creates the verticle for a term; called once for each instance
      */
     public SingletonDeployment deploySingleton(
             String name, SingletonOptions options, Function<Leadership, ? extends Deployable> verticle) {
-        return locks.deploySingleton(vertx, name, options, verticle);
+        return locks.deploySingleton(name, options, new VertxDeployer(vertx, options, verticle));
     }
 
     /**
@@ -380,47 +380,59 @@ public final class Carabiner {
     }
 
     /**
-     * Leaves the cluster in order, so that no lease and no place in a queue is lost, and closes
+     * Leaves the cluster gracefully, so that no lease and no place in a queue is lost, and closes
      * Vert.x. The steps are:
      *
      * <ul>
-     *   <li>It stops the shards that run here, within 5 s.
-     *   <li>It undeploys the verticles of {@link #deploySingleton} that run here, within 5 s.
-     *   <li>It releases the leases of {@link #locks} and gives up their pending acquires,
-     *       within 2 s. A lease whose release the service has not confirmed by then ends at its
-     *       time to live.
-     *   <li>It takes this member out of the ring and hands its shards over, with the remaining time
-     *       of each lease and with the waits.
+     *   <li>It stops the shards and the singletons that run here, and waits up to 5 s for each.
+     *   <li>If another member is active, it takes this one out of the ring and hands its shards
+     *       over, with the remaining time of each lease and with the waits.
      *   <li>It sends clients to other members: it answers requests under way, fails waits with
      *       {@code unavailable}, and closes sockets with code 1001. A client that repeats its
      *       acquire at another member within 4 s, with the same {@code leaseId}, keeps its place in
      *       the queue.
-     *   <li>It closes Vert.x. When the last application verticle has stopped, it releases the locks
-     *       that they still held through {@code sharedData()}, takes this member out of the
-     *       register, and closes Hazelcast.
+     *   <li>It undeploys all verticles. Their leases are renewed, and {@link #locks} is usable, for
+     *       as long as they take to stop.
+     *   <li>It withdraws the waits of {@link #locks}, and gives work under {@link Locks#withLock}
+     *       10 s to end. It completes {@link Lease#lost} of each lease that is still held, and
+     *       releases it; a lease under which work still runs is left to expire.
+     *   <li>It closes Vert.x: it releases the locks of {@code sharedData()}, takes this member out
+     *       of the register, and closes Hazelcast.
      * </ul>
      *
-     * <p>Completes within about 30 s, even if other members do not answer; an application verticle
+     * <p>Completes within about 40 s, even if other members do not answer; an application verticle
      * that takes longer to stop delays it. Further calls return the outcome of the first.
+     *
+     * <p>The shutdown waits for a verticle's {@code stop()} and for work under a lock, so they
+     * cannot wait for it in turn. Called from there, the future completes early: at once, or after
+     * 10 s if the call cannot be told from others of that verticle. {@link #closed} never does.
      */
     public Future<Void> close() {
         if (closing.compareAndSet(false, true)) {
-            // The result goes to a promise without a context: a future of this Vert.x does not
-            // complete once Vert.x is closed. The member itself leaves while Vert.x closes, after
-            // the application's verticles, which may hold locks. The first step runs inside the
-            // chain like the others: every step throws if Vert.x is closed already, and the next
-            // one must still run.
-            Future.<Void>succeededFuture()
-                    .eventually(keyed::close)
-                    .eventually(locks::close)
-                    .eventually(service::handOver)
-                    .eventually(() -> {
-                        link.close();
-                        return gateways.close();
-                    })
-                    .onComplete(left -> vertx.close().onComplete(closed));
+            if (Contexts.isClosing(vertx)) {
+                service.departed().onComplete(closed); // The member leaves by itself.
+            } else {
+                // Not on the caller's context, which ends with its verticle.
+                Contexts.create(vertx).runOnContext(now -> shutDown());
+            }
         }
-        return closed.future();
+        return CloseFutures.forCaller(vertx, locks, closed.future());
+    }
+
+    /**
+     * The result goes to a promise without a context: a future of this Vert.x does not complete once
+     * Vert.x is closed. Each step runs whatever became of the one before.
+     */
+    private void shutDown() {
+        service.beginToStop();
+        Future.<Void>succeededFuture()
+                .eventually(keyed::close)
+                .eventually(locks::beginToClose)
+                .eventually(service::handOver)
+                .eventually(gateways::close)
+                .eventually(() -> Verticles.undeployAll(vertx))
+                .eventually(locks::close)
+                .onComplete(left -> vertx.close().onComplete(closed));
     }
 
     @SuppressWarnings("deprecation") // Exists only for the deprecated methods.

@@ -15,12 +15,13 @@ public interface Election {
     String name();
 
     /**
-     * Campaigns until elected. Candidates are elected in the order in which they began.
+     * Campaigns until elected. Candidates are elected in the order in which they began. The
+     * campaign, or the leadership, ends when the calling verticle has been undeployed.
      *
      * @param text shown to observers as this leader's text, such as an address; at most
      *     256 characters
      * @return the leadership; fails with {@code timeout} if {@link #withdraw} was called meanwhile,
-     *     and with {@code unavailable} if the locks were closed
+     *     and with {@code unavailable} if the locks were closed or the verticle was undeployed
      */
     default Future<Leadership> campaign(String text) {
         return campaign(LockOptions.defaults().waitingForEver().heldBy(text));

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -63,15 +64,15 @@ public final class Keyed {
     private static final String SHARD_LOCKS = "carabiner.shards/";
 
     private final Supplier<KeyedMessaging> messaging;
-    private final Locks locks;
+    private final BiFunction<String, LockOptions, Future<Lease>> acquire;
     private final Set<ShardLoops> works = ConcurrentHashMap.newKeySet();
 
     /**
      * @param messaging supplies the messaging of this member; throws until the member has joined
      */
-    Keyed(Supplier<KeyedMessaging> messaging, Locks locks) {
+    Keyed(Supplier<KeyedMessaging> messaging, BiFunction<String, LockOptions, Future<Lease>> acquire) {
         this.messaging = messaging;
-        this.locks = locks;
+        this.acquire = acquire;
     }
 
     /**
@@ -181,7 +182,7 @@ public final class Keyed {
         LockOptions options = LockOptions.defaults().withTtl(ttl).waitingFor(HANDOVER_WAIT_LIMIT);
         ShardLoops work = new ShardLoops(here.context(), count, (shard, timers) -> {
             String key = name + "/" + shard;
-            ShardLoop.Ports ports = new ShardLoop.Ports(locks, () -> here.owns(key), timers);
+            ShardLoop.Ports ports = new ShardLoop.Ports(acquire, () -> here.owns(key), timers);
             return new ShardLoop(lockOf(name, shard), shard, options, handler, ports);
         });
         works.add(work);

@@ -59,7 +59,8 @@ public interface Lease extends AutoCloseable {
      * released it in time. If the lease expires, this future completes before another holder can
      * get the lock. That holds as long as clocks run within 1 % of each other and this process is
      * not paused. If an operator breaks the lease, this future completes at once, but the next
-     * holder does not wait for it.
+     * holder does not wait for it. If the lease ends with its verticle, its member or its client,
+     * this future completes before the lease is released.
      *
      * @return the same future for all calls from one verticle, and for all calls from outside
      *     Vert.x, so repeated calls cost nothing
@@ -82,8 +83,8 @@ public interface Lease extends AutoCloseable {
         /** An operator broke it. */
         BROKEN,
         /**
-         * The service does not know this lease as held: it was released or cancelled elsewhere, or
-         * the service has no record of it.
+         * The lease has ended with its verticle, its member or its client, it was released or
+         * cancelled elsewhere, or the service has no record of it.
          */
         GONE
     }

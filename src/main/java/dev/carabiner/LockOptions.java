@@ -14,9 +14,18 @@ import java.time.Duration;
  * @param renewing whether the lease is renewed automatically until it is released
  * @param holder text that shows people who holds the lock; if empty, the name of the
  *     member or client
+ * @param endsWithVerticle whether a lease of {@link Locks#acquire} ends when the verticle that asked
+ *     for it is undeployed
  */
 public record LockOptions(
-        Mode mode, int permits, int limit, Duration ttl, Duration waiting, boolean renewing, String holder) {
+        Mode mode,
+        int permits,
+        int limit,
+        Duration ttl,
+        Duration waiting,
+        boolean renewing,
+        String holder,
+        boolean endsWithVerticle) {
     private static final LockOptions DEFAULTS =
             new LockOptions(Mode.EXCLUSIVE, 1, 1, Duration.ofSeconds(30), Duration.ZERO, true, "");
 
@@ -38,6 +47,12 @@ public record LockOptions(
         require(!waiting.isNegative(), "waiting", waiting, "zero or more");
     }
 
+    /** Options for a lease that outlasts its verticle. */
+    public LockOptions(
+            Mode mode, int permits, int limit, Duration ttl, Duration waiting, boolean renewing, String holder) {
+        this(mode, permits, limit, ttl, waiting, renewing, holder, false);
+    }
+
     private static void require(boolean condition, String field, Object value, String expected) {
         if (!condition) {
             throw new IllegalArgumentException(field + ": " + value + " (expected: " + expected + ")");
@@ -51,29 +66,29 @@ public record LockOptions(
 
     /** The same options, for exclusive use. */
     public LockOptions exclusive() {
-        return new LockOptions(Mode.EXCLUSIVE, 1, 1, ttl, waiting, renewing, holder);
+        return new LockOptions(Mode.EXCLUSIVE, 1, 1, ttl, waiting, renewing, holder, endsWithVerticle);
     }
 
     /** The same options, for a reader, who shares the lock with other readers. */
     public LockOptions shared() {
-        return new LockOptions(Mode.SHARED, 1, 1, ttl, waiting, renewing, holder);
+        return new LockOptions(Mode.SHARED, 1, 1, ttl, waiting, renewing, holder, endsWithVerticle);
     }
 
     /**
      * The same options, for some of a semaphore's permits. All callers must name the same limit.
      */
     public LockOptions permits(int wanted, int ofLimit) {
-        return new LockOptions(Mode.PERMIT, wanted, ofLimit, ttl, waiting, renewing, holder);
+        return new LockOptions(Mode.PERMIT, wanted, ofLimit, ttl, waiting, renewing, holder, endsWithVerticle);
     }
 
     /** The same options, with another time to live. */
     public LockOptions withTtl(Duration other) {
-        return new LockOptions(mode, permits, limit, other, waiting, renewing, holder);
+        return new LockOptions(mode, permits, limit, other, waiting, renewing, holder, endsWithVerticle);
     }
 
     /** The same options, with another longest wait. */
     public LockOptions waitingFor(Duration atMost) {
-        return new LockOptions(mode, permits, limit, ttl, atMost, renewing, holder);
+        return new LockOptions(mode, permits, limit, ttl, atMost, renewing, holder, endsWithVerticle);
     }
 
     /** The same options, waiting for as long as it takes (at most a hundred years). */
@@ -86,11 +101,20 @@ public record LockOptions(
      * holder calls {@link Lease#renew}.
      */
     public LockOptions withoutRenewal() {
-        return new LockOptions(mode, permits, limit, ttl, waiting, false, holder);
+        return new LockOptions(mode, permits, limit, ttl, waiting, false, holder, endsWithVerticle);
     }
 
     /** The same options, with another text that shows people who holds the lock. */
     public LockOptions heldBy(String text) {
-        return new LockOptions(mode, permits, limit, ttl, waiting, renewing, text);
+        return new LockOptions(mode, permits, limit, ttl, waiting, renewing, text, endsWithVerticle);
+    }
+
+    /**
+     * The same options, for a lease that ends with the verticle that asked for it, as one of
+     * {@link Locks#withLock} does. If the lease is still held after the verticle's {@code stop()},
+     * {@link Lease#lost} completes and the lease is released. Has no effect outside a verticle.
+     */
+    public LockOptions endingWithVerticle() {
+        return new LockOptions(mode, permits, limit, ttl, waiting, renewing, holder, true);
     }
 }

@@ -4,12 +4,26 @@ import io.vertx.core.Future;
 import java.util.function.Function;
 
 /**
- * Locks with leases. May be used from any context. Each future completes on the context of the
- * caller; its failures are {@link LockException}s.
+ * Locks with leases.
+ *
+ * <p><b>Giving up on a future does not withdraw the wait.</b> After {@code acquire(…).timeout(…)},
+ * {@code await(300, MILLISECONDS)} or an interrupt, the lock is still granted, and its lease is
+ * renewed with no holder. Limit the wait with {@link LockOptions#waitingFor}, or use
+ * {@link #request} and {@link LockRequest#cancel}.
+ *
+ * <p>When a verticle is undeployed or fails to start, its waits are withdrawn, and its later requests
+ * fail with {@code unavailable}. A lease of {@link #acquire} stays held, because the verticle may
+ * have handed it on; see {@link LockOptions#endingWithVerticle}.
+ *
+ * <p>May be used from any context. Each future completes on the context of the caller; its failures
+ * are {@link LockException}s.
  */
 public interface Locks {
     /**
-     * Acquires a lock. If the service cannot answer, for instance because the lock is changing
+     * Acquires a lock. A time-out or an interrupt of the caller's own leaves the lease behind: use
+     * {@link LockOptions#waitingFor} or {@link #request} instead.
+     *
+     * <p>If the service cannot answer, for instance because the lock is changing
      * owner, the request is repeated until the wait is over, and for at least 2 s. Repeats use the
      * same lease id and keep the place in the queue.
      *
@@ -26,10 +40,32 @@ public interface Locks {
         return acquire(name, LockOptions.defaults());
     }
 
+    /** As {@link #acquire(String, LockOptions)}, for a caller that may have to withdraw its wait. */
+    default LockRequest request(String name, LockOptions options) {
+        // For other implementations, which cannot withdraw a wait: releases what is granted.
+        Future<Lease> granted = acquire(name, options);
+        return new LockRequest() {
+            @Override
+            public Future<Lease> granted() {
+                return granted;
+            }
+
+            @Override
+            public Future<Void> cancel() {
+                return granted.compose(Lease::release).otherwiseEmpty();
+            }
+        };
+    }
+
     /**
      * Runs work under a lock: acquires the lock, runs the work, and releases the lock when the work
      * has ended, successfully or not. The work begins on the context of the caller. Work that
      * throws or returns null counts as failed.
+     *
+     * <p>If the calling verticle is undeployed, or the member or client closes, the work has 10 s
+     * more, with its lease renewed. After that {@link Lease#lost} completes, and the lease is left
+     * to expire. Vert.x cancels a verticle's timers when it has stopped, so wait for the work in
+     * {@code stop()}: the lease is renewed for as long as that takes.
      *
      * @return the outcome of the work. Fails with {@code lost} if the work succeeded but the lease
      *     was lost before it had ended: the work may have overlapped with that of another holder.

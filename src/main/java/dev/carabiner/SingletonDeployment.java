@@ -25,7 +25,8 @@ public interface SingletonDeployment {
      * member never runs it again under this deployment.
      *
      * @return completes when the verticle has stopped and the service has been told. Never fails,
-     *     and never completes if the {@code stop} method of the verticle never does.
+     *     and never completes if the {@code stop} method of the verticle never does. Called
+     *     from that method, it completes at once.
      */
     Future<Void> close();
 }

@@ -13,7 +13,7 @@ final class KeyedTest {
             () -> {
                 throw new IllegalStateException("asked the member");
             },
-            new FakeLocks());
+            new FakeLocks()::acquire);
 
     @Test
     void shards_withANameThatNoLockCanHave_throwsBeforeAnythingRuns() {

@@ -6,9 +6,12 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.Locks;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.Registration;
+import dev.carabiner.internal.lock.holder.JsonLink;
 import dev.carabiner.internal.lock.holder.LinkedLocks;
+import dev.carabiner.internal.lock.holder.OwnContext;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.Contexts;
+import dev.carabiner.internal.vertx.Verticles;
 import io.vertx.core.Closeable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -40,7 +43,8 @@ import java.util.function.Supplier;
  * changes, the members deal with it; the client notices a slower answer at most.
  *
  * <p><b>End.</b> The client ends with {@link #close}, when the verticle that made it is undeployed,
- * or when its Vert.x closes. It also ends if a member refuses its credentials (401 or 403 to the
+ * or when its Vert.x closes and all verticles have stopped.
+ * It also ends if a member refuses its credentials (401 or 403 to the
  * handshake, 4401 or 4403 as close code) and it has no others, because every further try would fail
  * too. If the process dies, the members withdraw its waits at once, and its leases last until the
  * end of their time to live.
@@ -88,9 +92,15 @@ public final class CarabinerClient {
         warnOfOpenCredential(options);
         Context owner = vertx.getOrCreateContext();
         SocketLink link = new SocketLink(vertx, options, credentials, new Random());
-        CarabinerClient client =
-                new CarabinerClient(link, LinkedLocks.at(vertx, link.context(), link, options.holder()));
-        Closeable closing = done -> client.close().onComplete(done);
+        JsonLink json = new JsonLink(link::call);
+        link.onEvent(json::heard);
+        link.onReconnect(json::reconnected);
+        OwnContext context = new OwnContext(vertx, link.context(), owner);
+        CarabinerClient client = new CarabinerClient(link, new LinkedLocks(context, json, options.holder()));
+        // Verticles may work under the locks of a client that belongs to Vert.x until they have stopped.
+        Closeable closing = owner.deploymentID() == null
+                ? done -> Verticles.afterAllHaveStopped(vertx, client::close).onComplete(done)
+                : done -> client.close().onComplete(done);
         if (!Contexts.tryOnClose(owner, closing)) {
             // The client would not learn that Vert.x has closed, and the timers that limit
             // connecting would be gone.
@@ -204,12 +214,15 @@ public final class CarabinerClient {
     }
 
     /**
-     * Closes the client: gives up the pending acquires of {@link #locks}, releases its leases, and
-     * closes the socket. Leases acquired by {@link #call} remain, unless they have
+     * Closes the client. It withdraws the waits of {@link #locks}, and gives work under
+     * {@link Locks#withLock} 10 s to end. It then completes {@link dev.carabiner.Lease#lost} of each
+     * lease that is still held, and releases it; a lease under which work still runs is left to
+     * expire. At last it closes the socket. Leases acquired by {@link #call} remain, unless they have
      * {@code onClose: release}. Unanswered and later calls fail with {@code unavailable}. Further
      * calls of this method return the outcome of the first.
      *
-     * @return completes when the members have confirmed all this, or after 3 s; never fails
+     * @return completes when the members have confirmed all this, or 3 s after the work has ended;
+     *     never fails. Called by the function of a {@code withLock}, it completes at once
      */
     public Future<Void> close() {
         if (closing.compareAndSet(false, true)) {
@@ -219,6 +232,6 @@ public final class CarabinerClient {
                     .eventually(link::close)
                     .onComplete(ended -> closed.complete());
         }
-        return closed.future();
+        return locks.isCalledByWork() ? Future.succeededFuture() : closed.future();
     }
 }

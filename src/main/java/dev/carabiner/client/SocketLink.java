@@ -3,7 +3,6 @@ package dev.carabiner.client;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.Registration;
-import dev.carabiner.internal.lock.holder.LockLink;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.vertx.CallerPromise;
@@ -26,7 +25,7 @@ import java.util.random.RandomGenerator;
  * Sends calls over a connection. If a socket ends, it sends the unanswered calls again over the
  * next one.
  */
-final class SocketLink implements LockLink {
+final class SocketLink {
     private static final System.Logger LOG = System.getLogger(SocketLink.class.getName());
     private static final long TICK_INTERVAL_MILLIS = 200;
 
@@ -107,17 +106,17 @@ final class SocketLink implements LockLink {
         return closed.future();
     }
 
-    @Override
-    public void onEvent(BiConsumer<String, JsonObject> listener) {
-        Registration unused = listen(listener);
+    /** Registers a listener that runs on the context of the link. */
+    void onEvent(BiConsumer<String, JsonObject> listener) {
+        listeners.add(new Listener(context, listener));
     }
 
-    @Override
-    public void onReconnect(Runnable listener) {
+    /** Registers a listener that runs when calls go over another socket than before. */
+    void onReconnect(Runnable listener) {
         reconnectListeners.add(listener);
     }
 
-    /** As {@link #onEvent}, for listeners that may be removed before the link closes. */
+    /** Registers a listener that runs on the context of the caller. */
     Registration listen(BiConsumer<String, JsonObject> handler) {
         Listener listener = new Listener(vertx.getOrCreateContext(), handler);
         listeners.add(listener);
@@ -156,8 +155,7 @@ final class SocketLink implements LockLink {
         }
     }
 
-    @Override
-    public Future<JsonObject> call(String op, JsonObject args) {
+    Future<JsonObject> call(String op, JsonObject args) {
         CallerPromise<JsonObject> answer = CallerPromise.here(vertx);
         long now = System.nanoTime();
         JsonObject own;

@@ -9,8 +9,9 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.Registration;
 import dev.carabiner.Standstill;
 import dev.carabiner.cluster.TestCluster;
+import dev.carabiner.internal.lock.holder.JsonLink;
 import dev.carabiner.internal.lock.holder.LinkedLocks;
-import dev.carabiner.internal.vertx.Contexts;
+import dev.carabiner.internal.lock.holder.OwnContext;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -470,8 +471,11 @@ final class SocketLinkIT {
             }
         });
         second.answer((socket, request) -> FakeMember.fail(socket, request, "lost"));
-        Lease lease = TestCluster.await(LinkedLocks.at(vertx, Contexts.create(vertx), openedToBoth(), "")
-                .acquire("a", LockOptions.defaults()));
+        SocketLink link = openedToBoth();
+        JsonLink json = new JsonLink(link::call);
+        link.onReconnect(json::reconnected);
+        OwnContext context = new OwnContext(vertx, link.context(), link.context());
+        Lease lease = TestCluster.await(new LinkedLocks(context, json, "").acquire("a", LockOptions.defaults()));
 
         assertThat(TestCluster.await(lease.release().map("released"))).isEqualTo("released");
         assertThat(second.asked("lock.release")).hasSize(1);
@@ -536,7 +540,7 @@ final class SocketLinkIT {
         VerticleBase calling = new VerticleBase() {
             @Override
             public Future<?> start() {
-                link.onEvent((event, data) -> {});
+                var unused = link.listen((event, data) -> {});
                 link.call("lock.get", lock()).onComplete(unheard -> {});
                 return Future.succeededFuture();
             }

@@ -7,7 +7,6 @@ import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.base.trace.RequestIds;
 import dev.carabiner.internal.operations.Operations;
 import dev.carabiner.internal.operations.Session;
-import dev.carabiner.internal.protocol.LeaseCall;
 import dev.carabiner.internal.protocol.Op;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -117,11 +116,6 @@ public final class ObservedOperations implements Operations {
         @Override
         public Future<JsonObject> call(RequestId request, String op, JsonObject args) {
             return told(request, op, () -> Failures.call(session, request, op, args));
-        }
-
-        @Override
-        public Future<LeaseCall.Result> call(RequestId request, LeaseCall call) {
-            return told(request, call.op().label(), () -> session.call(request, call));
         }
 
         @Override

@@ -120,6 +120,11 @@ public final class ClusterMember {
         manager.beginLeaving();
     }
 
+    /** Tells the other members that this one shuts down, and may still have holders. */
+    public void beginToStop() {
+        manager.mesh().beginToStop();
+    }
+
     /** Returns the name of the cluster, which all members share. */
     public String clusterName() {
         return manager.clusterName();

@@ -338,7 +338,8 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
             return;
         }
         locks.leave()
-                .transform(over -> giveUpVote(current))
+                .transform(over -> mesh.finishStopping())
+                .transform(unneeded -> giveUpVote(current))
                 .transform(released -> closeMesh())
                 .transform(closed -> leaveHazelcast())
                 .onComplete(promise);

@@ -162,6 +162,18 @@ final class MemberMesh {
         mesh.context().runOnContext(now -> mesh.notice(notice, text));
     }
 
+    /** Tells the other members that this one shuts down. May be called from any thread. */
+    void beginToStop() {
+        open.ifPresent(mesh -> mesh.context().runOnContext(now -> mesh.notice(JointStop.NOTICE, JointStop.HOLDING)));
+    }
+
+    /** See {@link JointStop#finish}. Without a strict quorum, the last member serves alone. */
+    Future<Void> finishStopping() {
+        return open.filter(mesh -> options.cluster().isStrict())
+                .map(JointStop::finish)
+                .orElseGet(Future::succeededFuture);
+    }
+
     Mesh get() {
         return open.orElseThrow(MemberMesh::notOpen);
     }

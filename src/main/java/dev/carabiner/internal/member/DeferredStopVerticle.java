@@ -1,5 +1,6 @@
 package dev.carabiner.internal.member;
 
+import dev.carabiner.internal.vertx.Verticles;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -11,7 +12,7 @@ import java.util.function.Supplier;
  * all verticles at once when it closes, but those of the application may still work under a lock
  * while they stop. So the wrapped verticle stops only when all earlier steps of leaving are over.
  */
-final class DeferredStopVerticle extends VerticleBase {
+final class DeferredStopVerticle extends VerticleBase implements Verticles.OfTheService {
     private final VerticleBase verticle;
     private final Consumer<String> starting;
     private final Supplier<Future<Void>> beforeStop;

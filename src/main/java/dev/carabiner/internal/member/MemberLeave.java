@@ -1,5 +1,6 @@
 package dev.carabiner.internal.member;
 
+import dev.carabiner.MemberState;
 import dev.carabiner.internal.hazelcast.ClusterMember;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.lock.service.LockVerticle;
@@ -19,7 +20,8 @@ import java.util.List;
  *
  * <ol>
  *   <li>The member leaves the ring, but stays in its register as leaving. The other members claim
- *       its shards and ask it to hand them over.
+ *       its shards and ask it to hand them over. While no other member is active, it stays in
+ *       the ring, or returns to it, and serves its own holders.
  *   <li>The member hands over all its shards. Only then may callers be sent elsewhere, and the
  *       gateways do so before the next step: a client that comes to another member at once finds
  *       its locks served there.
@@ -84,8 +86,10 @@ final class MemberLeave {
 
     private void awaitIdle(long deadlineNanos, int looksBefore, Completable<Void> done) {
         LockMember member = locks.member();
-        boolean ringIsEmpty = membership.ring().view().ring().isEmpty();
-        if (ringIsEmpty || member.isIdle()) {
+        boolean isLast = membership.ring().view().members().stream()
+                .noneMatch(other ->
+                        other.state() == MemberState.ACTIVE && !other.id().equals(cluster.memberId()));
+        if (isLast || member.isIdle()) {
             // Owners keep a wait for some seconds after its last reclaim. Reclaim all waits once
             // more, so that these seconds count from now.
             member.coordinator().reclaims().all();

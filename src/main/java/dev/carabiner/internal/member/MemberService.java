@@ -10,17 +10,21 @@ import dev.carabiner.internal.consensus.host.VertxRegisters;
 import dev.carabiner.internal.hazelcast.ClusterMember;
 import dev.carabiner.internal.keyed.KeyedMessaging;
 import dev.carabiner.internal.lock.LockObserver;
+import dev.carabiner.internal.lock.holder.LinkedLocks;
+import dev.carabiner.internal.lock.holder.OwnContext;
 import dev.carabiner.internal.lock.service.LockVerticle;
 import dev.carabiner.internal.lock.shareddata.QueueingLockProvider;
 import dev.carabiner.internal.lock.shareddata.SharedDataLocks;
 import dev.carabiner.internal.membership.MembershipVerticle;
 import dev.carabiner.internal.mesh.MeshBulkBus;
+import dev.carabiner.internal.operations.CoordinatorLink;
 import dev.carabiner.internal.operations.JoiningOperations;
 import dev.carabiner.internal.operations.MemberDrain;
 import dev.carabiner.internal.operations.MemberOperations;
 import dev.carabiner.internal.operations.Operations;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.ports.StopReason;
+import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.SystemTicker;
@@ -60,6 +64,7 @@ public final class MemberService {
 
     private volatile Optional<Joined> joined = Optional.empty();
     private volatile Optional<KeyedMessaging> keyed = Optional.empty();
+    private volatile Optional<CoordinatorLink> link = Optional.empty();
     private volatile Runnable drained = () -> {};
     private volatile Supplier<Future<Void>> beforeLeaving = Future::succeededFuture;
 
@@ -70,6 +75,10 @@ public final class MemberService {
         this.options = cluster.options();
         this.settings = new MemberSettings(options);
         this.progress = new JoinProgress(vertx, cluster);
+        Contexts.onClose(vertx, closing -> {
+            beginToStop();
+            closing.succeed();
+        });
         this.shutdown = new ShutdownSequence(vertx, this::leave);
     }
 
@@ -125,19 +134,29 @@ public final class MemberService {
                 "keyed: the member has not joined (expected: a call after it has joined the ring)"));
     }
 
-    /** Returns the context on which all work on locks happens. */
-    public Context home() {
-        return cluster.mesh().context();
+    /**
+     * Creates the locks of the application in this process. Call this once, before {@link #join}.
+     *
+     * @param calls is told of each call
+     */
+    public LinkedLocks locks(CoordinatorLink.Observer calls) {
+        link = Optional.of(link(settings.bounds(), Optional.of(calls)));
+        return new LinkedLocks(holderContext(), link.get(), name());
+    }
+
+    private CoordinatorLink link(LockBounds bounds, Optional<CoordinatorLink.Observer> calls) {
+        Caller caller = Caller.inside(options.auth(), Subject.ofMember(name()), "this process");
+        return new CoordinatorLink(caller.principal(), bounds, this::progress, calls);
+    }
+
+    private OwnContext holderContext() {
+        Context coordination = cluster.mesh().context();
+        return new OwnContext(vertx, coordination, coordination);
     }
 
     /** Returns the stable name of this member. */
     public String name() {
         return cluster.memberName();
-    }
-
-    /** Returns the caller that the application in this process is to its member. */
-    public Caller caller() {
-        return Caller.inside(options.auth(), Subject.ofMember(name()), "this process");
     }
 
     /** Returns the host and port at which other members reach this one. */
@@ -216,11 +235,9 @@ public final class MemberService {
                 MemberDrain drain = new MemberDrain(vertx, ring, memberId, this::leaveAsTold);
                 MemberLeave leave =
                         new MemberLeave(vertx, cluster, membership, locks, List.of(locksHere, membershipHere));
-                SharedDataLocks shared = new SharedDataLocks(
-                        task -> locks.home().runOnContext(now -> task.run()),
-                        locks.member(),
-                        name(),
-                        caller().subject());
+                CoordinatorLink direct = link(SharedDataLocks.BOUNDS, Optional.empty());
+                direct.joined(locks.member(), ring);
+                SharedDataLocks shared = new SharedDataLocks(holderContext(), direct, name());
                 Joined here = new Joined(
                         membership, locks, shared, drain, leave, new MemberHealth(cluster, membership.ring()));
                 // Before this member stands in the ring, since others send to it from then on.
@@ -245,6 +262,7 @@ public final class MemberService {
         LockEventsOnBus events = new LockEventsOnBus(vertx, locks.member().watches(), ClusterMember.LOCK_EVENTS);
         cluster.onLockEventConsumers(locks.home(), events::listenedTo);
         joined = Optional.of(here);
+        link.ifPresent(application -> application.joined(locks.member(), ring));
         operations.joined(new MemberOperations(
                 vertx,
                 locks.home(),
@@ -342,7 +360,7 @@ public final class MemberService {
     /**
      * Carries out the first half of leaving: takes this member out of the ring, but not out of its
      * register, and hands over all its shards. Completes when other members serve them, so that
-     * callers can be sent there. Fails with {@code unavailable} after 5 s at most, and at once
+     * callers can be sent there; the last active member keeps them for its own holders. Fails with {@code unavailable} after 5 s at most, and at once
      * without a majority of the Raft members. Later calls join the first one.
      */
     public Future<Void> handOver() {
@@ -363,11 +381,21 @@ public final class MemberService {
      * until then they may hold locks, and ask for more. Vert.x starts it when it closes, so no
      * other code needs to. Later calls join the first one.
      *
-     * @return done when this member is out; takes 17 s at most once the application's verticles
-     *     have stopped, of which giving back what the application holds may take 7 s; never fails
+     * @return done when this member is out; takes 27 s at most once the application's verticles
+     *     have stopped, of which waiting for its work may take 17 s; never fails
      */
     Future<Void> depart() {
         return shutdown.depart();
+    }
+
+    /** Completes when {@link #depart} has ended, and does not start it. */
+    public Future<Void> departed() {
+        return shutdown.departed();
+    }
+
+    /** Tells the other members that this one shuts down, and may still have holders. */
+    public void beginToStop() {
+        cluster.beginToStop();
     }
 
     private Future<Void> leave() {

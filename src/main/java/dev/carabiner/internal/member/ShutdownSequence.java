@@ -124,6 +124,10 @@ final class ShutdownSequence {
         return over.future();
     }
 
+    Future<Void> departed() {
+        return over.future();
+    }
+
     /**
      * Waits until the application's verticles have stopped, if Vert.x is closing. They may work
      * under locks until the last of them has stopped, and give the locks back as they stop. The

@@ -15,8 +15,8 @@
  * <ul>
  *   <li>A member that leaves in order sends its callers away only once other members serve its
  *       shards. It withdraws no wait that they can ask for again ({@link MemberLeave}).
- *   <li>While Vert.x closes, the member holds the locks of {@code getLock} until the last verticle
- *       of the application has stopped. It gives them back then, and leaves only after that
+ *   <li>While Vert.x closes, the member renews its leases until the last verticle of the
+ *       application has stopped. It ends them then, and leaves the register only after that
  *       ({@link ShutdownSequence}).
  *   <li>{@link MemberStats} only informs people and monitoring. No decision depends on it.
  * </ul>

@@ -3,7 +3,6 @@ package dev.carabiner.internal.operations;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.base.trace.RequestId;
-import dev.carabiner.internal.protocol.LeaseCall;
 import dev.carabiner.internal.protocol.LockFailures;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -53,11 +52,6 @@ public final class JoiningOperations implements Operations {
         @Override
         public Future<JsonObject> call(RequestId request, String op, JsonObject args) {
             return session().map(open -> open.call(request, op, args)).orElseGet(() -> Future.failedFuture(notYet()));
-        }
-
-        @Override
-        public Future<LeaseCall.Result> call(RequestId request, LeaseCall call) {
-            return session().map(open -> open.call(request, call)).orElseGet(() -> Future.failedFuture(notYet()));
         }
 
         private Optional<Session> session() {

@@ -4,7 +4,6 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.Member;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.Shards;
-import dev.carabiner.internal.lock.coordinator.Grant;
 import dev.carabiner.internal.lock.coordinator.LockCoordinator;
 import dev.carabiner.internal.lock.coordinator.LockRouter;
 import dev.carabiner.internal.lock.rules.AttemptId;
@@ -12,7 +11,6 @@ import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LeaseId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.LockReply;
@@ -20,13 +18,11 @@ import dev.carabiner.internal.lock.rules.LockView;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.ports.SharedRing;
-import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.BreakArgs;
 import dev.carabiner.internal.protocol.Broken;
 import dev.carabiner.internal.protocol.Cancelled;
 import dev.carabiner.internal.protocol.CheckArgs;
 import dev.carabiner.internal.protocol.Checked;
-import dev.carabiner.internal.protocol.Granted;
 import dev.carabiner.internal.protocol.LeaseArgs;
 import dev.carabiner.internal.protocol.LockDocument;
 import dev.carabiner.internal.protocol.LockDocuments;
@@ -54,31 +50,6 @@ final class LockOperations {
     LockOperations(LockMember locks, SharedRing ring) {
         this.locks = locks;
         this.ring = ring;
-    }
-
-    static LeaseRequest request(AcquireArgs args, LeaseKey key, String subject) {
-        return new LeaseRequest(
-                key,
-                args.mode(),
-                args.permits(),
-                args.limit(),
-                args.ttl().toMillis(),
-                args.holder(),
-                args.metadata(),
-                subject);
-    }
-
-    static Granted granted(Grant grant) {
-        LeaseRequest request = grant.request();
-        return new Granted(
-                request.key().lock(),
-                request.key().leaseId(),
-                grant.token().value(),
-                request.mode(),
-                request.permits(),
-                Duration.ofMillis(grant.ttlMillis()),
-                request.holder(),
-                Duration.ofMillis(grant.waitedMillis()));
     }
 
     /**

@@ -24,8 +24,8 @@ import dev.carabiner.internal.protocol.Checked;
 import dev.carabiner.internal.protocol.ClusterDocument;
 import dev.carabiner.internal.protocol.DiffArgs;
 import dev.carabiner.internal.protocol.DrainArgs;
+import dev.carabiner.internal.protocol.Granted;
 import dev.carabiner.internal.protocol.LeaseArgs;
-import dev.carabiner.internal.protocol.LeaseCall;
 import dev.carabiner.internal.protocol.ListArgs;
 import dev.carabiner.internal.protocol.LockArgs;
 import dev.carabiner.internal.protocol.LockBounds;
@@ -42,13 +42,11 @@ import dev.carabiner.internal.protocol.RingDocuments;
 import dev.carabiner.internal.protocol.WatchArgs;
 import dev.carabiner.internal.protocol.WelcomeDocument;
 import dev.carabiner.internal.vertx.CallerPromise;
-import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.ring.HashRing;
 import dev.carabiner.ring.MovedRange;
 import io.vertx.core.Completable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger;
@@ -134,21 +132,10 @@ public final class MemberOperations implements Operations {
         home.runOnContext(now -> task.run());
     }
 
-    boolean isHome() {
-        return Contexts.isCurrent(home);
-    }
-
     Future<JsonObject> call(MemberSession session, RequestId request, String op, JsonObject args) {
         CallerPromise<JsonObject> answer = CallerPromise.here(vertx);
         return answer.completedBy(
                 home, () -> serve(session, request, op, () -> checkAndCarryOut(session, Op.parse(op), args), answer));
-    }
-
-    /** Carries out a call that is made on the coordination context, by a caller with all scopes. */
-    Future<LeaseCall.Result> call(MemberSession session, RequestId request, LeaseCall call) {
-        Promise<LeaseCall.Result> answer = Promise.promise();
-        serve(session, request, call.op().label(), () -> call.match(new SessionCalls(session, bounds)), answer);
-        return answer.future();
     }
 
     private <T> void serve(
@@ -209,8 +196,7 @@ public final class MemberOperations implements Operations {
         Principal principal = session.caller().principal();
         return switch (op) {
             case LOCK_ACQUIRE ->
-                session.acquire(AcquireArgs.parse(args, bounds))
-                        .map(grant -> LockOperations.granted(grant).toJson());
+                session.acquire(AcquireArgs.parse(args, bounds)).map(Granted::toJson);
             case LOCK_RENEW ->
                 session.leases().renew(RenewArgs.parse(args, bounds), principal).map(Renewed::toJson);
             case LOCK_RELEASE ->

@@ -2,15 +2,14 @@ package dev.carabiner.internal.operations;
 
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.base.trace.RequestId;
-import dev.carabiner.internal.lock.coordinator.Grant;
 import dev.carabiner.internal.lock.coordinator.LockCoordinator;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.Push;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.protocol.AcquireArgs;
-import dev.carabiner.internal.protocol.LeaseCall;
 import dev.carabiner.internal.protocol.LockEvents;
 import dev.carabiner.internal.protocol.LockFailures;
 import io.vertx.core.Future;
@@ -66,14 +65,6 @@ final class MemberSession implements Session {
     @Override
     public Future<JsonObject> call(RequestId request, String op, JsonObject args) {
         return operations.call(this, request, op, args);
-    }
-
-    @Override
-    public Future<LeaseCall.Result> call(RequestId request, LeaseCall call) {
-        // The way through JSON changes the context, and checks the scopes.
-        return operations.isHome() && caller.scopes().isAdmin()
-                ? operations.call(this, request, call)
-                : Session.super.call(request, call);
     }
 
     @Override
@@ -161,12 +152,11 @@ final class MemberSession implements Session {
         if (closed) {
             return Future.failedFuture(LockFailures.unavailable("the session is closed"));
         }
-        LeaseKey key = new LeaseKey(
-                args.lock(),
-                args.leaseId().orElseGet(() -> new LeaseId(UUID.randomUUID().toString())));
-        LeaseRequest request = LockOperations.request(args, key, caller.subject());
+        LeaseId leaseId =
+                args.leaseId().orElseGet(() -> new LeaseId(UUID.randomUUID().toString()));
+        LeaseRequest request = args.toRequest(leaseId, caller.subject());
         Future<Grant> grant = leases.acquire(request, args.maxWait().toMillis(), args.releaseOnClose());
-        waits.put(grant, key);
+        waits.put(grant, request.key());
         if (args.leaseId().isEmpty()) {
             nameless.add(grant);
         }

@@ -2,7 +2,6 @@ package dev.carabiner.internal.operations;
 
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.base.trace.RequestId;
-import dev.carabiner.internal.protocol.LeaseCall;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 
@@ -27,11 +26,6 @@ public interface Session {
      */
     default Future<JsonObject> call(RequestId request, String op, JsonObject args) {
         return call(op, args);
-    }
-
-    /** The same, for a holder in this process, whose requests need not become JSON. */
-    default Future<LeaseCall.Result> call(RequestId request, LeaseCall call) {
-        return call(request, call.op().label(), call.toJson()).map(call::resultOf);
     }
 
     /**

@@ -2,9 +2,9 @@ package dev.carabiner.internal.operations;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.lock.coordinator.Grant;
 import dev.carabiner.internal.lock.coordinator.LossSubscriptions;
 import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.Principal;
@@ -40,7 +40,8 @@ final class SessionLeases {
     Future<Grant> acquire(LeaseRequest request, long waitMillis, boolean closes) {
         LeaseKey key = request.key();
         long asked = held.asks(key);
-        return locks.acquire(request, waitMillis)
+        return locks.coordinator()
+                .acquire(request, waitMillis)
                 .onSuccess(granted -> held.granted(key, asked, granted.token(), granted.ttlMillis(), closes))
                 .onFailure(failure -> refused(key, asked, failure));
     }

@@ -21,6 +21,11 @@ public interface Timers {
         return after(delay, task);
     }
 
+    /** Whether the caller runs on the context of these timers. For assertions. */
+    default boolean isCurrent() {
+        return true;
+    }
+
     /** A scheduled task. */
     interface Timer {
         /** Cancels the task; does nothing if it has run. */

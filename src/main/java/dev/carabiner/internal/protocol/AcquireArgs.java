@@ -1,7 +1,9 @@
 package dev.carabiner.internal.protocol;
 
+import dev.carabiner.LockOptions;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.rules.LeaseId;
+import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockMode;
 import dev.carabiner.internal.lock.rules.LockName;
@@ -74,6 +76,33 @@ public record AcquireArgs(
                 args.object("metadata").map(AcquireArgs::encoded).orElse(LeaseRequest.NO_METADATA),
                 args.choice("onClose", OnClose.values(), choice -> choice.label).orElse(OnClose.KEEP)
                         == OnClose.RELEASE);
+    }
+
+    /** Returns the request under this lease id, which the caller or the member chose. */
+    public LeaseRequest toRequest(LeaseId id, String subject) {
+        return new LeaseRequest(
+                new LeaseKey(lock, id), mode, permits, limit, ttl.toMillis(), holder, metadata, subject);
+    }
+
+    /**
+     * Returns the request of a Java holder. Refuses what {@link #parse} would, apart from the times,
+     * which {@link LockBounds#check} does.
+     */
+    public static LeaseRequest request(String lock, LeaseId leaseId, LockOptions options, String subject) {
+        return new LeaseRequest(
+                new LeaseKey(lock(lock), leaseId),
+                LockMode.valueOf(options.mode().name()),
+                options.permits(),
+                (int) Arguments.integer("limit", options.limit(), 1, MAX_LIMIT),
+                options.ttl().toMillis(),
+                Arguments.label("holder", options.holder()),
+                LeaseRequest.NO_METADATA,
+                subject);
+    }
+
+    /** Checks the name of a lock as {@link #parse} does. */
+    public static LockName lock(String name) {
+        return Arguments.lock(name);
     }
 
     private static int limit(Arguments args, LockMode mode) {

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.protocol;
 
+import dev.carabiner.internal.lock.rules.LeaseRequest;
 import java.time.Duration;
 
 /**
@@ -19,5 +20,11 @@ public record LockBounds(Duration ttlDefault, Duration ttlMin, Duration ttlMax, 
         if (waitMax.isNegative()) {
             throw new IllegalArgumentException("wait.max: " + waitMax + " (expected: PT0S or more)");
         }
+    }
+
+    /** @throws dev.carabiner.OperationFailure {@code bad_request} if a time is out of bounds */
+    public void check(LeaseRequest request, long waitMillis) {
+        Duration unusedTtl = Arguments.millis("ttl", request.ttlMillis(), ttlMin, ttlMax);
+        Duration unusedWait = Arguments.millis("wait", waitMillis, Duration.ZERO, waitMax);
     }
 }

@@ -44,6 +44,11 @@ public final class ContextTimers implements Timers {
         return after(untilTick(delay, System.nanoTime() - FIRST_TICK_NANOS), task);
     }
 
+    @Override
+    public boolean isCurrent() {
+        return Contexts.isCurrent(context);
+    }
+
     /**
      * Shortens a delay so that it ends at a tick. One that is shorter than a tick stays.
      *

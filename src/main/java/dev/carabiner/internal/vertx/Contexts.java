@@ -177,6 +177,11 @@ public final class Contexts {
         ((VertxInternal) vertx).addCloseHook(hook);
     }
 
+    /** Whether the verticle of this context has stopped, or its Vert.x closes if it belongs to none. */
+    public static boolean isClosed(Context context) {
+        return of(context).closeFuture().isClosed();
+    }
+
     /** Whether Vert.x closes, or has closed. */
     public static boolean isClosing(Vertx vertx) {
         return ((VertxInternal) vertx).closeFuture().isClosed();

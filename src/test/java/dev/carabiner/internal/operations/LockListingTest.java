@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
-import dev.carabiner.internal.lock.coordinator.Grant;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessageCodec;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
@@ -78,7 +78,7 @@ final class LockListingTest {
 
     private Future<Grant> hold(String lock, String id) {
         LeaseKey key = new LeaseKey(new LockName(lock), new LeaseId(id));
-        return member.acquire(new LeaseRequest(key, LockMode.SHARED, 1, 1, 600_000, "", "{}", ""), 0);
+        return member.coordinator().acquire(new LeaseRequest(key, LockMode.SHARED, 1, 1, 600_000, "", "{}", ""), 0);
     }
 
     private void hold(Iterable<String> locks) {

@@ -1,6 +1,6 @@
 package dev.carabiner.internal.operations;
 
-import dev.carabiner.internal.lock.coordinator.Grant;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.operations.SimulationProfile.Fault;

@@ -1,7 +1,7 @@
 package dev.carabiner.internal.operations;
 
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.lock.coordinator.Grant;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;

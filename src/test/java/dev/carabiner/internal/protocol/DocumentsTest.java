@@ -7,7 +7,11 @@ import dev.carabiner.Member;
 import dev.carabiner.MemberState;
 import dev.carabiner.internal.hotkeys.HotDocuments;
 import dev.carabiner.internal.hotkeys.HotKeys;
+import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseId;
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockMode;
 import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.ring.HashRing;
@@ -29,16 +33,9 @@ class DocumentsTest {
 
     @Test
     void results_haveTheirFields() {
-        assertThat(new Granted(
-                                LOCK,
-                                LEASE,
-                                1843772417835009L,
-                                LockMode.SHARED,
-                                1,
-                                Duration.ofSeconds(30),
-                                "billing-7",
-                                Duration.ofMillis(12))
-                        .toJson())
+        LeaseRequest request =
+                new LeaseRequest(new LeaseKey(LOCK, LEASE), LockMode.SHARED, 1, 1, 30_000, "billing-7", "{}", "");
+        assertThat(Granted.toJson(new Grant(request, new FencingToken(1843772417835009L), 30_000, 12)))
                 .isEqualTo(json("{'lock':'orders/42','leaseId':'l-1','token':1843772417835009,'mode':'shared',"
                         + "'permits':1,'ttl':30000,'holder':'billing-7','waited':12}"));
         assertThat(new Renewed(LOCK, LEASE, 5, Duration.ofSeconds(1)).toJson())

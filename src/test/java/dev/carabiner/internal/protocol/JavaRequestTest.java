@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.LockOptions;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.lock.rules.LeaseId;
+import dev.carabiner.internal.lock.rules.LeaseRequest;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** A call in this process must get the same checks, and the same texts, as its JSON. */
-class LeaseCallTest {
+/** A request in this process must get the same checks, and the same texts, as its JSON. */
+class JavaRequestTest {
     private static final LockBounds BOUNDS = AcquireArgsTest.BOUNDS;
     private static final LockOptions USUAL = LockOptions.defaults();
 
@@ -37,22 +41,32 @@ class LeaseCallTest {
             for (String holder : texts) {
                 for (LockOptions option : options) {
                     for (long waitMillis : new long[] {0, 5, Long.MAX_VALUE}) {
-                        LeaseCall.Acquire call = new LeaseCall.Acquire(lock, "id", option, waitMillis, holder);
-
-                        assertThat(outcome(() -> call.toArgs(BOUNDS)))
-                                .isEqualTo(outcome(() -> AcquireArgs.parse(call.toJson(), BOUNDS)));
+                        compare(lock, option.heldBy(holder), waitMillis);
                     }
                 }
             }
         }
     }
 
-    @Test
-    void renewAndRelease_nameTheSameGrantAsTheirJson() {
-        LeaseCall.Renew renew = new LeaseCall.Renew("a", "id", 7);
-        LeaseCall.Release release = new LeaseCall.Release("a", "id", 7);
+    private static void compare(String lock, LockOptions options, long waitMillis) {
+        LeaseId id = new LeaseId("id");
+        JsonObject json = JsonObject.of("lock", lock, "holder", options.holder())
+                .put("mode", options.mode().name().toLowerCase(Locale.ROOT));
+        if (options.mode() == LockOptions.Mode.PERMIT) {
+            json.put("permits", options.permits()).put("limit", options.limit());
+        }
+        Object withoutTimes = outcome(() -> AcquireArgs.parse(json, BOUNDS));
+        json.put("ttl", options.ttl().toMillis()).put("wait", waitMillis);
 
-        assertThat(renew.toArgs()).isEqualTo(RenewArgs.parse(renew.toJson(), BOUNDS));
-        assertThat(release.toArgs()).isEqualTo(LeaseArgs.parse(release.toJson()));
+        // The times are checked last, so of two mistakes the other one is reported.
+        assertThat(outcome(() -> {
+                    LeaseRequest request = AcquireArgs.request(lock, id, options, "me");
+                    BOUNDS.check(request, waitMillis);
+                    return request;
+                }))
+                .isEqualTo(
+                        withoutTimes instanceof JsonObject refusal
+                                ? refusal
+                                : outcome(() -> AcquireArgs.parse(json, BOUNDS).toRequest(id, "me")));
     }
 }

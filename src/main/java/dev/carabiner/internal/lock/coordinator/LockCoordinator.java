@@ -9,6 +9,7 @@ import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.Shards;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockCommand;

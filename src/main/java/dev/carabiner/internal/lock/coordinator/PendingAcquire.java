@@ -1,6 +1,7 @@
 package dev.carabiner.internal.lock.coordinator;
 
 import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.Ticket;
 import dev.carabiner.internal.ports.Timers;

@@ -1,16 +1,24 @@
 package dev.carabiner.internal.lock.holder;
 
 import dev.carabiner.ErrorCode;
+import dev.carabiner.Lease;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
+import dev.carabiner.LockRequest;
+import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.timing.Backoff;
+import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.Grant;
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.ports.Timers;
-import dev.carabiner.internal.protocol.LeaseCall;
+import dev.carabiner.internal.protocol.AcquireArgs;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
 
 /**
  * One acquire of a lock, from the first request to a lease or a refusal. While the outcome is
@@ -18,7 +26,8 @@ import java.util.OptionalLong;
  * one request. If it fails in the end and something of it may remain at the service, the holder
  * cancels it.
  */
-final class Acquisition {
+@SuppressWarnings("NullAway.Init") // Fields are set in begin, before which nothing is sent.
+final class Acquisition implements LockRequest {
     /**
      * How long the holder seeks an answer even if the wait is shorter. A member that leaves or dies
      * is replaced in less time.
@@ -27,44 +36,40 @@ final class Acquisition {
 
     private final HolderContext context;
     private final LockLink link;
+    private final String lock;
     private final LockOptions options;
-    private final String holder;
     private final MaxWait bound;
     private final long deadlineNanos;
     private final long graceNanos;
+    private final Promise<Lease> caller;
 
     // Owned by the holder's context.
-    private final Promise<Granted> promise = Promise.promise();
-    private LeaseName name;
+    private final Promise<LinkedLease> outcome = Promise.promise();
+    private final Promise<Void> settled = Promise.promise();
+    private LeaseRequest request;
     /** Counts the requests: only the failure of the last one decides. */
     private int lastAttempt;
-    /** Whether the outcome of a request under this name is unknown. */
+    /** Whether the outcome of a request under this lease id is unknown. */
     private boolean unknown;
 
     private boolean over;
-    /** The token that the caller has, once the lease is delivered. */
-    private OptionalLong delivered = OptionalLong.empty();
-
-    private Optional<Future<Void>> ending = Optional.empty();
-    private Future<Void> settled = Future.succeededFuture();
     private Optional<Timers.Timer> timer = Optional.empty();
     private final Backoff backoff = new Backoff(Duration.ofMillis(25), Duration.ofMillis(500));
 
-    /** A lease that is held, with enough time left to hand it to the caller. */
-    record Granted(LeaseName name, LinkedLease.Terms terms) {}
-
-    Acquisition(HolderContext context, LockLink link, String lock, LockOptions options, String holder, MaxWait bound) {
+    /** Called by the caller of the lock, on its context. */
+    Acquisition(HolderContext context, LockLink link, String lock, LockOptions options, MaxWait bound) {
         this.context = context;
         this.link = link;
+        this.lock = lock;
         this.options = options;
-        this.holder = holder;
         this.bound = bound;
-        this.name = LeaseName.fresh(lock);
+        this.caller = context.answer();
         long now = context.nanoTime();
         // Practically for ever: 100 years fit into a long of nanoseconds, with room to compare.
         Duration waiting = min(options.waiting(), Duration.ofDays(36_500));
         this.deadlineNanos = now + waiting.toNanos();
         this.graceNanos = now + max(waiting, ANSWER_TIMEOUT).toNanos();
+        outcome.future().onFailure(caller::fail);
     }
 
     private static Duration min(Duration one, Duration other) {
@@ -75,23 +80,83 @@ final class Acquisition {
         return one.compareTo(other) > 0 ? one : other;
     }
 
-    /** The lease, or a {@link LockException}; then nothing is held. */
-    Future<Granted> outcome() {
+    @Override
+    public Future<Lease> granted() {
+        return caller.future();
+    }
+
+    @Override
+    public Future<Void> cancel() {
+        Promise<Void> promise = context.promise();
+        context.run(() -> cancelHere().onComplete(promise));
         return promise.future();
     }
 
+    /** As {@link #cancel}, on the holder's context, like all methods below. */
+    Future<Void> cancelHere() {
+        giveUp(ServiceErrors.timeout("the request was cancelled"));
+        LinkedLease lease = outcome.future().result();
+        if (lease == null) {
+            return settled.future();
+        }
+        lease.revoke();
+        return lease.settled();
+    }
+
+    /** The lease, or a {@link LockException}; then nothing is held. */
+    Future<LinkedLease> outcome() {
+        return outcome.future();
+    }
+
+    /**
+     * Completes with the outcome. If there was a cancel, it also waits until the service has
+     * answered that, or has not for a time to live.
+     */
+    Future<Void> settled() {
+        return settled.future();
+    }
+
+    /** @param keeper gets the lease before the caller does */
+    void begin(Consumer<LinkedLease> keeper) {
+        outcome.future().onSuccess(keeper::accept).onSuccess(this::give);
+        try {
+            drawLeaseId();
+        } catch (OperationFailure refused) {
+            fail(ServiceErrors.forCaller(refused));
+            return;
+        }
+        ask();
+    }
+
+    private void drawLeaseId() {
+        request = AcquireArgs.request(lock, context.newLeaseId(), options, link.subject());
+        unknown = false;
+    }
+
+    private void give(LinkedLease lease) {
+        lease.begin();
+        try {
+            caller.complete(lease);
+        } catch (RejectedExecutionException ended) {
+            // The caller's context has ended, as that of a verticle with its own threads does. The
+            // caller cannot release the lease, so the holder does.
+            Future<Void> unused = lease.releaseHere();
+        }
+    }
+
     /** Sends the request. A repeat during the wait prolongs it and keeps its place in the queue. */
-    void ask() {
+    private void ask() {
         cancelTimer();
         Duration left = Duration.ofNanos(Math.max(0, deadlineNanos - context.nanoTime()));
         Duration wait = min(left, bound.longest());
         long sentNanos = context.nanoTime();
         int attempt = ++lastAttempt;
-        LeaseName asked = name;
+        LeaseKey asked = request.key();
         if (left.compareTo(wait) > 0) {
             askAfter(bound.soonerThan(wait));
         }
-        link.call(request(wait))
+        // At least 1 in a repeat after the end of the wait: with 0 it would be another request.
+        link.acquire(request, options.waiting().isZero() ? 0 : Math.max(1, wait.toMillis()))
                 .onComplete(answer -> context.run(() -> {
                     if (answer.succeeded()) {
                         granted(asked, sentNanos, answer.result());
@@ -101,23 +166,13 @@ final class Acquisition {
                 }));
     }
 
-    private LeaseCall request(Duration wait) {
-        // At least 1 in a repeat after the end of the wait: with 0 it would be another request.
-        long waitMillis = options.waiting().isZero() ? 0 : Math.max(1, wait.toMillis());
-        return new LeaseCall.Acquire(
-                name.lock(),
-                name.leaseId(),
-                options,
-                waitMillis,
-                options.holder().isEmpty() ? holder : options.holder());
-    }
-
-    private void granted(LeaseName granted, long sentNanos, LeaseCall.Result answer) {
-        long token = answer.token();
-        if (granted.equals(name) && delivered.equals(OptionalLong.of(token))) {
+    private void granted(LeaseKey granted, long sentNanos, Grant answer) {
+        FencingToken token = answer.token();
+        LinkedLease delivered = outcome.future().result();
+        if (granted.equals(request.key()) && delivered != null && delivered.token() == token.value()) {
             return; // This answers a repeat, which counts as a renewal; the caller has the lease already.
         }
-        if (over || !granted.equals(name)) {
+        if (over || !granted.equals(request.key())) {
             // The acquire is over, or continues under another lease id, so the caller will never
             // use this lease. Release it, even if it may have ended already.
             RetriedRelease unused = RetriedRelease.release(
@@ -144,25 +199,24 @@ final class Acquisition {
 
     private void deliver(LinkedLease.Terms terms) {
         over = true;
-        delivered = OptionalLong.of(terms.token());
-        promise.complete(new Granted(name, terms));
+        outcome.complete(new LinkedLease(context, link, request.key(), terms, options.renewing()));
+        settled.complete();
     }
 
     /**
      * Renews a lease that may have too little time left, before the caller gets it. The lease then
      * counts from this renewal.
      */
-    private void confirm(long token, long giveUpNanos) {
+    private void confirm(FencingToken token, long giveUpNanos) {
         long sentNanos = context.nanoTime();
-        LeaseName asked = name;
-        link.call(name.renew(token))
+        LeaseKey asked = request.key();
+        link.renew(asked, token)
                 .onComplete(answer -> context.run(() -> {
-                    if (over || !asked.equals(name)) {
+                    if (over || !asked.equals(request.key())) {
                         return;
                     }
                     if (answer.succeeded()) {
-                        LinkedLease.Terms terms = new LinkedLease.Terms(
-                                token, sentNanos, answer.result().ttlMillis());
+                        LinkedLease.Terms terms = new LinkedLease.Terms(token, sentNanos, answer.result());
                         if (leftNanos(terms) > 0) {
                             deliver(terms);
                         } else {
@@ -179,7 +233,7 @@ final class Acquisition {
                 }));
     }
 
-    private void confirmAgain(long token, long giveUpNanos, LockException otherwise) {
+    private void confirmAgain(FencingToken token, long giveUpNanos, LockException otherwise) {
         if (context.nanoTime() - giveUpNanos < 0) {
             replaceTimer(context.after(backoff.next(), () -> confirm(token, giveUpNanos)));
         } else {
@@ -193,8 +247,7 @@ final class Acquisition {
      * nothing under it.
      */
     private void lapsed() {
-        name = LeaseName.fresh(name.lock());
-        unknown = false;
+        drawLeaseId();
         again(ServiceErrors.unavailable("the lease ended before its grant arrived"));
     }
 
@@ -203,7 +256,7 @@ final class Acquisition {
      * and lost before the grant arrived here.
      */
     void heardLost(String leaseId) {
-        if (!over && leaseId.equals(name.leaseId())) {
+        if (!over && leaseId.equals(request.key().leaseId().value())) {
             lastAttempt++;
             cancelTimer();
             lapsed();
@@ -221,8 +274,7 @@ final class Acquisition {
         } else if (code == ErrorCode.TIMEOUT && waiting) {
             // The holder had split the wait, and its request to prolong it came too late. Nothing
             // is held.
-            name = LeaseName.fresh(name.lock());
-            unknown = false;
+            drawLeaseId();
             ask();
         } else if (code == ErrorCode.BAD_REQUEST && bound.lower(wait, String.valueOf(failure.getMessage()))) {
             ask();
@@ -242,35 +294,26 @@ final class Acquisition {
         }
     }
 
-    /** Gives up the acquire, whatever its state. Completes when the caller has been told. */
-    Future<Void> giveUp(LockException why) {
+    /** Gives up the acquire, unless it has ended. */
+    void giveUp(LockException why) {
         if (!over) {
             unknown = true;
             fail(why);
         }
-        return ending.orElseGet(Future::succeededFuture);
     }
 
-    /**
-     * Completes when the service has answered the cancel, or does not answer for a time to live; at
-     * once if there was none.
-     */
-    Future<Void> settled() {
-        return settled;
-    }
-
-    private void fail(LockException why) {
+    void fail(LockException why) {
         over = true;
         cancelTimer();
         if (unknown) {
             // The caller is told after the first try to cancel. If the service did not answer that,
             // the holder repeats the cancel for as long as a lease of this request could live.
-            RetriedRelease cancelling =
-                    RetriedRelease.cancel(context, link, name, options.ttl().toMillis());
-            settled = cancelling.answered().<Void>mapEmpty().otherwiseEmpty();
-            ending = Optional.of(cancelling.firstTry().onSuccess(tried -> promise.fail(why)));
+            RetriedRelease cancelling = RetriedRelease.cancel(context, link, request);
+            cancelling.firstTry().onSuccess(tried -> outcome.fail(why));
+            Future.join(cancelling.answered(), outcome.future()).onComplete(ended -> settled.complete());
         } else {
-            promise.fail(why);
+            outcome.fail(why);
+            settled.complete();
         }
     }
 

@@ -2,10 +2,8 @@ package dev.carabiner.internal.lock.holder;
 
 import dev.carabiner.Leader;
 import dev.carabiner.internal.ports.Timers;
-import dev.carabiner.internal.protocol.Op;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -25,7 +23,7 @@ final class LeaderWatch {
     private final LockLink link;
     private final String lock;
     private final Consumer<Optional<Leader>> observer;
-    private final Consumer<LeaderWatch> ended;
+    private final Promise<Void> ended = Promise.promise();
 
     // Owned by the holder's context.
     private Optional<Timers.Timer> timer = Optional.empty();
@@ -34,31 +32,27 @@ final class LeaderWatch {
     private boolean hinted;
     private boolean over;
 
-    /** @param ended called once, when this watch has ended */
-    LeaderWatch(
-            HolderContext context,
-            LockLink link,
-            String lock,
-            Consumer<Optional<Leader>> observer,
-            Consumer<LeaderWatch> ended) {
+    LeaderWatch(HolderContext context, LockLink link, String lock, Consumer<Optional<Leader>> observer) {
         this.context = context;
         this.link = link;
         this.lock = lock;
         this.observer = observer;
-        this.ended = ended;
     }
 
     String lock() {
         return lock;
     }
 
-    private JsonObject topics() {
-        return new JsonObject().put("topics", new JsonArray().add("lock:" + lock));
+    /** Returns a future that completes when this watch has ended. */
+    Future<Void> begin() {
+        if (!over) {
+            subscribe();
+        }
+        return ended.future();
     }
 
-    void begin() {
-        look(() -> link.call(Op.WATCH_START.label(), topics())
-                .map(answer -> answer.getJsonObject("state").getJsonObject("lock:" + lock)));
+    private void subscribe() {
+        look(() -> link.watch(lock));
     }
 
     /** An event reports that the lock has changed. */
@@ -70,30 +64,30 @@ final class LeaderWatch {
         }
     }
 
-    private Future<JsonObject> get() {
-        return link.call(Op.LOCK_GET.label(), new JsonObject().put("lock", lock));
+    private Future<Optional<Leader>> get() {
+        return link.leader(lock);
     }
 
-    private void look(Supplier<Future<JsonObject>> read) {
+    private void look(Supplier<Future<Optional<Leader>>> read) {
         timer.ifPresent(Timers.Timer::cancel);
         looking = true;
         hinted = false;
         read.get()
                 // A client that may not watch, or has too many topics already, can still read.
                 .recover(unwatched -> get())
-                .onComplete(document -> context.run(() -> {
+                .onComplete(leader -> context.run(() -> {
                     looking = false;
                     if (over) {
                         return;
                     }
-                    if (document.succeeded()) {
-                        tell(LinkedElection.leaderIn(document.result()));
+                    if (leader.succeeded()) {
+                        tell(leader.result());
                     }
                     if (hinted) {
                         look(this::get);
                     } else {
                         timer = Optional.of(
-                                context.after(document.succeeded() ? POLL_INTERVAL : RETRY_DELAY, this::begin));
+                                context.after(leader.succeeded() ? POLL_INTERVAL : RETRY_DELAY, this::subscribe));
                     }
                 }));
     }
@@ -109,12 +103,7 @@ final class LeaderWatch {
         if (!over) {
             over = true;
             timer.ifPresent(Timers.Timer::cancel);
-            ended.accept(this);
+            ended.complete();
         }
-    }
-
-    /** Unsubscribes from the events of this lock, because no watch here needs them any more. */
-    void stopEvents() {
-        Future<JsonObject> unused = link.call(Op.WATCH_STOP.label(), topics());
     }
 }

@@ -2,12 +2,16 @@ package dev.carabiner.internal.lock.holder;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
+import dev.carabiner.internal.base.timing.Deadlines;
+import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,12 +24,14 @@ import java.util.concurrent.ConcurrentHashMap;
 final class LinkedLease implements Lease {
     private static final Logger LOG = System.getLogger(LinkedLease.class.getName());
 
+    /** How long a release waits for the listeners of {@link #lost} on a context that is blocked. */
+    private static final Duration TELLING_TIMEOUT = Duration.ofMillis(500);
+
     private final HolderContext context;
     private final LockLink link;
-    private final LeaseName name;
+    private final LeaseKey key;
     private final Terms granted;
     private final Optional<RenewalLoop> renewals;
-    private final Runnable forget;
     private final Promise<Loss> lost = Promise.promise();
     /**
      * One future for each calling context, however often it asks: listeners stay registered for as
@@ -34,6 +40,8 @@ final class LinkedLease implements Lease {
     private final Map<HolderContext.Caller, Future<Loss>> lostThere = new ConcurrentHashMap<>();
 
     private final Promise<Void> released = Promise.promise();
+    private final Promise<Void> ended = Promise.promise();
+    private final Promise<Void> settled = Promise.promise();
 
     /** Written on the holder's context only. */
     private volatile Stage stage = Stage.HELD;
@@ -44,6 +52,9 @@ final class LinkedLease implements Lease {
 
     // Owned by the holder's context.
     private long ttlMillis;
+    /** Whether the lease is lost here, but the service may still keep it. */
+    private boolean lingers;
+
     private Optional<Timers.Timer> expiry = Optional.empty();
 
     private enum Stage {
@@ -57,40 +68,35 @@ final class LinkedLease implements Lease {
      *
      * @param countsFromNanos the time from which the holder counts {@code ttlMillis}
      */
-    record Terms(long token, long countsFromNanos, long ttlMillis) {
+    record Terms(FencingToken token, long countsFromNanos, long ttlMillis) {
         long untilNanos() {
             return LeaseClock.untilNanos(countsFromNanos, ttlMillis);
         }
     }
 
-    /**
-     * @param forget called once, on the holder's context, when the holder has nothing more to do
-     *     for this lease
-     */
-    LinkedLease(HolderContext context, LockLink link, LeaseName name, Terms terms, boolean renewing, Runnable forget) {
+    LinkedLease(HolderContext context, LockLink link, LeaseKey key, Terms terms, boolean renewing) {
         this.context = context;
         this.link = link;
-        this.name = name;
+        this.key = key;
         this.granted = terms;
         this.renewals = renewing ? Optional.of(new RenewalLoop(context, this::sendRenewal)) : Optional.empty();
-        this.forget = forget;
         this.ttlMillis = terms.ttlMillis();
         this.untilNanos = terms.untilNanos();
     }
 
     @Override
     public String lock() {
-        return name.lock();
+        return key.lock().value();
     }
 
     @Override
     public String leaseId() {
-        return name.leaseId();
+        return key.leaseId().value();
     }
 
     @Override
     public long token() {
-        return granted.token();
+        return granted.token().value();
     }
 
     @Override
@@ -111,7 +117,7 @@ final class LinkedLease implements Lease {
             if (stage == Stage.HELD) {
                 sendRenewal().onComplete(promise);
             } else {
-                promise.fail(ServiceErrors.lost(name + " is not held any more"));
+                promise.fail(ServiceErrors.lost(this + " is not held any more"));
             }
         });
         return promise.future();
@@ -130,10 +136,7 @@ final class LinkedLease implements Lease {
     public void close() {
         release()
                 .onFailure(failure -> LOG.log(
-                        Level.WARNING,
-                        "release of lock {0} was not confirmed: {1}",
-                        name.lock(),
-                        failure.getMessage()));
+                        Level.WARNING, "release of lock {0} was not confirmed: {1}", lock(), failure.getMessage()));
     }
 
     @Override
@@ -143,6 +146,21 @@ final class LinkedLease implements Lease {
             lost.future().onSuccess(promise::complete);
             return promise.future();
         });
+    }
+
+    @Override
+    public String toString() {
+        return lock() + " (lease " + leaseId() + ")";
+    }
+
+    /** Completes, on the holder's context, as soon as the lease is lost or its release begins. */
+    Future<Void> ended() {
+        return ended.future();
+    }
+
+    /** Completes, on the holder's context, when the holder has nothing more to do for this lease. */
+    Future<Void> settled() {
+        return settled.future();
     }
 
     /**
@@ -171,17 +189,17 @@ final class LinkedLease implements Lease {
     private Future<Void> sendRenewal() {
         long sentNanos = context.nanoTime();
         Promise<Void> promise = Promise.promise();
-        link.call(name.renew(granted.token()))
+        link.renew(key, granted.token())
                 .onComplete(answer -> context.run(() -> {
                     if (answer.succeeded()) {
-                        renewed(sentNanos, answer.result().ttlMillis());
+                        renewed(sentNanos, answer.result());
                     } else if (ServiceErrors.code(answer.cause()) == ErrorCode.LOST) {
                         lose(Loss.GONE);
                     }
                     // An answer that arrives after the end changes nothing: callers that know of
                     // the loss may have acted on it.
                     if (stage != Stage.HELD) {
-                        promise.fail(ServiceErrors.lost(name + " is not held any more"));
+                        promise.fail(ServiceErrors.lost(this + " is not held any more"));
                     } else if (answer.succeeded()) {
                         promise.complete();
                     } else {
@@ -206,22 +224,41 @@ final class LinkedLease implements Lease {
         renewals.ifPresent(RenewalLoop::renew);
     }
 
-    /** The service reports that the lease has ended. */
-    void heardLost(String reason) {
-        lose(
-                switch (reason) {
-                    case "broken" -> Loss.BROKEN;
-                    case "expired" -> Loss.EXPIRED;
-                    default -> Loss.GONE;
-                });
+    /** The lease has expired, or the service reports that it has ended. */
+    void lose(Loss how) {
+        if (stage == Stage.HELD) {
+            LOG.log(Level.WARNING, "lock {0} was lost while held: {1}", lock(), how);
+            // An unanswered renewal may have reached the service.
+            lingers = how == Loss.EXPIRED;
+            stop(Stage.LOST);
+            lost.complete(how);
+            settled.complete();
+        }
     }
 
-    private void lose(Loss how) {
+    /** Tells the holder, whose work may still run, and leaves the lease to expire. */
+    void abandon() {
+        if (stage == Stage.HELD) {
+            LOG.log(Level.WARNING, "work under lock {0} did not end in time; its lease is left to expire", lock());
+            lingers = true;
+            stop(Stage.LOST);
+            lost.complete(Loss.GONE);
+            settled.complete();
+        }
+    }
+
+    /** Tells the holder, and releases the lease when its listeners have run. */
+    void revoke() {
         if (stage == Stage.HELD) {
             stop(Stage.LOST);
-            LOG.log(Level.WARNING, "lock {0} was lost while held: {1}", name.lock(), how);
-            forget.run();
-            lost.complete(how);
+            Promise<Void> told = Promise.promise();
+            // A context runs the listeners of a future in order, so this one comes last.
+            Future.join(List.copyOf(lostThere.values())).onComplete(heard -> context.run(told::complete));
+            lost.complete(Loss.GONE);
+            new Deadlines(context)
+                    .within(TELLING_TIMEOUT, "lost()", told.future())
+                    .transform(heard -> sendRelease())
+                    .onComplete(answered -> settled.complete());
         }
     }
 
@@ -229,6 +266,7 @@ final class LinkedLease implements Lease {
         stage = next;
         renewals.ifPresent(RenewalLoop::stop);
         expiry.ifPresent(Timers.Timer::cancel);
+        ended.complete();
     }
 
     /** Releases the lease once. All callers get the same outcome. */
@@ -238,24 +276,24 @@ final class LinkedLease implements Lease {
         }
         if (stage == Stage.HELD) {
             stop(Stage.RELEASED);
-            RetriedRelease.release(context, link, name, granted.token(), ttlMillis)
-                    .answered()
-                    .onComplete(ended -> {
-                        forget.run();
-                        if (ended.succeeded() && ended.result()) {
-                            released.complete();
-                        } else {
-                            released.fail(
-                                    ended.failed() ? ended.cause() : ServiceErrors.lost(name + " had already ended"));
-                        }
-                    });
+            sendRelease().onComplete(answer -> {
+                if (answer.succeeded() && answer.result()) {
+                    released.complete();
+                } else {
+                    released.fail(answer.failed() ? answer.cause() : ServiceErrors.lost(this + " had already ended"));
+                }
+                settled.complete();
+            });
         } else if (stage == Stage.LOST
-                && released.tryFail(ServiceErrors.lost(name + " was lost before it was released"))
-                && lost.future().result() == Loss.EXPIRED) {
-            // The lease has expired by the holder's clock only. An unanswered renewal may have
-            // reached the service, and other clients may be waiting, so release it there too.
-            RetriedRelease unused = RetriedRelease.release(context, link, name, granted.token(), ttlMillis);
+                && released.tryFail(ServiceErrors.lost(this + " was lost before it was released"))
+                && lingers) {
+            Future<Boolean> unused = sendRelease(); // Other clients may be waiting.
         }
         return released.future();
+    }
+
+    private Future<Boolean> sendRelease() {
+        return RetriedRelease.release(context, link, key, granted.token(), ttlMillis)
+                .answered();
     }
 }

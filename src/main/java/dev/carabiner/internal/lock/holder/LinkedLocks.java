@@ -1,218 +1,121 @@
 package dev.carabiner.internal.lock.holder;
 
 import dev.carabiner.Election;
-import dev.carabiner.Leadership;
 import dev.carabiner.Lease;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
+import dev.carabiner.LockRequest;
 import dev.carabiner.Locks;
 import dev.carabiner.SingletonDeployment;
 import dev.carabiner.SingletonOptions;
-import dev.carabiner.internal.base.timing.Deadlines;
-import dev.carabiner.internal.protocol.LockEvents;
-import io.vertx.core.Context;
-import io.vertx.core.Deployable;
+import dev.carabiner.internal.lock.holder.CallerScope.Use;
+import dev.carabiner.internal.lock.holder.HolderContext.CallingVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The locks of one holder, over any {@link LockLink}. May be used from any context. */
 public final class LinkedLocks implements Locks {
+    /** How long work under a lease may go on after its verticle is gone, or after {@link #close}. */
+    public static final Duration WORK_TIMEOUT = Duration.ofSeconds(10);
+
     /** The longest wait that members accept by default. */
     private static final Duration MAX_WAIT = Duration.ofHours(1);
-    /** How long {@link #close} and {@link #withLock} wait for the release of leases, at most. */
-    private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
-    /** How long {@link #close} waits for verticles to stop, at most. */
+
+    /** How long {@link #beginToClose} waits for singletons. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final HolderContext context;
     private final LockLink link;
     private final String holder;
     private final MaxWait bound = new MaxWait(MAX_WAIT);
+    private final ThreadLocal<Boolean> inWork = ThreadLocal.withInitial(() -> false);
 
     // Owned by the holder's context.
-    private final Deadlines deadlines;
-    private final Set<Acquisition> asking = new LinkedHashSet<>();
-    private final Map<String, LinkedLease> held = new HashMap<>();
+    private final CallerScopes scopes;
+    private final Map<String, LinkedLease> held = new LinkedHashMap<>();
     private final Map<String, List<LeaderWatch>> watches = new HashMap<>();
     private final Set<SingletonVerticle> singletons = new LinkedHashSet<>();
-    private boolean closed;
+    private Optional<Future<Void>> closed = Optional.empty();
 
-    LinkedLocks(HolderContext context, LockLink link, String holder) {
+    /**
+     * @param context the one that serves the link, so that a request wakes one thread and not two
+     * @param link used for these locks only
+     * @param holder shown to people, unless {@link LockOptions#holder} is set; at most 256 characters
+     */
+    public LinkedLocks(HolderContext context, LockLink link, String holder) {
         this.context = context;
         this.link = link;
         this.holder = holder;
-        this.deadlines = new Deadlines(context);
-        link.onEvent((event, data) -> context.run(() -> heard(event, data)));
-        link.onReconnect(() -> context.run(() -> List.copyOf(held.values()).forEach(LinkedLease::reconnected)));
-    }
-
-    /**
-     * Creates the locks of a holder over a link.
-     *
-     * @param home the context that serves the link, so that a request wakes one thread and not two
-     * @param link used for these locks only; no other listener is registered on it
-     * @param holderText shown to people as the holder, unless {@link LockOptions#holder} is set; at
-     *     most 256 characters
-     */
-    public static LinkedLocks at(Vertx vertx, Context home, LockLink link, String holderText) {
-        return new LinkedLocks(new OwnContext(vertx, home), link, holderText);
-    }
-
-    private void heard(String event, JsonObject data) {
-        if (event.equals(LockEvents.LOST)) {
-            String leaseId = data.getString("leaseId");
-            LinkedLease lease = held.get(leaseId);
-            if (lease != null) {
-                if (lease.token() == data.getLong("token")) { // Otherwise it is about an earlier grant.
-                    lease.heardLost(data.getString("reason"));
-                }
-            } else {
-                List.copyOf(asking).forEach(acquisition -> acquisition.heardLost(leaseId));
-            }
-        } else if (event.equals(LockEvents.CHANGED)) {
-            List<LeaderWatch> watching = watches.get(data.getString("lock"));
-            if (watching != null) {
-                List.copyOf(watching).forEach(LeaderWatch::hint);
-            }
-        }
-    }
-
-    /**
-     * Passes events to a watch from now on. Runs on the holder's context, like {@link #unwatch} and
-     * {@link #begin}.
-     */
-    void watch(LeaderWatch watch) {
-        watches.computeIfAbsent(watch.lock(), lock -> new ArrayList<>()).add(watch);
-    }
-
-    void unwatch(LeaderWatch watch) {
-        List<LeaderWatch> watching = watches.get(watch.lock());
-        if (watching != null && watching.remove(watch) && watching.isEmpty()) {
-            watches.remove(watch.lock());
-            watch.stopEvents();
-        }
-    }
-
-    /** The election with this name. Sends no request yet. */
-    public Election election(String name) {
-        return elect(name);
-    }
-
-    private LinkedElection elect(String name) {
-        return new LinkedElection(context, link, this, name);
-    }
-
-    /**
-     * Deploys a verticle on one process at a time: of those that call this method with the same
-     * name, the one that leads the election of that name.
-     *
-     * @param vertx the Vert.x on which this process deploys it
-     * @param verticle creates the verticle for a term; called once for each instance
-     */
-    public SingletonDeployment deploySingleton(
-            Vertx vertx, String name, SingletonOptions options, Function<Leadership, ? extends Deployable> verticle) {
-        return deploySingleton(name, options, new VertxDeployer(vertx, options, verticle));
-    }
-
-    SingletonDeployment deploySingleton(String name, SingletonOptions options, SingletonVerticle.Deployer deployer) {
-        SingletonVerticle singleton = new SingletonVerticle(context, elect(name), options, holder, deployer);
-        context.run(() -> {
-            singletons.add(singleton);
-            singleton.closed().onComplete(ended -> singletons.remove(singleton));
-            singleton.campaign();
-        });
-        return singleton;
+        this.scopes = new CallerScopes(context);
+        link.listen(new Events());
     }
 
     @Override
     public Future<Lease> acquire(String name, LockOptions options) {
-        Promise<Lease> promise = context.answer();
+        return request(name, options).granted();
+    }
+
+    @Override
+    public LockRequest request(String name, LockOptions options) {
+        return request(name, options, options.endsWithVerticle() ? Use.VERTICLE : Use.UNKNOWN, context.verticle());
+    }
+
+    /**
+     * Acquires a lease for work that the library runs and stops itself, and that does not end with
+     * the calling verticle. The work counts as running until the lease is released.
+     */
+    public Future<Lease> acquireForWork(String name, LockOptions options) {
+        return request(name, options, Use.WORK, Optional.empty()).granted();
+    }
+
+    Acquisition request(String name, LockOptions options, Use use, Optional<CallingVerticle> caller) {
+        Acquisition acquisition = new Acquisition(
+                context, link, name, options.holder().isEmpty() ? options.heldBy(holder) : options, bound);
         context.run(() -> {
-            Optional<Acquisition> unused = begin(name, options, promise);
+            CallerScope scope = scopes.of(caller);
+            scope.add(acquisition);
+            scope.refusal()
+                    .ifPresentOrElse(
+                            acquisition::fail,
+                            () -> acquisition.begin(lease -> {
+                                scope.add(lease, use);
+                                held.put(lease.leaseId(), lease);
+                                lease.ended().onComplete(ended -> held.remove(lease.leaseId()));
+                            }));
         });
-        return promise.future();
-    }
-
-    /** Begins to acquire; empty if it has failed already. */
-    Optional<Acquisition> begin(String name, LockOptions options, Promise<Lease> promise) {
-        if (closed) {
-            promise.fail(ServiceErrors.unavailable("these locks are closed"));
-            return Optional.empty();
-        }
-        Acquisition acquisition = new Acquisition(context, link, name, options, holder, bound);
-        asking.add(acquisition);
-        acquisition.outcome().onComplete(outcome -> {
-            // Closing waits for the cancel, if there is one.
-            acquisition.settled().onComplete(settled -> asking.remove(acquisition));
-            if (outcome.succeeded()) {
-                give(hold(outcome.result(), options), promise);
-            } else {
-                promise.fail(outcome.cause());
-            }
-        });
-        acquisition.ask();
-        return Optional.of(acquisition);
-    }
-
-    private static void give(LinkedLease lease, Promise<Lease> caller) {
-        try {
-            caller.complete(lease);
-        } catch (RejectedExecutionException ended) {
-            // The caller's context has ended, as that of a verticle with its own threads does. The
-            // caller cannot release the lease, so the holder does.
-            Future<Void> unused = lease.releaseHere();
-        }
-    }
-
-    private LinkedLease hold(Acquisition.Granted granted, LockOptions options) {
-        String id = granted.name().leaseId();
-        LinkedLease lease = new LinkedLease(
-                context, link, granted.name(), granted.terms(), options.renewing(), () -> held.remove(id));
-        held.put(id, lease);
-        lease.begin();
-        return lease;
+        return acquisition;
     }
 
     @Override
     public <T> Future<T> withLock(String name, LockOptions options, Function<Lease, Future<T>> work) {
+        Optional<CallingVerticle> caller = context.verticle();
         // The lease arrives on the context of the caller, so the work begins there.
-        return acquire(name, options).compose(lease -> under(lease, work));
+        return request(name, options, Use.WORK, caller)
+                .granted()
+                .compose(lease -> releasedAfter((LinkedLease) lease, begin(lease, caller, work)));
     }
 
-    private <T> Future<T> under(Lease lease, Function<Lease, Future<T>> work) {
-        Promise<T> promise = context.promise();
-        begun(lease, work).onComplete(worked -> {
-            boolean heldToTheEnd = lease.isHeld();
-            context.run(() -> released(lease).onComplete(released -> {
-                boolean lost = !heldToTheEnd || (released.failed() && isLost(released.cause()));
-                if (worked.failed()) {
-                    promise.fail(worked.cause());
-                } else if (lost) {
-                    promise.fail(
-                            ServiceErrors.lost("the lease of " + lease.lock() + " was lost before the work had ended;"
-                                    + " the work may have overlapped with another holder's"));
-                } else {
-                    promise.complete(worked.result());
-                }
-            }));
-        });
-        return promise.future();
-    }
-
-    private static <T> Future<T> begun(Lease lease, Function<Lease, Future<T>> work) {
+    private <T> Future<T> begin(Lease lease, Optional<CallingVerticle> caller, Function<Lease, Future<T>> work) {
+        if (caller.filter(CallingVerticle::isGone).isPresent()) {
+            return Future.failedFuture(CallerScopes.undeployed(caller.get().name()));
+        }
+        if (!lease.isHeld()) {
+            return Future.failedFuture(
+                    ServiceErrors.lost("the lease of " + lease.lock() + " ended before the work began"));
+        }
+        boolean outer = inWork.get();
+        inWork.set(true);
         try {
             Future<T> begun = work.apply(lease);
             return begun != null
@@ -220,56 +123,153 @@ public final class LinkedLocks implements Locks {
                     : Future.failedFuture(new NullPointerException("work: null (expected: a Future)"));
         } catch (Throwable thrown) {
             return Future.failedFuture(thrown);
+        } finally {
+            inWork.set(outer);
         }
     }
 
-    private Future<Void> released(Lease lease) {
-        return deadlines.within(RELEASE_TIMEOUT, "release", lease.release());
-    }
-
-    private static boolean isLost(Throwable failure) {
-        return failure instanceof LockException said && said.code().equals("lost");
-    }
-
-    /**
-     * Undeploys the verticles of {@link #deploySingleton} that run here, within 5 s; then gives up
-     * all pending acquires and releases all leases. Later requests fail with {@code unavailable}.
-     *
-     * @return completes when the service has confirmed it all, or after 2 s more. Leases that are
-     *     not released by then end at their time to live, and so does the lease of a verticle that
-     *     has not stopped. Never fails.
-     */
-    public Future<Void> close() {
-        Promise<Void> promise = context.promise();
-        context.run(() -> deadlines
-                .within(STOP_TIMEOUT, "stop of the verticles", stopSingletons())
-                .onComplete(stopped -> deadlines
-                        .within(RELEASE_TIMEOUT, "release", closeHere())
-                        .onComplete(ended -> promise.complete())));
+    private <T> Future<T> releasedAfter(LinkedLease lease, Future<T> work) {
+        Promise<T> promise = context.promise();
+        work.onComplete(worked -> {
+            boolean heldToTheEnd = lease.isHeld();
+            context.run(() -> {
+                Future<Void> released = lease.releaseHere();
+                scopes.within(CallerScopes.RELEASE_TIMEOUT, released).onComplete(over -> {
+                    if (worked.succeeded() && (!heldToTheEnd || isLost(released))) {
+                        promise.fail(ServiceErrors.lost(
+                                "the lease of " + lease.lock() + " was lost before the work had ended;"
+                                        + " the work may have overlapped with another holder's"));
+                    } else {
+                        promise.handle(worked);
+                    }
+                });
+            });
+        });
         return promise.future();
     }
 
-    private Future<Void> stopSingletons() {
-        return Future.join(List.copyOf(singletons).stream()
-                        .map(SingletonVerticle::closeHere)
-                        .toList())
-                .mapEmpty();
+    private static boolean isLost(Future<Void> release) {
+        return release.cause() instanceof LockException said && said.code().equals("lost");
     }
 
-    private Future<Void> closeHere() {
-        closed = true;
-        List<Future<?>> ending = new ArrayList<>();
-        LockException why = ServiceErrors.unavailable("these locks were closed");
-        for (Acquisition acquisition : List.copyOf(asking)) {
-            ending.add(acquisition.giveUp(why));
-            ending.add(acquisition.settled());
+    /** The election with this name. Sends no request yet. */
+    public Election election(String name) {
+        return new LinkedElection(context, link, this, name);
+    }
+
+    /** Runs a watch until it is ended, or until its caller is gone. */
+    void observe(LeaderWatch watch) {
+        Optional<CallingVerticle> caller = context.verticle();
+        context.run(() -> {
+            List<LeaderWatch> watching = watches.computeIfAbsent(watch.lock(), lock -> new ArrayList<>());
+            watching.add(watch);
+            Runnable forget = scopes.of(caller).onClose(watch::end);
+            watch.begin().onComplete(ended -> {
+                forget.run();
+                if (watching.remove(watch) && watching.isEmpty()) {
+                    watches.remove(watch.lock());
+                    link.unwatch(watch.lock());
+                }
+            });
+        });
+    }
+
+    /**
+     * Deploys a verticle on one process at a time: of those that call this method with the same
+     * name, the one that leads the election of that name.
+     */
+    public SingletonDeployment deploySingleton(String name, SingletonOptions options, Deployer deployer) {
+        SingletonVerticle singleton = new SingletonVerticle(context, this, name, options, deployer);
+        Optional<CallingVerticle> caller = context.verticle();
+        context.run(() -> {
+            singletons.add(singleton);
+            Runnable forget = scopes.of(caller).onClose(singleton::closeHere);
+            singleton.closed().onComplete(ended -> {
+                forget.run();
+                singletons.remove(singleton);
+            });
+            singleton.campaign();
+        });
+        return singleton;
+    }
+
+    /** Whether these locks are about to close. Used on the holder's context. */
+    boolean isEnding() {
+        return scopes.isEnding();
+    }
+
+    /**
+     * Stops the singletons, because the member has begun to shut down. The locks stay usable.
+     *
+     * @return completes when the singletons have stopped, or after 5 s
+     */
+    public Future<Void> beginToClose() {
+        return here(() -> scopes.within(STOP_TIMEOUT, stopSingletons()));
+    }
+
+    /**
+     * Waits for the singletons to stop, however long that takes, and for work under
+     * {@link #withLock} for {@link #WORK_TIMEOUT}. Then tells the holders of the remaining leases,
+     * and releases those under which no work runs. Waits are withdrawn, and later requests fail.
+     *
+     * @return completes when the service has confirmed it all, or after 2 s more; never fails
+     */
+    public Future<Void> close() {
+        return here(() -> {
+            if (closed.isEmpty()) {
+                closed = Optional.of(stopSingletons().compose(stopped -> scopes.close()));
+            }
+            return closed.get();
+        });
+    }
+
+    private Future<Void> stopSingletons() {
+        scopes.beginToEnd();
+        List<SingletonVerticle> all = List.copyOf(singletons);
+        all.forEach(SingletonVerticle::closeHere);
+        return Future.join(all.stream().map(SingletonVerticle::closed).toList()).mapEmpty();
+    }
+
+    /** Whether the caller is the function of a {@link #withLock}, which {@link #close} waits for. */
+    public boolean isCalledByWork() {
+        return inWork.get();
+    }
+
+    /** Completes when the work that the caller's verticle runs under {@link #withLock} has ended. */
+    public Future<Void> workEnded() {
+        Optional<CallingVerticle> caller = context.verticle();
+        return here(() -> scopes.of(caller).workEnded());
+    }
+
+    /** The future has no context: the caller's may end before the step does. */
+    private Future<Void> here(Supplier<Future<Void>> step) {
+        Promise<Void> promise = Promise.promise();
+        context.run(() -> step.get().onComplete(promise));
+        return promise.future();
+    }
+
+    private final class Events implements LockLink.Listener {
+        @Override
+        public void lost(String leaseId, long token, Lease.Loss how, String reason) {
+            // In a turn of its own: a grant that came before it may still be on its way here.
+            context.run(() -> {
+                LinkedLease lease = held.get(leaseId);
+                if (lease == null) {
+                    scopes.all().forEach(scope -> scope.asking().forEach(asking -> asking.heardLost(leaseId)));
+                } else if (lease.token() == token) { // Otherwise it is about an earlier grant.
+                    lease.lose(how);
+                }
+            });
         }
-        List.copyOf(watches.values()).forEach(watching -> List.copyOf(watching).forEach(LeaderWatch::end));
-        Set<Lease> inUse = new HashSet<>();
-        singletons.forEach(singleton -> singleton.lease().ifPresent(inUse::add));
-        List.copyOf(held.values()).stream()
-                .filter(lease -> !inUse.contains(lease))
-                .forEach(lease -> ending.add(lease.releaseHere()));
-        return Future.join(ending).mapEmpty();
+
+        @Override
+        public void changed(String lock) {
+            context.run(() -> List.copyOf(watches.getOrDefault(lock, List.of())).forEach(LeaderWatch::hint));
+        }
+
+        @Override
+        public void reconnected() {
+            context.run(() -> List.copyOf(held.values()).forEach(LinkedLease::reconnected));
+        }
     }
 }

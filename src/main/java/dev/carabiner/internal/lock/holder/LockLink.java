@@ -1,13 +1,21 @@
 package dev.carabiner.internal.lock.holder;
 
-import dev.carabiner.internal.protocol.LeaseCall;
+import dev.carabiner.Leader;
+import dev.carabiner.Lease;
+import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.Grant;
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LeaseRequest;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
-import java.util.function.BiConsumer;
+import java.util.Optional;
 
 /**
- * The link from a holder to the service: a member in this process, or one at the other end
- * of a socket.
+ * The link from a holder to a coordinator: in this process, or at the other end of a socket. Used
+ * on the holder's context.
+ *
+ * <p>Each call completes, on any thread, within its own wait and some seconds more. It fails with
+ * an {@link dev.carabiner.OperationFailure}. {@code unavailable} means that the outcome is unknown,
+ * and that the holder may retry with the same lease id.
  */
 public interface LockLink {
     /**
@@ -16,31 +24,41 @@ public interface LockLink {
      */
     String REPEATED = "repeated";
 
-    /**
-     * Carries out one operation on locks.
-     *
-     * @return the result, or an {@link dev.carabiner.OperationFailure}. {@code unavailable} means
-     *     that no member answered: the outcome is unknown, and the holder may repeat the request
-     *     with the same {@code leaseId}. Always completes, within the operation's own wait and some
-     *     seconds more.
-     */
-    Future<JsonObject> call(String op, JsonObject args);
+    /** The subject to put into requests; empty where the member finds it out by itself. */
+    String subject();
 
-    /** The same, for the operations that each lease needs. A link inside a member uses no JSON. */
-    default Future<LeaseCall.Result> call(LeaseCall call) {
-        return call(call.op().label(), call.toJson()).map(call::resultOf);
+    Future<Grant> acquire(LeaseRequest request, long waitMillis);
+
+    /** Returns the time to live, in milliseconds. */
+    Future<Long> renew(LeaseKey key, FencingToken token);
+
+    Future<Void> release(LeaseKey key, FencingToken token);
+
+    /** Ends the wait or the lease with this key, whichever there is. */
+    Future<Void> cancel(LeaseKey key);
+
+    /** Reads the first holder of a lock. */
+    Future<Optional<Leader>> leader(String lock);
+
+    /** The same, and subscribes to the changes of the lock. */
+    Future<Optional<Leader>> watch(String lock);
+
+    void unwatch(String lock);
+
+    /** Sets the only listener. Called once, before any other method. */
+    void listen(Listener listener);
+
+    /** Hears what the service says without being asked, on the holder's context. */
+    interface Listener {
+        /** A lease has ended. {@code reason} is that of the operator who broke it, or empty. */
+        void lost(String leaseId, long token, Lease.Loss how, String reason);
+
+        default void changed(String lock) {}
+
+        /**
+         * Requests go over another connection now. The service reports a lost lease only over the
+         * connection that acquired or renewed it last.
+         */
+        default void reconnected() {}
     }
-
-    /**
-     * Registers a listener for events. It gets the name of each event, such as {@code lock.lost},
-     * and its data.
-     */
-    void onEvent(BiConsumer<String, JsonObject> listener);
-
-    /**
-     * Registers a listener that runs when requests go over another connection than before, on any
-     * thread. The service tells of a lost lease only over the connection that acquired or renewed
-     * it last. A link inside a member has one connection.
-     */
-    default void onReconnect(Runnable listener) {}
 }

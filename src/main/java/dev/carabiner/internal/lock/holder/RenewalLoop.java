@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  * on the holder's context.
  */
 public final class RenewalLoop {
-    private final HolderClock clock;
+    private final HolderContext clock;
     private final Supplier<? extends Future<?>> renewal;
 
     // Owned by the holder's context.
@@ -26,7 +26,7 @@ public final class RenewalLoop {
      * @param renewal sends one renewal, and calls {@link #renewed} if that extends the lease. Its
      *     future completes on the holder's context
      */
-    public RenewalLoop(HolderClock clock, Supplier<? extends Future<?>> renewal) {
+    public RenewalLoop(HolderContext clock, Supplier<? extends Future<?>> renewal) {
         this.clock = clock;
         this.renewal = renewal;
     }

@@ -3,8 +3,10 @@ package dev.carabiner.internal.lock.holder;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.timing.Backoff;
+import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.ports.Timers;
-import dev.carabiner.internal.protocol.Op;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
@@ -15,8 +17,8 @@ import java.util.function.Supplier;
  * the lease must have ended by itself.
  */
 public final class RetriedRelease {
-    private final HolderClock clock;
-    private final Supplier<? extends Future<?>> request;
+    private final HolderContext context;
+    private final Supplier<Future<Void>> request;
     private final long giveUpNanos;
 
     // Owned by the holder's context.
@@ -25,42 +27,25 @@ public final class RetriedRelease {
     private final Backoff backoff = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(5));
     private boolean repeated; // An earlier request may have been carried out.
 
-    private RetriedRelease(HolderClock clock, Supplier<? extends Future<?>> request, long giveUpNanos) {
-        this.clock = clock;
+    private RetriedRelease(HolderContext context, long ttlMillis, Supplier<Future<Void>> request) {
+        this.context = context;
         this.request = request;
-        this.giveUpNanos = giveUpNanos;
+        this.giveUpNanos = context.nanoTime() + Duration.ofMillis(ttlMillis).toNanos();
+        ask();
     }
 
-    /**
-     * Begins to end a lease. Runs on the holder's context.
-     *
-     * @param request asks the service to end the lease. Its future completes on the holder's
-     *     context, and fails as {@link LockLink#call} does
-     */
-    public static RetriedRelease begin(HolderClock clock, long ttlMillis, Supplier<? extends Future<?>> request) {
-        long giveUpNanos = clock.nanoTime() + Duration.ofMillis(ttlMillis).toNanos();
-        RetriedRelease release = new RetriedRelease(clock, request, giveUpNanos);
-        release.ask();
-        return release;
-    }
-
-    /** Begins to release a lease. */
-    static RetriedRelease release(HolderContext context, LockLink link, LeaseName name, long token, long ttlMillis) {
-        return begin(context, ttlMillis, () -> on(context, link.call(name.release(token))));
+    /** Begins to release a lease. Runs on the holder's context. */
+    public static RetriedRelease release(
+            HolderContext context, LockLink link, LeaseKey key, FencingToken token, long ttlMillis) {
+        return new RetriedRelease(context, ttlMillis, () -> link.release(key, token));
     }
 
     /**
      * Begins to cancel an acquire. Afterwards nothing is held, even if the cancel raced with
      * the grant.
      */
-    static RetriedRelease cancel(HolderContext context, LockLink link, LeaseName name, long ttlMillis) {
-        return begin(context, ttlMillis, () -> on(context, link.call(Op.LOCK_CANCEL.label(), name.toJson())));
-    }
-
-    private static <T> Future<T> on(HolderContext context, Future<T> answer) {
-        Promise<T> here = Promise.promise();
-        answer.onComplete((result, failure) -> context.run(() -> here.complete(result, failure)));
-        return here.future();
+    public static RetriedRelease cancel(HolderContext context, LockLink link, LeaseRequest request) {
+        return new RetriedRelease(context, request.ttlMillis(), () -> link.cancel(request.key()));
     }
 
     /**
@@ -79,14 +64,15 @@ public final class RetriedRelease {
     }
 
     private void ask() {
-        request.get().onComplete(answer -> {
-            if (answer.succeeded()) {
-                answered.complete(true);
-            } else {
-                failed(answer.cause());
-            }
-            first.tryComplete();
-        });
+        request.get()
+                .onComplete(answer -> context.run(() -> {
+                    if (answer.succeeded()) {
+                        answered.complete(true);
+                    } else {
+                        failed(answer.cause());
+                    }
+                    first.tryComplete();
+                }));
     }
 
     private void failed(Throwable failure) {
@@ -97,11 +83,11 @@ public final class RetriedRelease {
             answered.complete(repeated || isRepeated(failure));
         } else if (code != ErrorCode.UNAVAILABLE && code != ErrorCode.TOO_MANY) {
             answered.fail(ServiceErrors.forCaller(failure));
-        } else if (clock.nanoTime() + backoff.peek().toNanos() - giveUpNanos >= 0) {
+        } else if (context.nanoTime() + backoff.peek().toNanos() - giveUpNanos >= 0) {
             answered.fail(ServiceErrors.unavailable("the lease may or may not have ended: " + failure.getMessage()));
         } else {
             repeated |= code == ErrorCode.UNAVAILABLE;
-            Timers.Timer unused = clock.after(backoff.next(), this::ask);
+            Timers.Timer unused = context.after(backoff.next(), this::ask);
         }
     }
 

@@ -3,13 +3,13 @@ package dev.carabiner.internal.lock.holder;
 import dev.carabiner.Lease;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
-import dev.carabiner.Locks;
 import dev.carabiner.ShardHandler;
 import dev.carabiner.internal.base.timing.Backoff;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +45,7 @@ public final class ShardLoop {
      * @param owned whether the ring assigns the shard to this member
      * @param timers run tasks on the context of the shard, from whichever thread they are set
      */
-    public record Ports(Locks locks, BooleanSupplier owned, Timers timers) {}
+    public record Ports(BiFunction<String, LockOptions, Future<Lease>> acquire, BooleanSupplier owned, Timers timers) {}
 
     private enum Phase {
         /** There is no lease, and nothing runs. */
@@ -95,8 +95,8 @@ public final class ShardLoop {
 
     private void acquire() {
         phase = Phase.ACQUIRING;
-        ports.locks()
-                .acquire(name, options)
+        ports.acquire()
+                .apply(name, options)
                 .onSuccess(granted -> soon(() -> granted(granted)))
                 .onFailure(refused -> soon(() -> refused(refused)));
     }

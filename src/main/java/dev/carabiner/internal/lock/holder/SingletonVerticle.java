@@ -6,6 +6,7 @@ import dev.carabiner.LockOptions;
 import dev.carabiner.SingletonDeployment;
 import dev.carabiner.SingletonOptions;
 import dev.carabiner.internal.base.timing.Backoff;
+import dev.carabiner.internal.lock.holder.HolderContext.CallingVerticle;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -33,10 +34,13 @@ final class SingletonVerticle implements SingletonDeployment {
     /** How often the log reports that the verticle is still stopping. */
     private static final Duration WARNING_INTERVAL = Duration.ofSeconds(10);
 
+    /** The longest pause before this member campaigns again. */
+    private static final Duration MAX_DELAY = Duration.ofMinutes(1);
+
     private final HolderContext context;
-    private final LinkedElection election;
+    private final LinkedLocks locks;
+    private final String name;
     private final SingletonOptions options;
-    private final String holder;
     private final Deployer deployer;
     private final Promise<Void> closed = Promise.promise();
 
@@ -44,34 +48,24 @@ final class SingletonVerticle implements SingletonDeployment {
     private volatile Optional<Leadership> running = Optional.empty();
 
     // Owned by the holder's context.
+    private Optional<Acquisition> standing = Optional.empty();
     private Optional<Term> term = Optional.empty();
     private Optional<Timers.Timer> pausing = Optional.empty();
-    private final Backoff backoff = new Backoff(Duration.ofSeconds(1), Duration.ofMinutes(1));
+    private final Backoff backoff = new Backoff(Duration.ofSeconds(1), MAX_DELAY);
     private boolean closing;
 
-    /** Deploys and undeploys the verticle. This is a port, so that tests can replace it. */
-    interface Deployer {
-        Future<String> deploy(Leadership leadership);
-
-        Future<Void> undeploy(String id);
-    }
-
     SingletonVerticle(
-            HolderContext context,
-            LinkedElection election,
-            SingletonOptions options,
-            String holder,
-            Deployer deployer) {
+            HolderContext context, LinkedLocks locks, String name, SingletonOptions options, Deployer deployer) {
         this.context = context;
-        this.election = election;
+        this.locks = locks;
+        this.name = name;
         this.options = options;
-        this.holder = holder;
         this.deployer = deployer;
     }
 
     @Override
     public String name() {
-        return election.name();
+        return name;
     }
 
     @Override
@@ -82,22 +76,32 @@ final class SingletonVerticle implements SingletonDeployment {
     @Override
     public Future<Void> close() {
         Promise<Void> promise = context.promise();
-        context.run(() -> closeHere().onComplete(promise));
+        Optional<String> stopping =
+                context.verticle().filter(CallingVerticle::isStopping).map(CallingVerticle::id);
+        context.run(() -> {
+            closeHere();
+            // The verticle's own stop() cannot wait until the verticle has stopped.
+            boolean fromItsStop = stopping.isPresent() && stopping.equals(term.flatMap(now -> now.deployed));
+            (fromItsStop ? Future.<Void>succeededFuture() : closed.future()).onComplete(promise);
+        });
         return promise.future();
     }
 
-    /** As {@link #close}, on the holder's context, like all methods below. */
-    Future<Void> closeHere() {
+    /** Begins to close, on the holder's context, like all methods below. */
+    void closeHere() {
         if (!closing) {
             closing = true;
             pausing.ifPresent(Timers.Timer::cancel);
             if (term.isPresent()) {
                 term.get().stop("it is closed");
             } else {
-                election.withdrawHere().onComplete(withdrawn -> closed.tryComplete());
+                // In a turn of its own, for the campaign may not have begun yet.
+                standing.ifPresentOrElse(
+                        campaign ->
+                                context.run(() -> campaign.giveUp(ServiceErrors.timeout("the campaign was withdrawn"))),
+                        closed::tryComplete);
             }
         }
-        return closed.future();
     }
 
     /** Completes when this deployment is closed. */
@@ -105,18 +109,18 @@ final class SingletonVerticle implements SingletonDeployment {
         return closed.future();
     }
 
-    /** The lease under which the verticle still runs, which no other code may release. */
-    Optional<Lease> lease() {
-        return term.map(now -> now.leadership.lease());
-    }
-
     void campaign() {
-        LockOptions lock =
-                LockOptions.defaults().withTtl(options.ttl()).waitingForEver().heldBy(holder);
-        Promise<Leadership> promise = Promise.promise();
-        promise.future().onComplete(elected -> {
+        if (closing || locks.isEnding()) {
+            closeHere();
+            return;
+        }
+        LockOptions lock = LockOptions.defaults().withTtl(options.ttl()).waitingForEver();
+        Acquisition campaign = locks.request(LinkedElection.lockOf(name), lock, CallerScope.Use.WORK, Optional.empty());
+        standing = Optional.of(campaign);
+        campaign.granted().onComplete(elected -> {
+            standing = Optional.empty();
             if (elected.succeeded()) {
-                Term begun = new Term(elected.result());
+                Term begun = new Term(new Leadership(name, elected.result()));
                 term = Optional.of(begun);
                 begun.begin();
             } else if (closing) {
@@ -130,7 +134,6 @@ final class SingletonVerticle implements SingletonDeployment {
                 campaignLater();
             }
         });
-        election.campaignHere(lock, promise);
     }
 
     private void campaignLater() {
@@ -140,6 +143,7 @@ final class SingletonVerticle implements SingletonDeployment {
     /** One term, from winning the election to releasing the lease. */
     private final class Term {
         private final Leadership leadership;
+        private final long begunNanos = context.nanoTime();
         private Optional<String> deployed = Optional.empty();
         private boolean starting = true;
         private boolean stopping;
@@ -150,7 +154,8 @@ final class SingletonVerticle implements SingletonDeployment {
         }
 
         void begin() {
-            if (closing) {
+            if (closing || locks.isEnding()) {
+                closing = true;
                 starting = false;
                 stop("it is closed");
                 return;
@@ -163,7 +168,7 @@ final class SingletonVerticle implements SingletonDeployment {
                         if (started.succeeded()) {
                             deployed = Optional.of(started.result());
                             running = stopping ? Optional.empty() : Optional.of(leadership);
-                            backoff.reset();
+                            deployer.undeployed(started.result()).onComplete(gone -> context.run(this::undeployed));
                             LOG.log(
                                     Level.INFO,
                                     "{0} is running here, in term {1}",
@@ -180,6 +185,22 @@ final class SingletonVerticle implements SingletonDeployment {
                             undeploy();
                         }
                     }));
+        }
+
+        /** If other code has undeployed the verticle, that counts as a failed start. */
+        private void undeployed() {
+            if (!stopping) {
+                stopping = true;
+                running = Optional.empty();
+                closing |= locks.isEnding();
+                if (!closing) {
+                    LOG.log(Level.WARNING, "{0} was undeployed by the application; another member may try", name());
+                }
+                if (context.nanoTime() - begunNanos > MAX_DELAY.toNanos()) {
+                    backoff.reset();
+                }
+                release();
+            }
         }
 
         private void watchTheClock() {
@@ -236,6 +257,7 @@ final class SingletonVerticle implements SingletonDeployment {
                 release();
                 return;
             }
+            backoff.reset();
             deployer.undeploy(deployed.get())
                     .onComplete(stopped -> context.run(() -> {
                         if (stopped.failed()) {

@@ -4,6 +4,7 @@ import dev.carabiner.Leadership;
 import dev.carabiner.SingletonOptions;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.Contexts;
+import dev.carabiner.internal.vertx.Verticles;
 import io.vertx.core.Context;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -14,13 +15,14 @@ import java.util.function.Function;
  * Deploys the verticles of the application for {@link SingletonVerticle}. Creates them on a context
  * of its own, for their constructors may block.
  */
-final class VertxDeployer implements SingletonVerticle.Deployer {
+public final class VertxDeployer implements Deployer {
     private final Vertx vertx;
     private final SingletonOptions options;
     private final Function<Leadership, ? extends Deployable> verticle;
     private final Context context;
 
-    VertxDeployer(Vertx vertx, SingletonOptions options, Function<Leadership, ? extends Deployable> verticle) {
+    /** @param verticle creates the verticle for a term; called once for each instance */
+    public VertxDeployer(Vertx vertx, SingletonOptions options, Function<Leadership, ? extends Deployable> verticle) {
         this.vertx = vertx;
         this.options = options;
         this.verticle = verticle;
@@ -35,6 +37,11 @@ final class VertxDeployer implements SingletonVerticle.Deployer {
 
     @Override
     public Future<Void> undeploy(String id) {
-        return vertx.undeploy(id);
+        return Verticles.undeploy(vertx, id);
+    }
+
+    @Override
+    public Future<Void> undeployed(String id) {
+        return Verticles.undeployed(vertx, id);
     }
 }

@@ -3,12 +3,14 @@
  * own clock when it has lost one, and releases them.
  *
  * <p>May use {@code dev.carabiner}, whose interfaces it implements, {@code base.timing},
- * {@code protocol}, {@code vertx} and, for its timers, {@code ports}, and Vert.x.
+ * {@code lock.rules}, {@code protocol}, {@code vertx} and, for its timers, {@code ports}, and Vert.x.
  *
  * <p>Entry class: {@link LinkedLocks}, which sends its requests over a {@link LockLink}. Each
- * holder works on one context, in a member on that of the lock service, and answers callers on
+ * holder works on one context, in a member on the coordination context, and answers callers on
  * theirs. The application's own code never runs there, because it may block. The classes that
- * decide see Vert.x through {@link HolderContext} only, so that tests move their clock by hand.
+ * decide see Vert.x through {@link HolderContext} only, so that the simulation runs them.
+ * {@link CallerScopes} ends what a verticle has begun when it is gone, and everything when the locks
+ * close.
  * {@link ShardLoops} runs the shards of one work on one member, each under a lease.
  * {@link RenewalLoop} and {@link RetriedRelease} also serve the locks of {@code getLock}.
  *
@@ -23,6 +25,10 @@
  *   <li>A lease that is over here is never taken up again, whatever arrives later.
  *   <li>If a caller gives up a request, or it may have left something behind, the holder cancels it
  *       until the service has heard of it, or nothing of it can be left.
+ *   <li>A lease lasts as long as its holder's work, and no longer. The holder never releases a lease
+ *       under work that it knows to be running, and never ends one without completing
+ *       {@code lost()} first. It renews no lease and keeps no wait for a caller that it knows to be
+ *       gone.
  *   <li>The holder gives back the place of a verticle that runs on one member after that verticle
  *       has stopped, never before.
  * </ul>

@@ -1,7 +1,4 @@
-package dev.carabiner.internal.lock.coordinator;
-
-import dev.carabiner.internal.lock.rules.FencingToken;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
+package dev.carabiner.internal.lock.rules;
 
 /**
  * A granted lease, as the coordinator delivers it to the caller.

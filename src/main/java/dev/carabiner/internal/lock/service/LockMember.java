@@ -8,7 +8,6 @@ import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.Shards;
 import dev.carabiner.internal.lock.coordinator.ClosedConnections;
 import dev.carabiner.internal.lock.coordinator.CurrentRequest;
-import dev.carabiner.internal.lock.coordinator.Grant;
 import dev.carabiner.internal.lock.coordinator.LockCoordinator;
 import dev.carabiner.internal.lock.coordinator.LockRouter;
 import dev.carabiner.internal.lock.coordinator.LossSubscriptions;
@@ -23,14 +22,12 @@ import dev.carabiner.internal.lock.owner.RequestLogContext;
 import dev.carabiner.internal.lock.owner.ShardLane;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.Push;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
-import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -198,10 +195,6 @@ public final class LockMember {
 
     public Ticker ticker() {
         return ports.ticker();
-    }
-
-    public Future<Grant> acquire(LeaseRequest request, long waitMillis) {
-        return coordinator.acquire(request, waitMillis);
     }
 
     /** Returns whether as many calls are under way as one member allows. */

@@ -89,6 +89,11 @@ public final class LockVerticle extends VerticleBase {
             public Timer within(Duration delay, Runnable task) {
                 return onMesh.within(delay, unlessStopped(task));
             }
+
+            @Override
+            public boolean isCurrent() {
+                return onMesh.isCurrent();
+            }
         };
     }
 

@@ -10,8 +10,9 @@ public interface MemberLocks {
      * Acquires a lock. May be called from any context; callers on one context are served in the
      * order in which they asked.
      *
+     * @param gone completes if the caller is gone; its wait is then withdrawn
      * @return completes on any context; fails with an {@link dev.carabiner.OperationFailure}, or
      *     with an {@link IllegalStateException} if this member has left
      */
-    Future<Lock> acquire(LockName lock, long waitMillis);
+    Future<Lock> acquire(LockName lock, long waitMillis, Future<Void> gone);
 }

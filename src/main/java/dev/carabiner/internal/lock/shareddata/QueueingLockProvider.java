@@ -8,6 +8,7 @@ import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.vertx.BatchedPromise;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.VertxTimers;
+import io.vertx.core.Closeable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -93,6 +94,8 @@ public final class QueueingLockProvider implements LockProvider {
         private final long timeoutMillis;
         private final long sinceNanos = System.nanoTime();
         private final Promise<Lock> promise;
+        private final Promise<Void> gone = Promise.promise();
+        private Runnable removeHook = () -> {};
         private Optional<Timers.Timer> timer = Optional.empty();
 
         private Caller(LockName lock, long timeoutMillis, Promise<Lock> promise) {
@@ -114,8 +117,18 @@ public final class QueueingLockProvider implements LockProvider {
         } catch (IllegalArgumentException misnamed) {
             return Future.failedFuture(misnamed);
         }
-        Promise<Lock> promise = new BatchedPromise<>(vertx.getOrCreateContext());
+        Context context = vertx.getOrCreateContext();
+        Promise<Lock> promise = new BatchedPromise<>(context);
         Caller caller = new Caller(lock, timeout.toMillis(), promise);
+        if (context.deploymentID() != null) {
+            Closeable hook = done -> {
+                fail(caller, new IllegalStateException("lock: " + lock + " (expected: a verticle that is deployed)"));
+                caller.gone.complete();
+                done.succeed();
+            };
+            caller.removeHook = () -> Contexts.forget(context, hook);
+            Contexts.onClose(context, hook);
+        }
         unanswered.add(caller); // First, so that a leave which begins now finds it.
         Optional<MemberLocks> service = direct;
         try {
@@ -202,18 +215,20 @@ public final class QueueingLockProvider implements LockProvider {
     }
 
     private void pass(MemberLocks joined, Caller caller) {
-        joined.acquire(caller.lock, caller.leftMillis())
+        joined.acquire(caller.lock, caller.leftMillis(), caller.gone.future())
                 .onSuccess(lock -> grant(caller, lock))
                 .onFailure(cause -> queueContext.runOnContext(now -> refused(joined, caller, cause)));
     }
 
     private void grant(Caller caller, Lock lock) {
+        caller.removeHook.run();
         if (!unanswered.remove(caller) || !isTold(() -> caller.promise.complete(lock))) {
             lock.release();
         }
     }
 
     private void fail(Caller caller, Throwable cause) {
+        caller.removeHook.run();
         if (unanswered.remove(caller)) {
             boolean unused = isTold(() -> caller.promise.fail(cause));
         }
@@ -241,7 +256,7 @@ public final class QueueingLockProvider implements LockProvider {
         if (late) {
             fail(caller, timedOut(caller, ""));
         } else if (young
-                && !over
+                && unanswered.contains(caller)
                 && code.filter(is -> is == ErrorCode.UNAVAILABLE).isPresent()) {
             // The registers of a new cluster grant nothing for a moment. No lock is held, so asking
             // again is safe.

@@ -2,22 +2,13 @@ package dev.carabiner.internal.lock.shareddata;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.lock.coordinator.Grant;
-import dev.carabiner.internal.lock.coordinator.LockCoordinator;
-import dev.carabiner.internal.lock.coordinator.LockRouter;
-import dev.carabiner.internal.lock.coordinator.LossSubscriptions;
-import dev.carabiner.internal.lock.holder.HolderClock;
+import dev.carabiner.internal.lock.holder.HolderContext;
+import dev.carabiner.internal.lock.holder.LockLink;
 import dev.carabiner.internal.lock.holder.RenewalLoop;
 import dev.carabiner.internal.lock.holder.RetriedRelease;
-import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseKey;
-import dev.carabiner.internal.lock.rules.LockCommand;
-import dev.carabiner.internal.lock.rules.LockReply;
-import dev.carabiner.internal.lock.rules.Principal;
-import dev.carabiner.internal.lock.rules.Push;
-import dev.carabiner.internal.lock.service.LockMember;
-import dev.carabiner.internal.protocol.LockFailures;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -25,12 +16,8 @@ import io.vertx.core.shareddata.Lock;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * A lease held by an application that does not know of leases. It is renewed until it is released,
@@ -46,15 +33,12 @@ final class SharedDataLock implements Lock {
     /** All log messages about such locks share one logger. */
     private static final Logger LOG = System.getLogger(SharedDataLocks.class.getName());
 
-    private final Executor home;
-    private final LockMember locks;
+    private final HolderContext context;
+    private final LockLink link;
     private final Consumer<SharedDataLock> ended;
     private final LeaseKey key;
     private final FencingToken token;
-    private final Principal principal;
     private final Duration ttl;
-    private final LossSubscriptions.Holder holder;
-    private final HolderClock clock;
     private final RenewalLoop renewals;
     private final Promise<Void> freed = Promise.promise();
 
@@ -63,47 +47,23 @@ final class SharedDataLock implements Lock {
     private long renewedUntilNanos;
     private boolean overdue;
 
-    private record MemberClock(LockMember member) implements HolderClock {
-        @Override
-        public long nanoTime() {
-            return member.ticker().nanoTime();
-        }
-
-        @Override
-        public Timer after(Duration delay, Runnable task) {
-            return member.timers().after(delay, task);
-        }
-
-        @Override
-        public Timer within(Duration delay, Runnable task) {
-            return member.timers().within(delay, task);
-        }
-    }
-
     private enum State {
         HELD,
         LOST,
         RELEASED
     }
 
-    /**
-     * @param home runs tasks on the coordination context
-     * @param ended called once, when the lock is no longer held
-     */
-    SharedDataLock(Executor home, LockMember locks, Grant grant, Consumer<SharedDataLock> ended) {
-        this.home = home;
-        this.locks = locks;
-        this.clock = new MemberClock(locks);
+    /** @param ended called once, when the lock is no longer held */
+    SharedDataLock(HolderContext context, LockLink link, Grant grant, Consumer<SharedDataLock> ended) {
+        this.context = context;
+        this.link = link;
         this.ended = ended;
         this.key = grant.request().key();
         this.token = grant.token();
-        this.principal = new Principal(grant.request().subject(), false);
         this.ttl = Duration.ofMillis(grant.ttlMillis());
-        long now = clock.nanoTime();
+        long now = context.nanoTime();
         this.renewedUntilNanos = now + ttl.toNanos();
-        this.holder = locks.subscriptions().open(loss -> lost(lossText(loss)));
-        holder.granted(key, holder.asks(key), token, grant.ttlMillis(), false);
-        this.renewals = new RenewalLoop(clock, this::renew);
+        this.renewals = new RenewalLoop(context, this::renew);
         renewals.renewed(now, grant.ttlMillis());
     }
 
@@ -111,7 +71,7 @@ final class SharedDataLock implements Lock {
     @Override
     public void release() {
         try {
-            home.execute(() -> {
+            context.run(() -> {
                 Future<Void> unused = giveBack();
             });
         } catch (RejectedExecutionException closed) {
@@ -131,7 +91,7 @@ final class SharedDataLock implements Lock {
             freed.complete();
         } else if (state == State.HELD) {
             end(State.RELEASED);
-            RetriedRelease.begin(clock, ttl.toMillis(), this::askToFree)
+            RetriedRelease.release(context, link, key, token, ttl.toMillis())
                     .answered()
                     .onComplete(this::released);
         }
@@ -141,12 +101,7 @@ final class SharedDataLock implements Lock {
     private void end(State last) {
         state = last;
         renewals.stop();
-        holder.close();
         ended.accept(this);
-    }
-
-    private Future<LockRouter.Answered> askToFree() {
-        return ask(origin -> new LockCommand.Release(origin, key, Optional.of(token), principal));
     }
 
     private void released(AsyncResult<Boolean> outcome) {
@@ -162,31 +117,17 @@ final class SharedDataLock implements Lock {
         freed.complete();
     }
 
-    private Future<LockRouter.Answered> renew() {
-        return ask(origin -> new LockCommand.Renew(origin, key, Optional.of(token), OptionalLong.empty(), principal))
-                .onSuccess(this::renewed)
-                .onFailure(this::notRenewed);
-    }
-
-    /** Asks the owner to carry out a command. A refusal fails with its code. */
-    private Future<LockRouter.Answered> ask(Function<AttemptId, LockCommand> command) {
-        return locks.call(locks.shardOf(key), LockCoordinator.ANSWER_TIMEOUT, command)
-                .future()
-                .map(answered -> {
-                    if (answered.reply() instanceof LockReply.Refused refused) {
-                        throw LockFailures.failure(refused, principal);
+    private Future<Long> renew() {
+        long sentNanos = context.nanoTime();
+        return link.renew(key, token)
+                .onSuccess(ttlMillis -> {
+                    if (state == State.HELD) {
+                        renewals.renewed(sentNanos, ttlMillis);
+                        renewedUntilNanos = sentNanos + ttl.toNanos();
+                        overdue = false;
                     }
-                    return answered;
-                });
-    }
-
-    private void renewed(LockRouter.Answered answered) {
-        if (state == State.HELD && answered.reply() instanceof LockReply.Renewed renewed) {
-            holder.renewed(key, holder.asks(key), token, renewed.ttlMillis());
-            renewals.renewed(answered.sentNanos(), renewed.ttlMillis());
-            renewedUntilNanos = answered.sentNanos() + ttl.toNanos();
-            overdue = false;
-        }
+                })
+                .onFailure(this::notRenewed);
     }
 
     private void notRenewed(Throwable failure) {
@@ -202,7 +143,7 @@ final class SharedDataLock implements Lock {
      * does, renewing goes on, and may still keep the lease.
      */
     private void unanswered() {
-        if (!overdue && clock.nanoTime() - renewedUntilNanos >= 0) {
+        if (!overdue && context.nanoTime() - renewedUntilNanos >= 0) {
             overdue = true;
             LOG.log(
                     Level.WARNING,
@@ -216,18 +157,10 @@ final class SharedDataLock implements Lock {
      * Ends the lock and logs the loss, once. The owner reports a loss at once or, if that message
      * was lost, at the next renewal.
      */
-    private void lost(String how) {
+    void lost(String how) {
         if (state == State.HELD) {
             end(State.LOST);
             LOG.log(Level.ERROR, "lock {0} was lost while held: {1}", key.lock(), how);
         }
-    }
-
-    private static String lossText(Push.LeaseLost loss) {
-        return switch (loss.loss()) {
-            case EXPIRED -> "it was not renewed in time";
-            case RELEASED -> "released through another member";
-            case BROKEN -> "broken" + (loss.reason().isEmpty() ? "" : ": " + loss.reason());
-        };
     }
 }

@@ -1,22 +1,25 @@
 package dev.carabiner.internal.lock.shareddata;
 
-import dev.carabiner.internal.lock.coordinator.Grant;
-import dev.carabiner.internal.lock.rules.LeaseId;
+import dev.carabiner.Lease;
+import dev.carabiner.internal.base.timing.Deadlines;
+import dev.carabiner.internal.lock.holder.HolderContext;
+import dev.carabiner.internal.lock.holder.LockLink;
+import dev.carabiner.internal.lock.holder.RetriedRelease;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockMode;
 import dev.carabiner.internal.lock.rules.LockName;
-import dev.carabiner.internal.lock.service.LockMember;
+import dev.carabiner.internal.protocol.LockBounds;
+import dev.carabiner.internal.protocol.LockFailures;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.shareddata.Lock;
 import java.time.Duration;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.UUID;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 
 /**
  * Serves {@code vertx.sharedData().getLock} for a member that has joined. The locks are exclusive,
@@ -33,7 +36,10 @@ public final class SharedDataLocks implements MemberLocks {
      * wait takes one entry of memory, keeps its place however long it lasts, and ends with its
      * caller's process.
      */
-    private static final long MAX_WAIT_MILLIS = Duration.ofDays(36_500).toMillis();
+    private static final Duration MAX_WAIT = Duration.ofDays(36_500);
+
+    /** For the link of these locks: the settings {@code locks.ttl} and {@code locks.wait} do not apply. */
+    public static final LockBounds BOUNDS = new LockBounds(LEASE_TTL, LEASE_TTL, LEASE_TTL, MAX_WAIT);
 
     /**
      * How long a leaving member waits until the locks that it held are free; an owner answers
@@ -41,54 +47,80 @@ public final class SharedDataLocks implements MemberLocks {
      */
     private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(1);
 
-    private final Executor home;
-    private final LockMember locks;
+    private final HolderContext context;
+    private final LockLink link;
     private final String holder;
-    private final String subject;
 
     // Owned by the coordination context.
-    private final Set<SharedDataLock> held = new LinkedHashSet<>();
+    private final Map<LeaseRequest, Promise<Lock>> asking = new LinkedHashMap<>();
+    private final Map<String, SharedDataLock> held = new LinkedHashMap<>();
     private boolean closed;
 
-    /** @param home runs tasks on the coordination context */
-    public SharedDataLocks(Executor home, LockMember locks, String memberName, String subject) {
-        this.home = home;
-        this.locks = locks;
+    /** @param link answers on {@code context}; used for these locks only */
+    public SharedDataLocks(HolderContext context, LockLink link, String memberName) {
+        this.context = context;
+        this.link = link;
         this.holder = memberName;
-        this.subject = subject;
+        link.listen(this::lost);
     }
 
     @Override
-    public Future<Lock> acquire(LockName lock, long waitMillis) {
+    public Future<Lock> acquire(LockName lock, long waitMillis, Future<Void> gone) {
         Promise<Lock> caller = Promise.promise();
-        home.execute(() -> ask(lock, Math.min(waitMillis, MAX_WAIT_MILLIS), caller));
+        context.run(() -> ask(lock, Math.min(waitMillis, MAX_WAIT.toMillis()), caller, gone));
         return caller.future();
     }
 
-    private void ask(LockName lock, long waitMillis, Promise<Lock> caller) {
+    private void ask(LockName lock, long waitMillis, Promise<Lock> caller, Future<Void> gone) {
         if (closed) {
             caller.fail(left(lock));
             return;
         }
-        LeaseKey key = new LeaseKey(lock, new LeaseId(UUID.randomUUID().toString()));
+        LeaseKey key = new LeaseKey(lock, context.newLeaseId());
         LeaseRequest request = new LeaseRequest(
-                key, LockMode.EXCLUSIVE, 1, 1, LEASE_TTL.toMillis(), holder, LeaseRequest.NO_METADATA, subject);
-        locks.acquire(request, waitMillis)
-                .onSuccess(grant -> take(grant, caller))
-                .onFailure(caller::fail);
+                key, LockMode.EXCLUSIVE, 1, 1, LEASE_TTL.toMillis(), holder, LeaseRequest.NO_METADATA, link.subject());
+        asking.put(request, caller);
+        gone.onSuccess(undeployed -> context.run(() -> {
+            Future<?> unused = withdraw(request, "the verticle that asked for the lock is undeployed");
+        }));
+        link.acquire(request, waitMillis).onComplete(answer -> {
+            boolean wanted = asking.remove(request) != null;
+            if (answer.failed()) {
+                caller.tryFail(answer.cause());
+            } else if (wanted) {
+                caller.complete(take(answer.result()));
+            } else {
+                Future<Void> unused = take(answer.result()).giveBack();
+            }
+        });
     }
 
-    private void take(Grant grant, Promise<Lock> caller) {
-        SharedDataLock lock = new SharedDataLock(home, locks, grant, held::remove);
-        if (closed) {
-            // Granted while this member was leaving: the caller must not start work that the member
-            // will not wait for.
-            Future<Void> unused = lock.giveBack();
-            caller.fail(left(grant.request().key().lock()));
-            return;
+    private SharedDataLock take(Grant grant) {
+        String id = grant.request().key().leaseId().value();
+        SharedDataLock lock = new SharedDataLock(context, link, grant, ended -> held.remove(id));
+        held.put(id, lock);
+        return lock;
+    }
+
+    private Future<?> withdraw(LeaseRequest request, String why) {
+        Promise<Lock> caller = asking.remove(request);
+        if (caller == null) {
+            return Future.succeededFuture();
         }
-        held.add(lock);
-        caller.complete(lock);
+        caller.fail(LockFailures.unavailable(why));
+        return RetriedRelease.cancel(context, link, request).answered();
+    }
+
+    private void lost(String leaseId, long token, Lease.Loss how, String reason) {
+        SharedDataLock lock = held.get(leaseId);
+        if (lock != null) {
+            lock.lost(
+                    switch (how) {
+                        case EXPIRED -> "it was not renewed in time";
+                        case GONE -> "released through another member";
+                        case BROKEN -> "broken" + (reason.isEmpty() ? "" : ": " + reason);
+                    });
+        }
     }
 
     private static IllegalStateException left(LockName lock) {
@@ -105,13 +137,13 @@ public final class SharedDataLocks implements MemberLocks {
      */
     public Future<Void> close() {
         Promise<Void> done = Promise.promise();
-        home.execute(() -> {
+        context.run(() -> {
             closed = true;
-            locks.coordinator().giveUpAll();
-            List<Future<Void>> freed =
-                    List.copyOf(held).stream().map(SharedDataLock::giveBack).toList();
-            Future.join(freed)
-                    .timeout(RELEASE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+            List<Future<?>> freed = new ArrayList<>();
+            List.copyOf(asking.keySet()).forEach(request -> freed.add(withdraw(request, "this member is leaving")));
+            List.copyOf(held.values()).forEach(lock -> freed.add(lock.giveBack()));
+            new Deadlines(context)
+                    .within(RELEASE_TIMEOUT, "release", Future.join(freed))
                     .onComplete(over -> done.complete());
         });
         return done.future();

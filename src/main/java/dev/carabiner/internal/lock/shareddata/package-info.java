@@ -2,16 +2,16 @@
  * {@code vertx.sharedData().getLock}, served by the lock service.
  *
  * <p>May use {@code dev.carabiner}, {@code lock.rules}, {@code protocol}, {@code ports},
- * {@code vertx}, {@code lock.holder}, {@code lock.coordinator}, {@code lock.service} and Vert.x.
+ * {@code base.timing}, {@code vertx}, {@code lock.holder} and Vert.x.
  *
  * <p>Entry classes: {@link QueueingLockProvider} keeps callers in line until the member has joined;
  * {@link SharedDataLocks} asks for their locks; {@link SharedDataLock} keeps each of them until it
  * is released.
  *
- * <p>The loops that renew and release a lock are those of {@code lock.holder}. Two things differ from a
- * {@link dev.carabiner.Lease}. A lock does not end by the clock of its holder: the application
- * would not hear of it, and a later renewal may still keep the lock. And its requests go to the
- * coordinator directly, which costs less than a session.
+ * <p>The link, and the loops that renew and release a lock, are those of {@code lock.holder}. Unlike a
+ * {@link dev.carabiner.Lease}, a lock does not end by the clock of its holder: the application would
+ * not hear of it, and a later renewal may still keep the lock. As in Vert.x, it outlasts its verticle;
+ * a wait does not.
  *
  * <p>Invariants: callers are served in the order in which they came, and every one of them is
  * answered, also when Vert.x closes.

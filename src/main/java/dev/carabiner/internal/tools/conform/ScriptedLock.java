@@ -3,6 +3,7 @@ package dev.carabiner.internal.tools.conform;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseId;
 import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.protocol.AcquireArgs;
@@ -108,16 +109,8 @@ final class ScriptedLock {
         Held lease = new Held(wait.leaseId, token, wait.request, ttl, now + ttl.toMillis(), wait.socket);
         held = Optional.of(lease);
         changed(lease, "held", "granted");
-        wait.answer.complete(new Granted(
-                        name,
-                        wait.leaseId,
-                        token,
-                        wait.request.mode(),
-                        wait.request.permits(),
-                        ttl,
-                        wait.request.holder(),
-                        Duration.ofMillis(now - wait.since))
-                .toJson());
+        wait.answer.complete(Granted.toJson(new Grant(
+                wait.request.toRequest(wait.leaseId, ""), new FencingToken(token), ttl.toMillis(), now - wait.since)));
     }
 
     Future<JsonObject> renew(int socket, RenewArgs args, long now) {

@@ -2,8 +2,8 @@ package dev.carabiner.internal.consensus.host;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.lock.coordinator.Grant;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.ShardState;
 import dev.carabiner.internal.lock.service.LockTestCluster;

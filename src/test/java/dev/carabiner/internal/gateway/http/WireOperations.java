@@ -9,7 +9,11 @@ import dev.carabiner.internal.gateway.Await;
 import dev.carabiner.internal.gateway.Readiness;
 import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.Gateways;
+import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseId;
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockMode;
 import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.operations.Operations;
@@ -113,7 +117,19 @@ public final class WireOperations implements Operations {
     public static JsonObject example(String op, JsonObject args) {
         return switch (Op.parse(op)) {
             case LOCK_ACQUIRE ->
-                new Granted(LOCK, LEASE, TOKEN, LockMode.PERMIT, 2, TTL, "billing-7", Duration.ofMillis(3)).toJson();
+                Granted.toJson(new Grant(
+                        new LeaseRequest(
+                                new LeaseKey(LOCK, LEASE),
+                                LockMode.PERMIT,
+                                2,
+                                5,
+                                TTL.toMillis(),
+                                "billing-7",
+                                "{}",
+                                ""),
+                        new FencingToken(TOKEN),
+                        TTL.toMillis(),
+                        3));
             case LOCK_RENEW -> new Renewed(LOCK, LEASE, TOKEN, TTL).toJson();
             case LOCK_RELEASE -> new Released(LOCK, LEASE, TOKEN).toJson();
             case LOCK_CANCEL -> new Cancelled(LOCK, LEASE, true, Optional.of(TOKEN)).toJson();

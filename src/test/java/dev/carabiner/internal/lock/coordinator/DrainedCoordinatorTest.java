@@ -10,6 +10,7 @@ import dev.carabiner.MemberState;
 import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessage.Ask;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.ports.ManualRing;

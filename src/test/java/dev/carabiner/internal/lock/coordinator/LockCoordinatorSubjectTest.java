@@ -6,6 +6,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessage.Ask;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.Principal;
@@ -23,6 +24,7 @@ final class LockCoordinatorSubjectTest {
     private Future<Grant> acquire(String subject, String id, long waitMillis) {
         LeaseRequest request = LockTestCluster.request(id);
         return cluster.member("m2")
+                .coordinator()
                 .acquire(
                         new LeaseRequest(
                                 request.key(),

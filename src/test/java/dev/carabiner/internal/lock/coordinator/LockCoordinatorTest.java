@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessage.Ask;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.InvocationId;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockCommand;
@@ -186,7 +187,7 @@ final class LockCoordinatorTest {
     void repeat_otherArguments_isAConflict() {
         cluster.hold("m1", "a");
         Future<Grant> first = queued("b", 30_000);
-        Future<Grant> second = cluster.member("m2").acquire(request("b", 77), 30_000);
+        Future<Grant> second = cluster.member("m2").coordinator().acquire(request("b", 77), 30_000);
         assertThat(code(second)).isEqualTo(ErrorCode.CONFLICT);
         assertThat(first.isComplete()).isFalse();
     }
@@ -263,12 +264,12 @@ final class LockCoordinatorTest {
      */
     private Future<Grant> askOtherwiseWhileGranted(LeaseRequest shared, LeaseRequest exclusive) {
         cluster.hold("m1", "a");
-        Future<Grant> former = cluster.member("m2").acquire(shared, 30_000);
+        Future<Grant> former = cluster.member("m2").coordinator().acquire(shared, 30_000);
         cluster.time.passMillis(50);
         cluster.lose((to, message) -> isWithdrawal(message));
         cluster.member("m2").coordinator().callerGone(shared.key(), former);
         Future<LockReply> released = cluster.release("m1", "a");
-        Future<Grant> next = cluster.member("m2").acquire(exclusive, 30_000);
+        Future<Grant> next = cluster.member("m2").coordinator().acquire(exclusive, 30_000);
         cluster.time.passMillis(20);
         assertThat(released.succeeded()).isTrue();
         cluster.loseNothing();
@@ -277,7 +278,7 @@ final class LockCoordinatorTest {
     }
 
     private ErrorCode refusal(LeaseRequest request) {
-        Future<Grant> tried = cluster.member("m1").acquire(request, 0);
+        Future<Grant> tried = cluster.member("m1").coordinator().acquire(request, 0);
         cluster.time.passMillis(50);
         return code(tried);
     }
@@ -305,9 +306,9 @@ final class LockCoordinatorTest {
         Future<Grant> first = queued("b", 30_000);
         cluster.lose((to, message) -> isWithdrawal(message));
         cluster.member("m2").coordinator().callerGone(key("b"), first);
-        Future<Grant> second = cluster.member("m2").acquire(LockTestCluster.shared("b"), 1_000);
+        Future<Grant> second = cluster.member("m2").coordinator().acquire(LockTestCluster.shared("b"), 1_000);
         assertThat(code(cluster.acquire("m2", "b", 1_000))).isEqualTo(ErrorCode.CONFLICT);
-        Future<Grant> third = cluster.member("m2").acquire(LockTestCluster.shared("b"), 1_000);
+        Future<Grant> third = cluster.member("m2").coordinator().acquire(LockTestCluster.shared("b"), 1_000);
         assertThat(code(second)).isEqualTo(ErrorCode.UNAVAILABLE);
         cluster.time.passMillis(2_900);
         assertThat(code(third)).isEqualTo(ErrorCode.UNAVAILABLE);
@@ -317,7 +318,8 @@ final class LockCoordinatorTest {
     void grantFromQueue_ownerDiesBeforeTheConfirmation_isUndoneByItsCoordinator() {
         LockTestCluster three = LockTestCluster.served("m2", "m3");
         three.hold("m1", "a");
-        Future<Grant> waiting = three.member("m2").acquire(LockTestCluster.request("b", 3_600_000), 30_000);
+        Future<Grant> waiting =
+                three.member("m2").coordinator().acquire(LockTestCluster.request("b", 3_600_000), 30_000);
         Future<Grant> behind = three.acquire("m3", "c", 30_000);
         three.time.passMillis(50);
         three.lose((to, message) -> message instanceof MemberMessage.Pushed);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.lock.messages.Interest;
 import dev.carabiner.internal.lock.messages.MemberMessage;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.service.LockTestCluster;

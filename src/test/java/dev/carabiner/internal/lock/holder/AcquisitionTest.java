@@ -21,7 +21,7 @@ final class AcquisitionTest {
 
     private final ManualHolder time = new ManualHolder();
     private final ScriptedLink link = new ScriptedLink(time);
-    private final LinkedLocks locks = new LinkedLocks(time, link, "tester");
+    private final LinkedLocks locks = link.locks("tester");
 
     private static String code(Future<?> failed) {
         assertThat(failed.failed()).as("failed: " + failed).isTrue();

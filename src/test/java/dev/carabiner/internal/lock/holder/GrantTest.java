@@ -18,7 +18,7 @@ final class GrantTest {
 
     private final ManualHolder time = new ManualHolder();
     private final ScriptedLink link = new ScriptedLink(time);
-    private final LinkedLocks locks = new LinkedLocks(time, link, "tester");
+    private final LinkedLocks locks = link.locks("tester");
 
     @Test
     void grant_afterAWait_countsFromWhenItWasGrantedLessTheDriftOfTheWait() {

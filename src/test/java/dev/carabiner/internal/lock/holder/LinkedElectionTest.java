@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 final class LinkedElectionTest {
     private final ManualHolder time = new ManualHolder();
     private final ScriptedLink link = new ScriptedLink(time);
-    private final LinkedLocks locks = new LinkedLocks(time, link, "here");
+    private final LinkedLocks locks = link.locks("here");
     private final Election election = locks.election("chief");
     private final List<Optional<Leader>> told = new ArrayList<>();
 

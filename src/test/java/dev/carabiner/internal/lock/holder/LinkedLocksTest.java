@@ -20,7 +20,7 @@ final class LinkedLocksTest {
 
     private final ManualHolder time = new ManualHolder();
     private final ScriptedLink link = new ScriptedLink(time);
-    private final LinkedLocks locks = new LinkedLocks(time, link, "tester");
+    private final LinkedLocks locks = link.locks("tester");
 
     private Lease acquired(LockOptions options) {
         Future<Lease> acquiring = locks.acquire("jobs", options);

@@ -2,58 +2,34 @@ package dev.carabiner.internal.lock.holder;
 
 import dev.carabiner.internal.ports.ManualTasks;
 import io.vertx.core.Future;
-import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Consumer;
 
 /**
  * A holder's context and clock, moved by the test: everything runs in the test's thread, in a
  * repeatable order.
  */
-final class ManualHolder implements HolderContext {
-    private final ManualTasks tasks = new ManualTasks();
+final class ManualHolder extends TestHolder {
     /** The clock soon wraps past the end of a long, so only differences of times mean anything. */
-    private final long origin = Long.MAX_VALUE - 5_000_000_000L;
+    private static final long ORIGIN = Long.MAX_VALUE - 5_000_000_000L;
 
-    private final Caller caller = new Caller() {
-        @Override
-        public <T> Promise<T> promise() {
-            return ManualHolder.this.promise();
-        }
-
-        @Override
-        public Runnable atUndeployment(Runnable task) {
-            return () -> {};
-        }
-    };
+    private final ManualTasks tasks;
     private boolean threadsEnded;
 
-    @Override
-    public long nanoTime() {
-        return origin + tasks.passedNanos();
+    ManualHolder() {
+        this(new ManualTasks());
     }
 
-    @Override
-    public void run(Runnable task) {
-        Timer unused = after(Duration.ZERO, task);
-    }
-
-    @Override
-    public Timer after(Duration delay, Runnable run) {
-        return tasks.after(delay, run)::cancel;
+    private ManualHolder(ManualTasks tasks) {
+        super((delay, task) -> tasks.after(delay, task)::cancel, () -> ORIGIN + tasks.passedNanos());
+        this.tasks = tasks;
     }
 
     @Override
     public <T> Promise<T> promise() {
         Promise<T> promise = Promise.promise();
         return threadsEnded ? new Unreachable<>(promise) : promise;
-    }
-
-    @Override
-    public Caller caller() {
-        return caller;
     }
 
     /**
@@ -79,11 +55,6 @@ final class ManualHolder implements HolderContext {
     /** Makes all promises of this context impossible to complete from now on. */
     void endThreads() {
         threadsEnded = true;
-    }
-
-    @Override
-    public <T> Consumer<T> here(Handler<T> handler) {
-        return handler::handle;
     }
 
     /**

@@ -7,15 +7,13 @@ import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /** A service that gives the answers that the test chooses, when the test says so. */
-final class ScriptedLink implements LockLink {
+final class ScriptedLink {
     private final ManualHolder time;
     private final List<Asked> open = new ArrayList<>();
     private final List<Asked> all = new ArrayList<>();
-    private BiConsumer<String, JsonObject> listener = (event, data) -> {};
-    private Runnable reconnected = () -> {};
+    private final JsonLink json = new JsonLink(this::call);
     private long newestToken;
 
     ScriptedLink(ManualHolder time) {
@@ -29,26 +27,20 @@ final class ScriptedLink implements LockLink {
         }
     }
 
-    @Override
-    public Future<JsonObject> call(String op, JsonObject args) {
+    /** Creates the locks of a holder with this name over this link. */
+    LinkedLocks locks(String holder) {
+        return new LinkedLocks(time, json, holder);
+    }
+
+    private Future<JsonObject> call(String op, JsonObject args) {
         Asked asked = new Asked(op, args, Promise.promise());
         open.add(asked);
         all.add(asked);
         return asked.answer().future();
     }
 
-    @Override
-    public void onEvent(BiConsumer<String, JsonObject> heard) {
-        listener = heard;
-    }
-
-    @Override
-    public void onReconnect(Runnable heard) {
-        reconnected = heard;
-    }
-
     void reconnect() {
-        reconnected.run();
+        json.reconnected();
         time.settle();
     }
 
@@ -70,6 +62,13 @@ final class ScriptedLink implements LockLink {
     long count(String op) {
         time.settle();
         return all.stream().filter(asked -> asked.op().equals(op)).count();
+    }
+
+    /** The number of such requests about one lease, without letting the holder run. */
+    long sent(String op, String leaseId) {
+        return all.stream()
+                .filter(asked -> asked.op().equals(op) && leaseId.equals(asked.leaseId()))
+                .count();
     }
 
     void grant(Asked asked, long token) {
@@ -127,7 +126,7 @@ final class ScriptedLink implements LockLink {
     }
 
     void tell(String event, JsonObject data) {
-        listener.accept(event, data);
+        json.heard(event, data);
         time.settle();
     }
 }

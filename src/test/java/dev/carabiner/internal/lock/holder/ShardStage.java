@@ -40,8 +40,8 @@ final class ShardStage {
 
         Part(String member) {
             this.member = member;
-            this.loop =
-                    new ShardLoop(NAME, 3, LockOptions.defaults(), this, new ShardLoop.Ports(locks, () -> owner, this));
+            this.loop = new ShardLoop(
+                    NAME, 3, LockOptions.defaults(), this, new ShardLoop.Ports(locks::acquire, () -> owner, this));
         }
 
         void owns(boolean now) {

@@ -23,12 +23,12 @@ final class SingletonVerticleTest {
 
     private final ManualHolder time = new ManualHolder();
     private final ScriptedLink link = new ScriptedLink(time);
-    private final LinkedLocks locks = new LinkedLocks(time, link, "here");
+    private final LinkedLocks locks = link.locks("here");
     private final Stage stage = new Stage();
     private final SingletonDeployment singleton = locks.deploySingleton("cron", OPTIONS, stage);
 
     /** Deploys nothing, but records when it should. */
-    private final class Stage implements SingletonVerticle.Deployer {
+    private final class Stage implements Deployer {
         private final List<Leadership> terms = new ArrayList<>();
         private final List<String> undeployed = new ArrayList<>();
         private Promise<String> starting = Promise.promise();
@@ -38,13 +38,18 @@ final class SingletonVerticleTest {
         public Future<String> deploy(Leadership leadership) {
             terms.add(leadership);
             starting = Promise.promise();
+            stopping = Promise.promise();
             return starting.future();
         }
 
         @Override
         public Future<Void> undeploy(String id) {
             undeployed.add(id);
-            stopping = Promise.promise();
+            return stopping.future();
+        }
+
+        @Override
+        public Future<Void> undeployed(String id) {
             return stopping.future();
         }
 
@@ -225,15 +230,86 @@ final class SingletonVerticleTest {
     }
 
     @Test
-    void closeOfTheLocks_withAVerticleThatDoesNotStop_leavesItsLeaseAlone() {
+    void closeOfTheLocks_withAVerticleThatIsSlowToStop_renewsItsLeaseUntilItHas() {
         elected(1);
         stage.started("id");
-        Future<Void> closing = locks.close();
+        Future<Void> begun = locks.beginToClose();
         passRenewed(5_010);
+        assertThat(begun.succeeded()).isTrue();
+        Future<Void> closing = locks.close();
 
-        assertThat(closing.succeeded()).isTrue();
+        passRenewed(60_000);
+
+        assertThat(closing.isComplete()).isFalse();
         assertThat(stage.undeployed).containsExactly("id");
-        assertThat(link.count("lock.release")).isZero();
+        assertThat(stage.terms.get(0).lease().isHeld()).isTrue();
+        stage.stopped();
+        link.answer(link.take("lock.release"), new JsonObject());
+        assertThat(closing.succeeded()).isTrue();
+    }
+
+    @Test
+    void verticleThatOtherCodeUndeploys_countsAsAFailedStart() {
+        for (long pause : List.of(1_000, 2_000, 4_000)) {
+            elected(1);
+            stage.started("id");
+            stage.stopped();
+            assertThat(singleton.leadership()).isEmpty();
+            link.answer(link.take("lock.release"), new JsonObject());
+            time.passMillis(pause - 1);
+            assertThat(link.isQuiet()).isTrue();
+            time.passMillis(1);
+        }
+        assertThat(stage.undeployed).isEmpty();
+    }
+
+    @Test
+    void close_fromTheStopOfItsOwnVerticle_doesNotWaitForThat() {
+        elected(1);
+        stage.started("id");
+        TestVerticle own = new TestVerticle("id");
+        TestVerticle other = new TestVerticle("other");
+        own.beginToStop();
+        other.beginToStop();
+
+        Future<Void> fromOwn = time.as(own, singleton::close);
+        Future<Void> fromOther = time.as(other, singleton::close);
+
+        assertThat(link.isQuiet()).isTrue();
+        assertThat(fromOwn.succeeded()).isTrue();
+        assertThat(fromOther.isComplete()).isFalse();
+    }
+
+    @Test
+    void singleton_ofAVerticleThatIsUndeployed_endsWithIt() {
+        elected(1);
+        Stage second = new Stage();
+        TestVerticle parent = new TestVerticle("parent");
+        var unused = time.as(parent, () -> locks.deploySingleton("second", OPTIONS, second));
+        link.grant(link.take("lock.acquire"), 2);
+        second.started("child");
+
+        Future<Void> undeployed = parent.stopped();
+
+        assertThat(link.isQuiet()).isTrue();
+        assertThat(undeployed.succeeded()).isTrue();
+        assertThat(second.undeployed).containsExactly("child");
+        second.stopped();
+        assertThat(link.take("lock.release").args().getString("lock")).isEqualTo("election/second");
+    }
+
+    @Test
+    void singleton_deployedWhileTheMemberShutsDown_neverCampaigns() {
+        Future<Void> begun = locks.beginToClose();
+        ScriptedLink.Asked unused = link.take("lock.acquire");
+        link.answer(link.take("lock.cancel"), new JsonObject());
+        assertThat(begun.succeeded()).isTrue();
+
+        Future<Void> closed =
+                locks.deploySingleton("late", OPTIONS, new Stage()).close();
+
+        assertThat(link.isQuiet()).isTrue();
+        assertThat(closed.succeeded()).isTrue();
     }
 
     @Test

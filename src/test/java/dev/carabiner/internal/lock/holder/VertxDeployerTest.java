@@ -24,7 +24,7 @@ class VertxDeployerTest {
     private static Leadership leadership() {
         ManualHolder time = new ManualHolder();
         ScriptedLink link = new ScriptedLink(time);
-        Future<Lease> acquired = new LinkedLocks(time, link, "tester").acquire("cron", LockOptions.defaults());
+        Future<Lease> acquired = link.locks("tester").acquire("cron", LockOptions.defaults());
         link.grant(link.take("lock.acquire"), 7);
         return new Leadership("cron", acquired.result());
     }

@@ -3,9 +3,9 @@ package dev.carabiner.internal.lock.owner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.base.trace.RequestId;
-import dev.carabiner.internal.lock.coordinator.Grant;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.rules.AttemptId;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.LockStep;

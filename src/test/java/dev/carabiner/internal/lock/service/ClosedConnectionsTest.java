@@ -2,8 +2,8 @@ package dev.carabiner.internal.lock.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.lock.coordinator.Grant;
 import dev.carabiner.internal.lock.messages.MemberMessage;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.Push;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.RingShift;
 import dev.carabiner.internal.lock.Shards;
-import dev.carabiner.internal.lock.coordinator.Grant;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LockChange;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockLimits;

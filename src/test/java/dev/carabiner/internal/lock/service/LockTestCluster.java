@@ -7,11 +7,11 @@ import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
-import dev.carabiner.internal.lock.coordinator.Grant;
 import dev.carabiner.internal.lock.coordinator.LockRouter;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessageCodec;
 import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LeaseId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
@@ -184,7 +184,7 @@ public final class LockTestCluster {
 
     @CanIgnoreReturnValue
     public Future<Grant> acquire(String member, String id, long waitMillis) {
-        return member(member).acquire(request(id), waitMillis);
+        return member(member).coordinator().acquire(request(id), waitMillis);
     }
 
     public static LeaseRequest shared(String id) {

@@ -3,7 +3,7 @@ package dev.carabiner.internal.lock.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ErrorCode;
-import dev.carabiner.internal.lock.coordinator.Grant;
+import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.LockMode;
@@ -30,6 +30,7 @@ class WaitMemoryTest {
     private void assertRoomForThree(String prefix) {
         List<Future<Grant>> waits = IntStream.range(0, 4)
                 .mapToObj(i -> cluster.member("m2")
+                        .coordinator()
                         .acquire(
                                 new LeaseRequest(
                                         LockTestCluster.key(prefix + i),

@@ -68,7 +68,7 @@ final class QueueingLockProviderTest {
     @Test
     void acquire_whileEarlierCallersAreStillInLine_doesNotOvertakeThem() throws Exception {
         BlockingQueue<String> asked = new LinkedBlockingQueue<>();
-        start.complete((lock, waitMillis) -> {
+        start.complete((lock, waitMillis, gone) -> {
             // "b" and "c" come while the service starts, and "d" once it serves, before "c" is passed on.
             if (lock.value().equals("a")) {
                 var unused = Future.all(locks.acquire("b", LONG), locks.acquire("c", LONG));
@@ -101,7 +101,7 @@ final class QueueingLockProviderTest {
     @Test
     void leave_whileACallerAsksAgain_answersIt() throws Exception {
         CountDownLatch asked = new CountDownLatch(3);
-        start.complete((lock, waitMillis) -> {
+        start.complete((lock, waitMillis, gone) -> {
             asked.countDown();
             return Future.failedFuture(LockFailures.unavailable("a new cluster"));
         });
@@ -121,7 +121,7 @@ final class QueueingLockProviderTest {
         Promise<Lock> grant = Promise.promise();
         CountDownLatch asked = new CountDownLatch(1);
         CountDownLatch released = new CountDownLatch(1);
-        start.complete((lock, waitMillis) -> {
+        start.complete((lock, waitMillis, gone) -> {
             asked.countDown();
             return grant.future();
         });
@@ -152,7 +152,7 @@ final class QueueingLockProviderTest {
 
     @Test
     void leave_ofOneThatServes_servesUntilItIsOver() throws Exception {
-        start.complete((lock, waitMillis) -> Future.succeededFuture(() -> {}));
+        start.complete((lock, waitMillis, gone) -> Future.succeededFuture(() -> {}));
         locks.acquire("a", LONG).await(10, TimeUnit.SECONDS);
 
         Future<Void> left = locks.leave();
@@ -206,14 +206,14 @@ final class QueueingLockProviderTest {
     void grant_toACallerWhoseThreadsHaveEnded_isGivenBack() throws Exception {
         CountDownLatch released = new CountDownLatch(1);
         askAndEnd("a");
-        start.complete((lock, waitMillis) -> Future.succeededFuture(released::countDown));
+        start.complete((lock, waitMillis, gone) -> Future.succeededFuture(released::countDown));
 
         assertThat(released.await(10, TimeUnit.SECONDS)).isTrue();
     }
 
     @Test
     void acquire_refusedForGood_hearsTheReason() {
-        start.complete((lock, waitMillis) -> Future.failedFuture(new OperationFailure(ErrorCode.HELD, "by b")));
+        start.complete((lock, waitMillis, gone) -> Future.failedFuture(new OperationFailure(ErrorCode.HELD, "by b")));
 
         assertThatThrownBy(() -> locks.acquire("a", Duration.ofMillis(70)).await(10, TimeUnit.SECONDS))
                 .isInstanceOf(VertxException.class)

@@ -2,13 +2,17 @@ package dev.carabiner.internal.lock.shareddata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.lock.holder.TestHolder;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
+import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.rules.Refusal;
 import dev.carabiner.internal.lock.service.LockTestCluster;
+import dev.carabiner.internal.operations.CoordinatorLink;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.shareddata.Lock;
 import java.time.Duration;
 import java.util.List;
@@ -18,14 +22,23 @@ import org.junit.jupiter.api.Test;
 /** Tests the locks of {@code getLock} at {@code m2}, while {@code m1} owns the shard. */
 final class SharedDataLocksTest {
     private final LockTestCluster cluster = LockTestCluster.served("m2", "m3");
-    private final SharedDataLocks locks = new SharedDataLocks(this::soon, cluster.member("m2"), "m2", "");
+    private final SharedDataLocks locks =
+            new SharedDataLocks(new TestHolder(cluster.time, cluster.time::nanoTime), link(), "m2");
+    private final Promise<Void> gone = Promise.promise();
+
+    private CoordinatorLink link() {
+        CoordinatorLink link =
+                new CoordinatorLink(Principal.ANYBODY, SharedDataLocks.BOUNDS, () -> "", Optional.empty());
+        link.joined(cluster.member("m2"), cluster.ringOf("m2"));
+        return link;
+    }
 
     private void soon(Runnable task) {
         Timers.Timer unused = cluster.time.after(Duration.ZERO, task);
     }
 
     private Lock lock() {
-        return cluster.now(locks.acquire(LockTestCluster.LOCK, 0));
+        return cluster.now(locks.acquire(LockTestCluster.LOCK, 0, gone.future()));
     }
 
     /** From now on the owner is too busy to take such a command, and says so. */
@@ -107,8 +120,25 @@ final class SharedDataLocksTest {
 
         assertThat(closing.succeeded()).isTrue();
         assertThat(cluster.holders()).isEmpty();
-        Future<Lock> late = locks.acquire(LockTestCluster.LOCK, 0);
+        Future<Lock> late = locks.acquire(LockTestCluster.LOCK, 0, gone.future());
         cluster.time.passMillis(100);
         assertThat(late.cause()).isInstanceOf(IllegalStateException.class);
+    }
+
+    @Test
+    void wait_ofACallerThatIsGone_isWithdrawnAndItsLockStays() {
+        Lock lock = lock();
+        Future<Lock> waiting = locks.acquire(LockTestCluster.LOCK, 60_000, gone.future());
+        cluster.time.passMillis(100);
+
+        gone.complete();
+        cluster.time.passMillis(30_000);
+
+        assertThat(waiting.failed()).isTrue();
+        assertThat(cluster.member("m1").stats().queued()).isZero();
+        assertThat(cluster.holders()).hasSize(1);
+        lock.release();
+        cluster.time.passMillis(10);
+        assertThat(cluster.holders()).isEmpty();
     }
 }

@@ -1,0 +1,166 @@
+package dev.carabiner.internal.operations;
+
+import dev.carabiner.Leader;
+import dev.carabiner.Lease;
+import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.base.trace.RequestId;
+import dev.carabiner.internal.base.trace.RequestIds;
+import dev.carabiner.internal.lock.coordinator.Watches;
+import dev.carabiner.internal.lock.holder.LockLink;
+import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.Grant;
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.lock.rules.Principal;
+import dev.carabiner.internal.lock.rules.Push;
+import dev.carabiner.internal.lock.service.LockMember;
+import dev.carabiner.internal.ports.SharedRing;
+import dev.carabiner.internal.protocol.AcquireArgs;
+import dev.carabiner.internal.protocol.LeaseArgs;
+import dev.carabiner.internal.protocol.LockBounds;
+import dev.carabiner.internal.protocol.LockFailures;
+import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.protocol.RenewArgs;
+import dev.carabiner.internal.protocol.Topic;
+import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * The link of a holder in a member to the coordinator of that member. Used on the coordination
+ * context, and answers there. Until the member has joined, each call fails with {@code unavailable}.
+ */
+public final class CoordinatorLink implements LockLink {
+    private final Principal principal;
+    private final LockBounds bounds;
+    private final Supplier<String> progress;
+    private final Optional<Observer> observer;
+    private final RequestIds ids = new RequestIds();
+    private final Watches.Watcher watcher = (event, data) -> this.listener.changed(data.getString("lock"));
+
+    private volatile Listener listener = (leaseId, token, how, reason) -> {};
+    private volatile Optional<Joined> joined = Optional.empty();
+
+    /** Times, counts and logs calls. */
+    public interface Observer {
+        <T> Future<T> told(RequestId request, String op, Supplier<Future<T>> work);
+    }
+
+    private record Joined(LockMember member, LockOperations operations, SessionLeases leases) {}
+
+    /**
+     * @param progress tells people what the member is waiting for
+     * @param observer empty: calls have no request id, and are not counted
+     */
+    public CoordinatorLink(
+            Principal principal, LockBounds bounds, Supplier<String> progress, Optional<Observer> observer) {
+        this.principal = principal;
+        this.bounds = bounds;
+        this.progress = progress;
+        this.observer = observer;
+    }
+
+    /** Begins to serve. May be called from any context. */
+    public void joined(LockMember member, SharedRing ring) {
+        LockOperations operations = new LockOperations(member, ring);
+        joined = Optional.of(new Joined(member, operations, new SessionLeases(member, operations, this::lost)));
+    }
+
+    @Override
+    public String subject() {
+        return principal.subject();
+    }
+
+    @Override
+    public Future<Grant> acquire(LeaseRequest request, long waitMillis) {
+        return call(Op.LOCK_ACQUIRE, here -> {
+            bounds.check(request, waitMillis);
+            return here.leases().acquire(request, waitMillis, false);
+        });
+    }
+
+    @Override
+    public Future<Long> renew(LeaseKey key, FencingToken token) {
+        RenewArgs args = new RenewArgs(key.lock(), key.leaseId(), Optional.of(token), Optional.empty());
+        return call(Op.LOCK_RENEW, here -> here.leases().renew(args, principal))
+                .map(renewed -> renewed.ttl().toMillis());
+    }
+
+    @Override
+    public Future<Void> release(LeaseKey key, FencingToken token) {
+        LeaseArgs args = new LeaseArgs(key.lock(), key.leaseId(), Optional.of(token));
+        return call(Op.LOCK_RELEASE, here -> here.leases().release(args, principal))
+                .mapEmpty();
+    }
+
+    @Override
+    public Future<Void> cancel(LeaseKey key) {
+        LeaseArgs args = new LeaseArgs(key.lock(), key.leaseId(), Optional.empty());
+        return call(Op.LOCK_CANCEL, here -> here.leases().cancel(args, principal))
+                .mapEmpty();
+    }
+
+    @Override
+    public Future<Optional<Leader>> leader(String lock) {
+        return call(Op.LOCK_GET, here -> leader(here, lock));
+    }
+
+    @Override
+    public Future<Optional<Leader>> watch(String lock) {
+        return call(Op.WATCH_START, here -> {
+            here.member().watches().start(watcher, new Topic.Lock(AcquireArgs.lock(lock)));
+            return leader(here, lock);
+        });
+    }
+
+    @Override
+    public void unwatch(String lock) {
+        Future<Void> unused = call(Op.WATCH_STOP, here -> {
+            here.member().watches().stop(watcher, new Topic.Lock(AcquireArgs.lock(lock)));
+            return Future.succeededFuture();
+        });
+    }
+
+    @Override
+    public void listen(Listener only) {
+        listener = only;
+    }
+
+    private Future<Optional<Leader>> leader(Joined here, String lock) {
+        return here.operations().get(AcquireArgs.lock(lock), principal).map(document -> document.holders().stream()
+                .findFirst()
+                .map(holder -> new Leader(holder.holder(), holder.token())));
+    }
+
+    private <T> Future<T> call(Op op, Function<Joined, Future<T>> work) {
+        if (observer.isEmpty()) {
+            return serve(work);
+        }
+        RequestId id = ids.next();
+        return observer.get()
+                .told(
+                        id,
+                        op.label(),
+                        () -> serve(here -> here.member().request().during(id, () -> work.apply(here))));
+    }
+
+    private <T> Future<T> serve(Function<Joined, Future<T>> work) {
+        try {
+            return work.apply(joined.orElseThrow(
+                    () -> LockFailures.unavailable("this member has not joined yet: " + progress.get())));
+        } catch (OperationFailure refused) {
+            return Future.failedFuture(refused);
+        }
+    }
+
+    private void lost(Push.LeaseLost push) {
+        Lease.Loss how =
+                switch (push.loss()) {
+                    case EXPIRED -> Lease.Loss.EXPIRED;
+                    case BROKEN -> Lease.Loss.BROKEN;
+                    case RELEASED -> Lease.Loss.GONE;
+                };
+        listener.lost(push.key().leaseId().value(), push.token().value(), how, push.reason());
+    }
+}
