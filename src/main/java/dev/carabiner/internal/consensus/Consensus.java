@@ -177,6 +177,7 @@ public final class Consensus {
 
     /** Takes a packet of another member. */
     public void receive(String from, Buffer bytes) {
+        assert environment.timers().isCurrent() : "not on the coordination context";
         if (closed) {
             return;
         }

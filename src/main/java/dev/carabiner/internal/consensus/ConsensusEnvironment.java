@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 /**
  * What consensus needs from the machine on which it runs.
  *
- * @param timers of the context of the member
+ * @param timers of the coordination context
  * @param random for the time-outs of elections
  * @param listener hears what is applied
  * @param timeout how long a member may be silent now; longer on machines that stall

@@ -11,7 +11,7 @@ final class Departure {
     private final PendingOperations operations;
     private final OtherMembers others;
 
-    // Owned by the context of the consensus.
+    // Owned by the coordination context.
     private Intent intent;
     private Optional<Promise<Void>> released = Optional.empty();
     /** The generation whose leader knows that this member goes. */

@@ -65,6 +65,7 @@ final class PendingOperations {
     }
 
     private Future<Answer> begin(Call call) {
+        assert timers.isCurrent() : "not on the coordination context";
         if (closed) {
             return Future.succeededFuture(new Answer.Refused(Answer.Reason.NO_LEADER));
         }

@@ -32,7 +32,7 @@ final class MeshDiscovery extends TcpIpConfig {
     private final Mesh mesh;
     private final String name;
     private final String memberId;
-    /** Used on the context of the mesh. */
+    /** Used on the coordination context. */
     private boolean chosen;
 
     /**

@@ -31,7 +31,7 @@ final class UnknownParticipants {
 
     private final BooleanSupplier leads;
 
-    // Owned by the context of the mesh.
+    // Owned by the coordination context.
     private final Map<Participant, Long> firstSeenNanos = new HashMap<>();
     /** Those that were reported, or known as members. Hazelcast lists a dead member for a while. */
     private final Set<Participant> settled = new HashSet<>();

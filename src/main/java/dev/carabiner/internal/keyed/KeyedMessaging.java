@@ -182,7 +182,7 @@ public final class KeyedMessaging {
     }
 
     /**
-     * Calls {@code listener} after each new ring, on the coordination context.
+     * Calls {@code listener} after each new ring, on the context of this call.
      *
      * @return a handle that removes the listener; one more call may already be on its way then
      */

@@ -81,7 +81,7 @@ final class MemberLeave {
     private Future<Void> handedOver() {
         CallerPromise<Void> done = CallerPromise.here(vertx);
         long deadline = System.nanoTime() + HANDOVER_TIMEOUT.toNanos();
-        return done.completedBy(home(), () -> awaitIdle(deadline, 0, done));
+        return done.completedBy(coordination(), () -> awaitIdle(deadline, 0, done));
     }
 
     private void awaitIdle(long deadlineNanos, int looksBefore, Completable<Void> done) {
@@ -121,7 +121,7 @@ final class MemberLeave {
     private Future<Void> givenUp() {
         CallerPromise<Void> done = CallerPromise.here(vertx);
         long deadline = System.nanoTime() + WITHDRAWAL_TIMEOUT.toNanos();
-        return done.completedBy(home(), () -> {
+        return done.completedBy(coordination(), () -> {
             locks.member().coordinator().giveUpAll();
             awaitEmpty(deadline, done);
         });
@@ -136,7 +136,7 @@ final class MemberLeave {
         }
     }
 
-    private Context home() {
-        return locks.home();
+    private Context coordination() {
+        return locks.coordination();
     }
 }

@@ -260,12 +260,12 @@ public final class MemberService {
         LockVerticle locks = here.locks();
         keyed = Optional.of(messaging);
         LockEventsOnBus events = new LockEventsOnBus(vertx, locks.member().watches(), ClusterMember.LOCK_EVENTS);
-        cluster.onLockEventConsumers(locks.home(), events::listenedTo);
+        cluster.onLockEventConsumers(locks.coordination(), events::listenedTo);
         joined = Optional.of(here);
         link.ifPresent(application -> application.joined(locks.member(), ring));
         operations.joined(new MemberOperations(
                 vertx,
-                locks.home(),
+                locks.coordination(),
                 locks.member(),
                 ring,
                 settings.bounds(),
@@ -326,7 +326,7 @@ public final class MemberService {
     public Future<MemberStats> stats() {
         return joined.map(here -> new StatsReader(vertx, cluster)
                         .take(
-                                here.locks().home(),
+                                here.locks().coordination(),
                                 here.locks().member(),
                                 here.membership().ring().view()))
                 .orElseGet(() -> Future.succeededFuture(StatsReader.early(cluster)));

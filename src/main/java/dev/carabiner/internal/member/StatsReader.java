@@ -34,8 +34,8 @@ final class StatsReader {
     }
 
     /** Reads the current statistics. Leaves out what does not answer within 2 s. */
-    Future<MemberStats> take(Context home, LockMember locks, RingView ring) {
-        return locks(home, locks)
+    Future<MemberStats> take(Context coordination, LockMember locks, RingView ring) {
+        return locks(coordination, locks)
                 .map(stats -> new MemberStats(
                         stats,
                         ring.version(),
@@ -43,8 +43,8 @@ final class StatsReader {
                         Optional.of(raft(cluster))));
     }
 
-    private Future<Optional<LockStats>> locks(Context home, LockMember locks) {
-        return CallerPromise.call(vertx, home, () -> Future.succeededFuture(Optional.of(locks.stats())))
+    private Future<Optional<LockStats>> locks(Context coordination, LockMember locks) {
+        return CallerPromise.call(vertx, coordination, () -> Future.succeededFuture(Optional.of(locks.stats())))
                 .timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .otherwise(Optional.empty());
     }

@@ -25,7 +25,7 @@ import java.util.function.Consumer;
  * special case, for the next pass reads its result. As no value ever comes twice, a late write can
  * only take effect if nothing else has been written since.
  *
- * <p>Call all methods on the member's coordination context, except {@link #view} and {@link #at},
+ * <p>Call all methods on the membership context, except {@link #view} and {@link #at},
  * which may be called from anywhere.
  */
 public final class Membership implements SharedRing {
@@ -43,7 +43,7 @@ public final class Membership implements SharedRing {
     private final MembershipWrites writes;
     private final ReconcileLoop passes;
 
-    // Owned by the member's coordination context.
+    // Owned by the membership context.
     private final Promise<Void> joined = Promise.promise();
     private final Promise<Void> left = Promise.promise();
     private final Promise<Void> removed = Promise.promise();

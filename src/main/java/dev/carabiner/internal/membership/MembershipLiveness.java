@@ -24,7 +24,7 @@ final class MembershipLiveness {
     private final String selfId;
     private final long graceNanos;
 
-    // Owned by the member's coordination context.
+    // Owned by the membership context.
     private final Set<Life> seenAlive = new HashSet<>();
     private final Map<Life, Long> missingSince = new HashMap<>();
     private Set<String> live = Set.of();

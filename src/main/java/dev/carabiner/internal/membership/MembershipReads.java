@@ -30,7 +30,7 @@ final class MembershipReads {
     private final MembershipSettings settings;
     private final Consumer<RingDescriptor> sink;
 
-    // Owned by the member's coordination context.
+    // Owned by the membership context.
     private @Nullable Promise<Reading> next;
     private Timers.@Nullable Timer sending;
     private int underWay;

@@ -15,7 +15,7 @@ final class MembershipViews {
 
     private final MembershipSettings settings;
     private final List<Consumer<RingView>> listeners = new CopyOnWriteArrayList<>();
-    private volatile Snapshot snapshot; // Written on the coordination context only, read from anywhere.
+    private volatile Snapshot snapshot; // Written on the membership context only, read from anywhere.
 
     private record Snapshot(RingDescriptor descriptor, RingView view) {}
 

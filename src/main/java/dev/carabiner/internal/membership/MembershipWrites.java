@@ -32,7 +32,7 @@ final class MembershipWrites {
     private final MembershipSettings settings;
     private final MembershipViews views;
 
-    // Owned by the member's coordination context.
+    // Owned by the membership context.
     private final List<Consumer<MembershipChange>> listeners = new ArrayList<>();
     private final Deque<OpenWrite> open = new ArrayDeque<>();
     private long begun;

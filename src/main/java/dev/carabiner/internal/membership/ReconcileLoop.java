@@ -17,7 +17,7 @@ final class ReconcileLoop {
     private final Timers timers;
     private final Runnable pass;
 
-    // Owned by the member's coordination context.
+    // Owned by the membership context.
     private boolean closed;
     private boolean running;
     private boolean runAgain;

@@ -164,7 +164,8 @@ public final class Mesh {
     }
 
     /**
-     * Returns the context on which everything of the mesh happens. May be called from any thread.
+     * Returns the coordination context, on which everything of the mesh, the consensus and the lock
+     * service happens. May be called from any thread.
      */
     public Context context() {
         return context;
@@ -183,6 +184,7 @@ public final class Mesh {
      * @param notice its name
      */
     public void notice(String notice, String text) {
+        assert Contexts.isCurrent(context) : "not on the coordination context";
         greetings.notice(notice, text);
         connections.all().forEach(MeshConnection::sayHello);
     }
@@ -298,6 +300,7 @@ public final class Mesh {
 
     /** Sets the members to which there should be a connection; this one dials them until then. */
     public void connectTo(Collection<Peer> peers) {
+        assert Contexts.isCurrent(context) : "not on the coordination context";
         dials.want(peers, ticker.nanoTime());
     }
 
@@ -308,6 +311,7 @@ public final class Mesh {
      * @return false if the queue for that member is full, and the message is dropped
      */
     public boolean send(String memberId, Traffic traffic, Buffer message) {
+        assert Contexts.isCurrent(context) : "not on the coordination context";
         if (closed) {
             return false;
         }

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Carries the messages of the lock service over the mesh. Used on the context of the mesh. */
+/** Carries the messages of the lock service over the mesh. Used on the coordination context. */
 public final class MeshBus implements MemberBus {
     private static final Logger LOG = System.getLogger(MeshBus.class.getName());
 

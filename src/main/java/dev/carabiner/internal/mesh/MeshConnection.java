@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * welcomes the other end or tells it why not. The dialler is the last to welcome, and only then do
  * messages flow.
  *
- * <p>Used only on the context of the mesh.
+ * <p>Used only on the coordination context.
  */
 final class MeshConnection {
     private static final Logger LOG = System.getLogger(Mesh.class.getName());

@@ -71,7 +71,7 @@ public final class MemberOperations implements Operations {
     private static final Duration RETIRE_TIMEOUT = Duration.ofSeconds(1);
 
     private final Vertx vertx;
-    private final Context home;
+    private final Context coordination;
     private final LockMember locks;
     private final LockOperations lockOperations;
     private final LockListing listing;
@@ -85,7 +85,7 @@ public final class MemberOperations implements Operations {
 
     public MemberOperations(
             Vertx vertx,
-            Context home,
+            Context coordination,
             LockMember locks,
             SharedRing ring,
             LockBounds bounds,
@@ -93,7 +93,7 @@ public final class MemberOperations implements Operations {
             MemberDrain drain,
             HotKeyed hotKeys) {
         this.vertx = vertx;
-        this.home = home;
+        this.coordination = coordination;
         this.locks = locks;
         this.lockOperations = new LockOperations(locks, ring);
         this.listing = new LockListing(lockOperations, locks.shards(), locks.ticker());
@@ -128,14 +128,15 @@ public final class MemberOperations implements Operations {
         return new SessionWatch(locks.watches(), states, locks.timers(), reader, events);
     }
 
-    void onHome(Runnable task) {
-        home.runOnContext(now -> task.run());
+    void coordinate(Runnable task) {
+        coordination.runOnContext(now -> task.run());
     }
 
     Future<JsonObject> call(MemberSession session, RequestId request, String op, JsonObject args) {
         CallerPromise<JsonObject> answer = CallerPromise.here(vertx);
         return answer.completedBy(
-                home, () -> serve(session, request, op, () -> checkAndCarryOut(session, Op.parse(op), args), answer));
+                coordination,
+                () -> serve(session, request, op, () -> checkAndCarryOut(session, Op.parse(op), args), answer));
     }
 
     private <T> void serve(
@@ -167,14 +168,14 @@ public final class MemberOperations implements Operations {
      * a second.
      */
     Future<Void> retiring(Supplier<Future<Void>> step) {
-        return CallerPromise.call(vertx, home, () -> step.get()
+        return CallerPromise.call(vertx, coordination, () -> step.get()
                 .timeout(RETIRE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .otherwiseEmpty());
     }
 
     /** Collects what a client needs to know. Answers on the context of the call. */
     Future<JsonObject> welcome() {
-        return CallerPromise.call(vertx, home, () -> cluster.get().map(here -> {
+        return CallerPromise.call(vertx, coordination, () -> cluster.get().map(here -> {
             List<String> others = ring.view().members().stream()
                     .filter(member -> !member.name().equals(here.member()))
                     .flatMap(member -> member.http().stream())
@@ -236,7 +237,7 @@ public final class MemberOperations implements Operations {
         }
         List<HotKeys.Hot> hotLocks = locks.hotLocks().top(HotDocuments.MOST);
         // Consumers are asked on their own contexts, within a fraction of a second.
-        CallerPromise<List<HotKeyed.HotKey>> hot = new CallerPromise<>(home);
+        CallerPromise<List<HotKeyed.HotKey>> hot = new CallerPromise<>(coordination);
         hotKeys.top(HotDocuments.MOST).onComplete(hot);
         return hot.future().map(keys -> {
             List<JsonObject> documents = keys.stream()

@@ -128,7 +128,7 @@ final class MemberSession implements Session {
 
     @Override
     public void close(Close cause) {
-        operations.onHome(() -> closeNow(cause));
+        operations.coordinate(() -> closeNow(cause));
     }
 
     private void closeNow(Close cause) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The ring register as this member sees it. Call it from the member's coordination context;
+ * The ring register as this member sees it. Call it from one context;
  * {@link #view} and {@link #at} may be called from anywhere.
  */
 public interface SharedRing {
@@ -26,7 +26,7 @@ public interface SharedRing {
     void hint(long version);
 
     /**
-     * Calls {@code listener} after each new view, on the coordination context.
+     * Calls {@code listener} after each new view, on the context of this call.
      *
      * @return removes the listener; a caller that lives as long as the ring may ignore it
      */

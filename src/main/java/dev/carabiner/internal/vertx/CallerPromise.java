@@ -40,22 +40,22 @@ public final class CallerPromise<T> implements Completable<T> {
     }
 
     /**
-     * Makes a call on the context {@code home}, and answers on that of the caller. The future
+     * Makes a call on the context {@code owner}, and answers on that of the caller. The future
      * completes whenever that of the call does; it also fails as {@link #completedBy} says.
      */
-    public static <T> Future<T> call(Vertx vertx, Context home, Supplier<Future<T>> call) {
+    public static <T> Future<T> call(Vertx vertx, Context owner, Supplier<Future<T>> call) {
         CallerPromise<T> promise = here(vertx);
-        return promise.completedBy(home, () -> call.get().onComplete(promise));
+        return promise.completedBy(owner, () -> call.get().onComplete(promise));
     }
 
     /**
-     * Runs a task on the context {@code home}; the task has to complete this promise. The promise
+     * Runs a task on the context {@code owner}; the task has to complete this promise. The promise
      * fails with {@code unavailable} if that context has ended, and with the exception if the task
      * throws one.
      */
-    public Future<T> completedBy(Context home, Runnable task) {
+    public Future<T> completedBy(Context owner, Runnable task) {
         try {
-            home.runOnContext(now -> {
+            owner.runOnContext(now -> {
                 try {
                     task.run();
                 } catch (RuntimeException thrown) {

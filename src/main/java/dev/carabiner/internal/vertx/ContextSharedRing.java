@@ -10,17 +10,17 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Makes a ring that lives on one context usable from others. It calls the ring on its home context,
+ * Makes a ring that lives on one context usable from others. It calls the ring on the context that owns it,
  * and answers on the caller's.
  */
 public final class ContextSharedRing implements SharedRing {
     private final Vertx vertx;
-    private final Context home;
+    private final Context owner;
     private final SharedRing ring;
 
-    public ContextSharedRing(Vertx vertx, Context home, SharedRing ring) {
+    public ContextSharedRing(Vertx vertx, Context owner, SharedRing ring) {
         this.vertx = vertx;
-        this.home = home;
+        this.owner = owner;
         this.ring = ring;
     }
 
@@ -31,14 +31,14 @@ public final class ContextSharedRing implements SharedRing {
 
     @Override
     public Future<RingView> refresh() {
-        return CallerPromise.call(vertx, home, ring::refresh);
+        return CallerPromise.call(vertx, owner, ring::refresh);
     }
 
     @Override
     public void hint(long version) {
         // Each message between members brings a hint. Only news is worth waking another thread.
         if (version > ring.view().version()) {
-            home.runOnContext(ignored -> ring.hint(version));
+            owner.runOnContext(ignored -> ring.hint(version));
         }
     }
 

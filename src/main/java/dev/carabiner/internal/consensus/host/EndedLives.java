@@ -8,7 +8,7 @@ import java.util.Map;
 /**
  * Finds out which lives have ended, by dialling their addresses. If another life answers there, a
  * life is over for good. If nothing listens, it is over too, unless a firewall refuses the
- * connection; so the address is dialled again from time to time. Used on the context of the mesh.
+ * connection; so the address is dialled again from time to time. Used on the coordination context.
  */
 final class EndedLives {
     private static final long DIAL_INTERVAL_NANOS = 500_000_000;

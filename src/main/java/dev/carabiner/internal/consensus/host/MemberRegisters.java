@@ -65,7 +65,7 @@ public final class MemberRegisters implements LiveMembers {
     private volatile Set<String> alive;
     private volatile boolean leads;
 
-    /** What happens on the context of the mesh, and belongs to it. */
+    /** What happens on the coordination context, and belongs to it. */
     private final class Part implements Contacts {
         private final RegisterBus bus;
         private final EndedLives ended;
@@ -269,13 +269,13 @@ public final class MemberRegisters implements LiveMembers {
     }
 
     private <T> Future<T> call(Supplier<Future<T>> operation) {
-        // The lock service runs on the context of the mesh, and must not wait for a turn
+        // The lock service runs on the coordination context, and must not wait for a turn
         // of its loop.
-        return isHome() ? operation.get() : CallerPromise.call(vertx, mesh.context(), operation);
+        return isCoordinating() ? operation.get() : CallerPromise.call(vertx, mesh.context(), operation);
     }
 
-    /** Whether the caller runs on the context of the mesh, to which the registers belong. */
-    private boolean isHome() {
+    /** Whether the caller runs on the coordination context, to which the registers belong. */
+    private boolean isCoordinating() {
         return Contexts.isCurrent(mesh.context());
     }
 
@@ -284,8 +284,8 @@ public final class MemberRegisters implements LiveMembers {
         return new Register() {
             @Override
             public Future<@Nullable Buffer> read() {
-                // The value shares its memory with later ones, which only the context of the mesh may see.
-                return isHome()
+                // The value shares its memory with later ones, which only the coordination context may see.
+                return isCoordinating()
                         ? part.register(name).read()
                         : call(() -> part.register(name).read().map(value -> value == null ? null : value.copy()));
             }
@@ -302,7 +302,7 @@ public final class MemberRegisters implements LiveMembers {
 
             @Override
             public Future<Boolean> extend(Buffer expected, Buffer next) {
-                return isHome() ? part.register(name).extend(expected, next) : compareAndSet(expected, next);
+                return isCoordinating() ? part.register(name).extend(expected, next) : compareAndSet(expected, next);
             }
         };
     }

@@ -11,7 +11,7 @@ import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Has a voter begin anew, and waits until this member is in the new group. Used on the context of the mesh. */
+/** Has a voter begin anew, and waits until this member is in the new group. Used on the coordination context. */
 record Recovery(Consensus consensus, Timers timers, String lostGroup, Promise<String> outcome) {
     private static final Duration LOOK_INTERVAL = Duration.ofMillis(100);
     private static final Duration TIMEOUT = Duration.ofSeconds(2);

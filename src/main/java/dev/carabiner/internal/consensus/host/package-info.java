@@ -12,7 +12,7 @@
  * <p>Invariants:
  *
  * <ul>
- *   <li>All work of the consensus happens on the context of the mesh; callers are answered
+ *   <li>All work of the consensus happens on the coordination context; callers are answered
  *       on theirs.
  *   <li>A life counts as ended only if its address refuses connections, or another life answers
  *       there. Silence proves nothing.

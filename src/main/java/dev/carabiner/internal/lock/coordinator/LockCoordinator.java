@@ -89,6 +89,7 @@ public final class LockCoordinator {
      * the wait stays in its queue until the owner misses its reclaims.
      */
     public void giveUpAll() {
+        assert timers.isCurrent() : "not on the coordination context";
         for (PendingAcquire entry : new ArrayList<>(entries.values())) {
             dropNext(entry, LockFailures.unavailable("this member is leaving"));
             if (entry.phase != PendingAcquire.Phase.WITHDRAWING) {
@@ -124,6 +125,7 @@ public final class LockCoordinator {
      *     latest 2 s after the end of the wait
      */
     public Future<Grant> acquire(LeaseRequest request, long waitMillis) {
+        assert timers.isCurrent() : "not on the coordination context";
         if (closed) {
             return Future.failedFuture(closing());
         }
@@ -427,6 +429,7 @@ public final class LockCoordinator {
      * it asked.
      */
     public void callerGone(LeaseKey key, Future<Grant> caller) {
+        assert timers.isCurrent() : "not on the coordination context";
         PendingAcquire entry = entries.get(key);
         if (entry == null) {
             return;
@@ -454,6 +457,7 @@ public final class LockCoordinator {
      * is under way, the coordinator waits for its answer first, for that may be a lease.
      */
     public void letGo(LeaseKey key, Future<Grant> caller) {
+        assert timers.isCurrent() : "not on the coordination context";
         PendingAcquire entry = entries.get(key);
         if (entry != null && isNext(entry, caller)) {
             dropNext(entry, askAnother());

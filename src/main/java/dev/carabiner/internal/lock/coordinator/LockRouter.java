@@ -208,6 +208,7 @@ public final class LockRouter {
      */
     public Call call(
             int shard, Function<AttemptId, LockCommand> command, long deadlineNanos, BooleanSupplier isWanted) {
+        assert timers.isCurrent() : "not on the coordination context";
         Call call = new Call(shard, command, deadlineNanos, isWanted);
         calls.add(call);
         call.attempt();

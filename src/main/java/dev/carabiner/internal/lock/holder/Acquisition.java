@@ -146,6 +146,7 @@ final class Acquisition implements LockRequest {
 
     /** Sends the request. A repeat during the wait prolongs it and keeps its place in the queue. */
     private void ask() {
+        assert context.isCurrent() : "not on the holder's context";
         cancelTimer();
         Duration left = Duration.ofNanos(Math.max(0, deadlineNanos - context.nanoTime()));
         Duration wait = min(left, bound.longest());
@@ -303,6 +304,7 @@ final class Acquisition implements LockRequest {
     }
 
     void fail(LockException why) {
+        assert context.isCurrent() : "not on the holder's context";
         over = true;
         cancelTimer();
         if (unknown) {

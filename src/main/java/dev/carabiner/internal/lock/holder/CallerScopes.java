@@ -43,6 +43,7 @@ final class CallerScopes {
 
     /** The scope of a caller. It is closed if the caller is gone, or came too late. */
     CallerScope of(Optional<CallingVerticle> caller) {
+        assert context.isCurrent() : "not on the holder's context";
         return caller.map(this::of).orElse(outside);
     }
 
@@ -114,6 +115,7 @@ final class CallerScopes {
      * has ended, because that work may need further locks.
      */
     Future<Void> close() {
+        assert context.isCurrent() : "not on the holder's context";
         closing = true;
         ending = true;
         List<CallerScope> all = all();

@@ -210,6 +210,7 @@ final class LinkedLease implements Lease {
     }
 
     private void renewed(long sentNanos, long ttl) {
+        assert context.isCurrent() : "not on the holder's context";
         long until = LeaseClock.untilNanos(sentNanos, ttl);
         // Answers can overtake each other, but none may bring the end nearer.
         if (stage == Stage.HELD && until - untilNanos > 0) {
@@ -263,6 +264,7 @@ final class LinkedLease implements Lease {
     }
 
     private void stop(Stage next) {
+        assert context.isCurrent() : "not on the holder's context";
         stage = next;
         renewals.ifPresent(RenewalLoop::stop);
         expiry.ifPresent(Timers.Timer::cancel);

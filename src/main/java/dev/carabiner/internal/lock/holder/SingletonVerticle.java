@@ -89,6 +89,7 @@ final class SingletonVerticle implements SingletonDeployment {
 
     /** Begins to close, on the holder's context, like all methods below. */
     void closeHere() {
+        assert context.isCurrent() : "not on the holder's context";
         if (!closing) {
             closing = true;
             pausing.ifPresent(Timers.Timer::cancel);
@@ -110,6 +111,7 @@ final class SingletonVerticle implements SingletonDeployment {
     }
 
     void campaign() {
+        assert context.isCurrent() : "not on the holder's context";
         if (closing || locks.isEnding()) {
             closeHere();
             return;

@@ -125,6 +125,7 @@ public final class LockMember {
      * Counts the leases, waits and shards of this member. Looks at every lock that is held here.
      */
     public LockStats stats() {
+        assert ports.timers().isCurrent() : "not on the coordination context";
         int leases = 0;
         int queued = 0;
         for (ShardLane lane : lanes) {
@@ -223,11 +224,13 @@ public final class LockMember {
 
     /** Handles the end of the connection to a member, or that it could not be made. */
     private void connectionClosed(String member) {
+        assert ports.timers().isCurrent() : "not on the coordination context";
         closedConnections.closed(member);
         lanes.forEach(lane -> lane.connectionClosed(member));
     }
 
     private void ringChanged(RingView view) {
+        assert ports.timers().isCurrent() : "not on the coordination context";
         Set<String> now = new HashSet<>();
         for (Member member : view.members()) {
             now.add(member.id());
@@ -274,6 +277,7 @@ public final class LockMember {
 
     /** Handles a message from another member, or from this one. */
     public void onMessage(Buffer bytes) {
+        assert ports.timers().isCurrent() : "not on the coordination context";
         MemberMessage message;
         try {
             message = MemberMessageCodec.decode(bytes);

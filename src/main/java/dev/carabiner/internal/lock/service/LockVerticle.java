@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
- * Runs the {@link LockMember} of this member on the context of the mesh, with the real clocks,
+ * Runs the {@link LockMember} of this member on the coordination context, with the real clocks,
  * timers, connections and registers. So a message from another member reaches it without a change
  * of thread.
  */
@@ -38,7 +38,7 @@ public final class LockVerticle extends VerticleBase {
 
     private volatile Optional<LockMember> member = Optional.empty();
 
-    // Owned by the context of the mesh.
+    // Owned by the coordination context.
     private boolean stopped;
 
     public LockVerticle(
@@ -59,7 +59,7 @@ public final class LockVerticle extends VerticleBase {
     /** Starts the lock service. The member claims nothing before the ring names it. */
     @Override
     public Future<?> start() {
-        return CallerPromise.call(vertx, home(), () -> {
+        return CallerPromise.call(vertx, coordination(), () -> {
             MeshBus bus = new MeshBus(
                     mesh, memberId, bytes -> member.filter(here -> !stopped).ifPresent(here -> here.onMessage(bytes)));
             LockPorts ports = new LockPorts(memberId, new SystemTicker(), timers(), bus, registers, observer);
@@ -78,21 +78,21 @@ public final class LockVerticle extends VerticleBase {
 
     /** Timers that end with this verticle, although its work runs on another context. */
     private Timers timers() {
-        Timers onMesh = new ContextTimers(home());
+        Timers timers = new ContextTimers(coordination());
         return new Timers() {
             @Override
             public Timer after(Duration delay, Runnable task) {
-                return onMesh.after(delay, unlessStopped(task));
+                return timers.after(delay, unlessStopped(task));
             }
 
             @Override
             public Timer within(Duration delay, Runnable task) {
-                return onMesh.within(delay, unlessStopped(task));
+                return timers.within(delay, unlessStopped(task));
             }
 
             @Override
             public boolean isCurrent() {
-                return onMesh.isCurrent();
+                return timers.isCurrent();
             }
         };
     }
@@ -119,7 +119,7 @@ public final class LockVerticle extends VerticleBase {
 
     @Override
     public Future<?> stop() {
-        return CallerPromise.call(vertx, home(), () -> {
+        return CallerPromise.call(vertx, coordination(), () -> {
             member.ifPresent(LockMember::close);
             stopped = true;
             mesh.connectTo(List.of());
@@ -128,7 +128,7 @@ public final class LockVerticle extends VerticleBase {
     }
 
     /** Returns the context on which all work on locks happens. */
-    public Context home() {
+    public Context coordination() {
         return mesh.context();
     }
 

@@ -99,6 +99,7 @@ final class SharedDataLock implements Lock {
     }
 
     private void end(State last) {
+        assert context.isCurrent() : "not on the coordination context";
         state = last;
         renewals.stop();
         ended.accept(this);
