@@ -54,7 +54,7 @@ final class HolderEndIT {
             await(ended);
             assertThat(await(overlap)).isFalse();
             assertThat(losses).allMatch(loss -> loss.result() == Lease.Loss.GONE);
-            await(cluster.member(0)
+            var unused = await(cluster.member(0)
                     .locks()
                     .withLock("plain/" + way, Worker.OPTIONS, lease -> Future.succeededFuture()));
         } finally {
@@ -139,7 +139,7 @@ final class HolderEndIT {
             await(client.locks().withLock("own close", Worker.OPTIONS, lease -> client.close()));
 
             await(client.closed());
-            await(cluster.member(0).locks().withLock("own close", Worker.OPTIONS, lease -> Future.succeededFuture()));
+            var unused = await(cluster.member(0).locks().withLock("own close", Worker.OPTIONS, lease -> Future.succeededFuture()));
         } finally {
             await(vertx.close());
         }

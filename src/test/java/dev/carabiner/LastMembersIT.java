@@ -137,6 +137,6 @@ final class LastMembersIT {
                 return stop.get();
             }
         };
-        await(member.vertx().deployVerticle(verticle, new DeploymentOptions().setThreadingModel(threads)));
+        var unused = await(member.vertx().deployVerticle(verticle, new DeploymentOptions().setThreadingModel(threads)));
     }
 }

@@ -171,7 +171,7 @@ final class UndeployIT {
             if (round % 3 == 1) {
                 await(released);
             } else if (round % 3 == 2) {
-                await(request.granted());
+                var unused = await(request.granted());
             }
 
             await(request.cancel());

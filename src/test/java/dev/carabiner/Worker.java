@@ -30,7 +30,7 @@ final class Worker extends VerticleBase {
     /** Returns when the work has begun. */
     static Worker deploy(Vertx vertx, Locks locks, String lock) {
         Worker worker = new Worker(locks, lock);
-        await(vertx.deployVerticle(worker));
+        var unused = await(vertx.deployVerticle(worker));
         return worker;
     }
 
