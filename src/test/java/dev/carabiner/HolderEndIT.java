@@ -30,8 +30,7 @@ final class HolderEndIT {
     @ValueSource(strings = {"close", "drain", "vertx"})
     void shutdown_ofAMember_keepsItsLeasesUntilItsVerticlesHaveStopped(String way) throws Exception {
         Carabiner member = cluster.startAnother();
-        try {
-            Worker worker = Worker.deploy(member.vertx(), member.locks(), "member/" + way);
+        try (Worker worker = Worker.deploy(member.vertx(), member.locks(), "member/" + way)) {
             Lease plain = await(member.locks().acquire("plain/" + way, Worker.OPTIONS));
             Leadership leadership = await(member.election(way).campaign("me"));
             List<Future<Lease.Loss>> losses = List.of(plain.lost(), leadership.lost());
@@ -139,7 +138,8 @@ final class HolderEndIT {
             await(client.locks().withLock("own close", Worker.OPTIONS, lease -> client.close()));
 
             await(client.closed());
-            var unused = await(cluster.member(0).locks().withLock("own close", Worker.OPTIONS, lease -> Future.succeededFuture()));
+            var unused = await(
+                    cluster.member(0).locks().withLock("own close", Worker.OPTIONS, lease -> Future.succeededFuture()));
         } finally {
             await(vertx.close());
         }

@@ -4,15 +4,19 @@ import static dev.carabiner.cluster.TestCluster.await;
 import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.cluster.TestCluster;
+import dev.carabiner.config.CarabinerOptions;
 import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
@@ -20,19 +24,32 @@ import org.junit.jupiter.api.Test;
 final class LastMembersIT {
     @Test
     void close_ofAMemberAlone_servesUntilItsVerticlesHaveStopped() throws Exception {
-        try (ThreeMembers cluster = ThreeMembers.start(1, 0, Map.of())) {
-            Carabiner member = cluster.member(0);
-            Worker worker = Worker.deploy(member.vertx(), member.locks(), "alone");
+        Map<String, String> settings = Map.of(
+                "cluster.name", "test-" + UUID.randomUUID(),
+                "cluster.port", "0",
+                "cluster.meshPort", "0",
+                "cluster.join", "127.0.0.1:" + TestCluster.freePorts(1).remove(),
+                "http.port", "none");
+        Carabiner member = await(
+                Carabiner.open(new VertxOptions(), CarabinerOptions.defaults().with(settings)));
+        try {
+            // The member joins from a verticle, and must outlast that one too.
+            Promise<Carabiner> joined = Promise.promise();
+            deploy(member, ThreadingModel.EVENT_LOOP, () -> member.join().onComplete(joined), Future::succeededFuture);
+            Worker worker = Worker.deploy(member.vertx(), await(joined.future()).locks(), "alone");
 
             Future<Void> closed = member.close();
 
             try {
                 worker.awaitServedWhileStopping();
+                assertThat(member.members()).hasSize(1);
             } finally {
                 worker.finish();
             }
             await(closed);
             assertThat(worker.lease().lost().isComplete()).isFalse();
+        } finally {
+            await(member.close());
         }
     }
 
@@ -103,6 +120,14 @@ final class LastMembersIT {
                             .onComplete(worked),
                     worked::future);
             await(working.future());
+            // A singleton holds the shutdown up until the handler has called.
+            SingletonDeployment singleton = member.deploySingleton("first", () -> new VerticleBase() {
+                @Override
+                public Future<?> stop() {
+                    return ofAHandler.future();
+                }
+            });
+            awaitUntil("the singleton runs", () -> singleton.leadership().isPresent());
 
             await(member.locks().withLock("at once", Worker.OPTIONS, lease -> {
                 go.complete();

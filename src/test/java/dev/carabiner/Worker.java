@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /** A verticle that works under a lock until the test ends that, and waits for its work in stop(). */
-final class Worker extends VerticleBase {
+final class Worker extends VerticleBase implements AutoCloseable {
     /** A lease that is not released outlasts every test. */
     static final LockOptions OPTIONS =
             LockOptions.defaults().withTtl(Duration.ofMinutes(10)).waitingFor(Duration.ofSeconds(50));
@@ -100,5 +100,10 @@ final class Worker extends VerticleBase {
 
     void finish() {
         finished.tryComplete();
+    }
+
+    @Override
+    public void close() {
+        finish();
     }
 }

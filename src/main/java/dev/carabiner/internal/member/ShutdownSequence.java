@@ -1,6 +1,7 @@
 package dev.carabiner.internal.member;
 
 import dev.carabiner.internal.protocol.LockFailures;
+import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -81,7 +82,10 @@ final class ShutdownSequence {
      */
     Future<DeferredStopVerticle> deploy(VerticleBase verticle) {
         DeferredStopVerticle deferredStop = new DeferredStopVerticle(verticle, own::add, this::depart);
-        return unlessLeaving(vertx.deployVerticle(deferredStop).map(id -> {
+        // Deployed from an application's verticle, it would be its child, and stop before it.
+        Future<String> deployed =
+                CallerPromise.call(vertx, Contexts.create(vertx), () -> vertx.deployVerticle(deferredStop));
+        return unlessLeaving(deployed.map(id -> {
             verticles.add(deferredStop);
             if (clearing) {
                 Future<Void> unused = clear(deferredStop); // It came after the others had been removed.
