@@ -13,9 +13,9 @@ import dev.carabiner.internal.protocol.Op;
 final class InFlightLimit {
     /**
      * How many waits may be pending at once. A wait does not count as a request in flight, and does
-     * not hold up later requests.
+     * not hold up later requests. The member also bounds the bytes of the waits of all its sockets.
      */
-    static final int MAX_WAITS = 1000;
+    static final int MAX_WAITS = 20_000;
     /**
      * When this many requests are in flight, the gateway stops reading until half of them
      * are answered.

@@ -61,7 +61,12 @@ interface Subprotocol {
      * @param id the peer's name for the request, for logs; empty if it has none
      * @param reply encodes the outcome
      */
-    record Request(String id, String op, JsonObject args, Reply reply) {}
+    record Request(String id, String op, JsonObject args, Reply reply) {
+        /** What it takes to answer this request. */
+        Request withoutArgs() {
+            return new Request(id, op, JsonObject.of(), reply);
+        }
+    }
 
     /** Encodes the outcome of one request; empty where the subprotocol sends nothing. */
     interface Reply {

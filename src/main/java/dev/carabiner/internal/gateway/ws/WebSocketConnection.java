@@ -284,11 +284,13 @@ final class WebSocketConnection {
 
     private void call(Session session, Subprotocol.Request request, Runnable ended) {
         RequestId named = connection.of(request.id());
+        // The member counts a wait's metadata as text. Parsed, it can take twenty times as much.
+        Subprotocol.Request pending = request.withoutArgs();
         Failures.call(session, named, request.op(), request.args()).onComplete(done -> {
             if (done.succeeded()) {
-                succeed(request, done.result());
+                succeed(pending, done.result());
             } else if (!stopping || !isUnavailable(done.cause())) {
-                fail(request, done.cause());
+                fail(pending, done.cause());
             }
             ended.run();
         });

@@ -9,12 +9,15 @@ import dev.carabiner.internal.gateway.ScriptedOperations;
 import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.ScriptedGateways;
 import dev.carabiner.internal.operations.Session.Close;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,11 +54,35 @@ class SocketFloodIT {
             peer.sendText(request("'over'", "lock.acquire", "{'lock':'b','wait':60000}"));
             JsonObject answer = peer.readJson();
             assertThat(answer.getString("id")).isEqualTo("over");
+            assertThat(answer.getJsonObject("error").getString("message"))
+                    .isEqualTo("waits: 20001 (expected: at most 20000 on a socket)");
             assertThat(answer.getJsonObject("error").getString("code")).isEqualTo("too_many");
 
             operations.waitFor("a7").complete(ScriptedOperations.echo("lock.acquire", new JsonObject()));
             assertThat(peer.readJson().getInteger("id")).isEqualTo(7);
             assertAlive(peer);
+        }
+    }
+
+    @Test
+    void wait_whilePending_keepsNoParsedArgumentsThatTheBoundInBytesWouldMiss() throws Exception {
+        open(PATIENT, OptionalInt.empty());
+        Promise<JsonObject> grant = Promise.promise();
+        List<WeakReference<JsonObject>> parsed = new CopyOnWriteArrayList<>();
+        operations.scripts.put("lock.acquire", args -> {
+            parsed.add(new WeakReference<>(args));
+            return grant.future();
+        });
+        try (RawPeer peer = connected()) {
+            peer.sendText(request("1", "lock.acquire", "{'lock':'a','wait':60000,'metadata':{'a':[{},{}]}}"));
+            assertAlive(peer);
+
+            Await.until("the arguments are collected", () -> {
+                System.gc();
+                return parsed.get(0).refersTo(null);
+            });
+            grant.complete(ScriptedOperations.echo("lock.acquire", new JsonObject()));
+            assertThat(peer.readJson().getInteger("id")).isEqualTo(1);
         }
     }
 
