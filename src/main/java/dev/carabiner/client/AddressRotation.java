@@ -2,7 +2,11 @@ package dev.carabiner.client;
 
 import dev.carabiner.internal.base.timing.Backoff;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 
 /**
@@ -11,6 +15,9 @@ import java.util.random.RandomGenerator;
  * further round without success doubles the pause. From the second round on, each pause is random
  * between half and the whole, so that clients that lost the same member do not all return at
  * once. Pure.
+ *
+ * <p>A host name may have several IP addresses. Each turn of the name takes another one, and a
+ * round lasts until all of them have had a turn.
  */
 final class AddressRotation {
     /** The longest pause in the first round. */
@@ -18,12 +25,20 @@ final class AddressRotation {
     /** The longest pause of all. */
     static final Duration MAX_DELAY = Duration.ofSeconds(5);
 
-    private final List<Address> addresses;
     private final RandomGenerator random;
     private final Backoff backoff = new Backoff(FIRST_DELAY, MAX_DELAY);
+    private final Map<Address, Host> hosts = new HashMap<>();
+    private List<Address> addresses;
     private int at;
     /** How many times the client has moved on since its last good connection. */
     private int moves;
+
+    /** What the client knows of the IP addresses of one host. */
+    private static final class Host {
+        final Set<String> tried = new HashSet<>();
+        String last = "";
+        int count;
+    }
 
     AddressRotation(List<Address> addresses, RandomGenerator random) {
         this.addresses = List.copyOf(addresses);
@@ -36,14 +51,51 @@ final class AddressRotation {
         return addresses.get(at);
     }
 
+    /**
+     * Chooses the IP address to try now: a random one that has not had its turn, so that clients
+     * spread over the members. The preferred IP version comes first; the other may have no route.
+     *
+     * @param resolved the IP addresses of {@link #here}, the preferred one first
+     */
+    String choose(List<String> resolved) {
+        Host host = hosts.computeIfAbsent(here(), address -> new Host());
+        host.count = resolved.size();
+        host.tried.retainAll(resolved);
+        if (host.tried.containsAll(resolved)) {
+            host.tried.retainAll(resolved.size() > 1 ? Set.of(host.last) : Set.of());
+        }
+        List<String> left =
+                resolved.stream().filter(ip -> !host.tried.contains(ip)).toList();
+        boolean version6 = resolved.get(0).contains(":");
+        List<String> preferred =
+                left.stream().filter(ip -> ip.contains(":") == version6).toList();
+        List<String> candidates = preferred.isEmpty() ? left : preferred;
+        host.last = candidates.get(random.nextInt(candidates.size()));
+        host.tried.add(host.last);
+        return host.last;
+    }
+
+    /** Replaces the addresses. The new ones must include {@link #here}. */
+    void replace(List<Address> next) {
+        at = next.indexOf(here());
+        addresses = List.copyOf(next);
+        hosts.keySet().retainAll(addresses);
+    }
+
     /** Whether there is more than one address. */
     boolean hasOthers() {
-        return addresses.size() > 1;
+        return addresses.size() > 1 || turns() > 1;
+    }
+
+    /** How many turns each address gets in a round. */
+    private int turns() {
+        return hosts.values().stream().mapToInt(host -> host.count).max().orElse(1);
     }
 
     /** Records that the current member works: the next move begins a new first round. */
     void restartRounds() {
         moves = 0;
+        hosts.forEach((address, host) -> host.tried.retainAll(address.equals(here()) ? Set.of(host.last) : Set.of()));
     }
 
     /**
@@ -54,13 +106,15 @@ final class AddressRotation {
      *     and there is another address
      */
     Duration moveOn(boolean sentOn) {
-        int round = moves / addresses.size();
+        int round = moves / (addresses.size() * turns());
         moves = Math.min(moves + 1, Integer.MAX_VALUE - 1);
         at = (at + 1) % addresses.size();
         if (round == 0) {
             return sentOn && hasOthers() ? Duration.ZERO : Duration.ofMillis(random.nextLong(FIRST_DELAY.toMillis()));
         }
-        long most = backoff.afterFailures(round).toMillis();
+        // The turns share the pause: the one IP address that works must not come up more rarely.
+        long most =
+                Math.max(FIRST_DELAY.toMillis(), backoff.afterFailures(round).toMillis() / turns());
         return Duration.ofMillis(most / 2 + random.nextLong(most / 2 + 1));
     }
 }

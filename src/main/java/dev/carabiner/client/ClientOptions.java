@@ -15,7 +15,8 @@ import java.util.regex.Pattern;
  * @param addresses the addresses of members, or of proxies in front of them: {@code ws},
  *     {@code wss}, {@code http} or {@code https}, at least one. The client begins with a random
  *     one, so that clients with the same list spread over the members, and then tries them in turn.
- *     Name several members: a client with one address has nowhere to go when that member leaves.
+ *     It tries every IP address of a host name. Name several members, or a host name that resolves
+ *     to several: a client with one address has nowhere to go when that member leaves.
  * @param credential sent as {@code Authorization: Bearer} with each handshake
  * @param holder text that shows people who holds a lock, used where
  *     {@link dev.carabiner.LockOptions#holder} is empty; at most 256 characters
@@ -35,6 +36,8 @@ import java.util.regex.Pattern;
  *     client always checks the host name against the certificate.
  * @param certificate the client certificate for members that ask for one
  *     ({@code http.tls.clientCa}); default: none
+ * @param discovering whether the client also tries the members that its member names; see
+ *     {@link #discoveringMembers}; default: false
  */
 public record ClientOptions(
         List<URI> addresses,
@@ -45,7 +48,8 @@ public record ClientOptions(
         int inFlight,
         int frame,
         Optional<TrustOptions> trust,
-        Optional<KeyCertOptions> certificate) {
+        Optional<KeyCertOptions> certificate,
+        boolean discovering) {
     private static final Duration MIN_SILENCE = Duration.ofMillis(500);
     private static final Duration MAX_SILENCE = Duration.ofMinutes(1);
     private static final int LEAST_IN_FLIGHT = 10;
@@ -86,6 +90,20 @@ public record ClientOptions(
         require(frame >= LEAST_FRAME, "frame", frame, "at least " + LEAST_FRAME + " bytes");
     }
 
+    /** Options without discovery of members. */
+    public ClientOptions(
+            List<URI> addresses,
+            Optional<String> credential,
+            String holder,
+            Duration connecting,
+            Duration silence,
+            int inFlight,
+            int frame,
+            Optional<TrustOptions> trust,
+            Optional<KeyCertOptions> certificate) {
+        this(addresses, credential, holder, connecting, silence, inFlight, frame, trust, certificate, false);
+    }
+
     private static void require(boolean condition, String field, Object value, String expected) {
         if (!condition) {
             throw new IllegalArgumentException(field + ": " + value + " (expected: " + expected + ")");
@@ -122,34 +140,46 @@ public record ClientOptions(
     /** The same options, with a credential. */
     public ClientOptions withCredential(String token) {
         return new ClientOptions(
-                addresses, Optional.of(token), holder, connecting, silence, inFlight, frame, trust, certificate);
+                addresses,
+                Optional.of(token),
+                holder,
+                connecting,
+                silence,
+                inFlight,
+                frame,
+                trust,
+                certificate,
+                discovering);
     }
 
     /** The same options, with another text that shows people who holds a lock. */
     public ClientOptions heldBy(String text) {
-        return new ClientOptions(addresses, credential, text, connecting, silence, inFlight, frame, trust, certificate);
+        return new ClientOptions(
+                addresses, credential, text, connecting, silence, inFlight, frame, trust, certificate, discovering);
     }
 
     /** The same options, with another time limit for {@link CarabinerClient#connect}. */
     public ClientOptions connectingFor(Duration atMost) {
-        return new ClientOptions(addresses, credential, holder, atMost, silence, inFlight, frame, trust, certificate);
+        return new ClientOptions(
+                addresses, credential, holder, atMost, silence, inFlight, frame, trust, certificate, discovering);
     }
 
     /** The same options, leaving a member after this time of silence. */
     public ClientOptions withSilence(Duration atMost) {
         return new ClientOptions(
-                addresses, credential, holder, connecting, atMost, inFlight, frame, trust, certificate);
+                addresses, credential, holder, connecting, atMost, inFlight, frame, trust, certificate, discovering);
     }
 
     /** The same options, with another limit on unanswered calls. */
     public ClientOptions withInFlight(int atMost) {
-        return new ClientOptions(addresses, credential, holder, connecting, silence, atMost, frame, trust, certificate);
+        return new ClientOptions(
+                addresses, credential, holder, connecting, silence, atMost, frame, trust, certificate, discovering);
     }
 
     /** The same options, with another limit on the length of a request. */
     public ClientOptions withFrame(int bytes) {
         return new ClientOptions(
-                addresses, credential, holder, connecting, silence, inFlight, bytes, trust, certificate);
+                addresses, credential, holder, connecting, silence, inFlight, bytes, trust, certificate, discovering);
     }
 
     /** The same options, accepting only the certificates that {@code authorities} name. */
@@ -163,13 +193,39 @@ public record ClientOptions(
                 inFlight,
                 frame,
                 Optional.of(authorities),
-                certificate);
+                certificate,
+                discovering);
     }
 
     /** The same options, with a client certificate for members that ask for one. */
     public ClientOptions withCertificate(KeyCertOptions own) {
         return new ClientOptions(
-                addresses, credential, holder, connecting, silence, inFlight, frame, trust, Optional.of(own));
+                addresses,
+                credential,
+                holder,
+                connecting,
+                silence,
+                inFlight,
+                frame,
+                trust,
+                Optional.of(own),
+                discovering);
+    }
+
+    /**
+     * The same options, also trying the members that a member names when the client connects to it,
+     * up to 64. Use this only if the client can reach the members directly, not just through a
+     * proxy.
+     *
+     * <p>The client ignores a member without TLS if any of {@link #addresses} has TLS, or if its
+     * credential would leave this host in clear text although all of them are on loopback. It
+     * ignores a loopback address that a member on another host names. It sends no call to a
+     * discovered member of a cluster with another name, and does not end if one refuses the
+     * handshake.
+     */
+    public ClientOptions discoveringMembers() {
+        return new ClientOptions(
+                addresses, credential, holder, connecting, silence, inFlight, frame, trust, certificate, true);
     }
 
     /** Shows all options except secrets. */
@@ -178,6 +234,6 @@ public record ClientOptions(
         return "ClientOptions[addresses=" + addresses + ", credential=" + (credential.isPresent() ? "set" : "none")
                 + ", holder=" + holder + ", connecting=" + connecting + ", silence=" + silence + ", inFlight="
                 + inFlight + ", frame=" + frame + ", trust=" + (trust.isPresent() ? "set" : "of the JVM")
-                + ", certificate=" + (certificate.isPresent() ? "set" : "none") + "]";
+                + ", certificate=" + (certificate.isPresent() ? "set" : "none") + ", discovering=" + discovering + "]";
     }
 }

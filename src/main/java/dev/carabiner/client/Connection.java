@@ -2,10 +2,10 @@ package dev.carabiner.client;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.vertx.HostNames;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.http.WebSocketClient;
-import io.vertx.core.http.WebSocketClientOptions;
+import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
@@ -17,11 +17,6 @@ import java.util.Optional;
 final class Connection implements MemberSocket.Listener {
     private static final System.Logger LOG = System.getLogger(Connection.class.getName());
 
-    /**
-     * The longest answer, in bytes: a page of a thousand locks with their waiters comes as
-     * one message.
-     */
-    private static final int LONGEST_ANSWER = 32 << 20;
     /** How long a connection must have lasted for its end to start a new series of tries. */
     private static final Duration STABLE_PERIOD = Duration.ofSeconds(1);
     /**
@@ -31,7 +26,7 @@ final class Connection implements MemberSocket.Listener {
     private static final int REFUSAL_LIMIT = 3;
 
     private static final Duration REFUSAL_PERIOD = Duration.ofSeconds(1);
-    /** How long an abandoned socket stays open after its successor has opened. */
+    /** How long an abandoned socket stays open after its successor has carried all retries. */
     private static final long CUT_DELAY_MILLIS = 1_000;
 
     private final Vertx vertx;
@@ -39,7 +34,8 @@ final class Connection implements MemberSocket.Listener {
     private final Credentials credentials;
     private final AddressRotation rotation;
     private final User user;
-    private final WebSocketClient sockets; // Kept in a field: Vert.x closes a client that is no longer referenced.
+    private final SocketClients sockets;
+    private final Discovery discovery;
 
     private Optional<MemberSocket> current = Optional.empty();
     private boolean up;
@@ -80,20 +76,10 @@ final class Connection implements MemberSocket.Listener {
         this.credentials = credentials;
         this.rotation = rotation;
         this.user = user;
-        this.sockets = vertx.createWebSocketClient(socketOptions(options)
-                .setConnectTimeout((int) options.silence().toMillis())
-                .setClosingTimeout(1)
-                .setMaxFrameSize(LONGEST_ANSWER)
-                .setMaxMessageSize(LONGEST_ANSWER));
+        this.sockets = new SocketClients(vertx, options);
+        this.discovery =
+                new Discovery(options.addresses().stream().map(Address::parse).toList());
         connect();
-    }
-
-    private static WebSocketClientOptions socketOptions(ClientOptions options) {
-        // This is the default; set explicitly because the security of the connection depends on it.
-        WebSocketClientOptions sockets = new WebSocketClientOptions().setVerifyHost(true);
-        options.trust().ifPresent(sockets::setTrustOptions);
-        options.certificate().ifPresent(sockets::setKeyCertOptions);
-        return sockets;
     }
 
     private void connect() {
@@ -105,7 +91,17 @@ final class Connection implements MemberSocket.Listener {
                     ErrorCode.UNAUTHENTICATED, "credential: missing or unusable (expected: visible ASCII characters)"));
             return;
         }
-        current = Optional.of(MemberSocket.begin(sockets, rotation.here(), shown, this));
+        Address address = rotation.here();
+        MemberSocket socket = MemberSocket.begin(sockets.of(address), address, shown, this);
+        current = Optional.of(socket);
+        // Resolved for each try, because the members behind a name change.
+        HostNames.resolveAll(vertx.getOrCreateContext(), address.host())
+                .onSuccess(resolved -> {
+                    if (isCurrent(socket)) {
+                        socket.connect(rotation.choose(resolved), shown);
+                    }
+                })
+                .onFailure(unknown -> ended(socket, CloseReason.of(unknown)));
     }
 
     boolean isUp() {
@@ -129,12 +125,22 @@ final class Connection implements MemberSocket.Listener {
 
     @Override
     public void opened(MemberSocket fresh) {
-        if (isCurrent(fresh)) {
-            up = true;
-            LOG.log(Level.DEBUG, "connected to {0}", fresh.address());
-            user.up();
-            abandoned.ifPresent(
-                    old -> cutTimer = Optional.of(vertx.setTimer(CUT_DELAY_MILLIS, over -> cutAbandoned())));
+        // A discovered member gets no call until its welcome has shown which cluster it is in.
+        if (isCurrent(fresh) && discovery.isGiven(fresh.address())) {
+            use(fresh);
+        }
+    }
+
+    private void use(MemberSocket fresh) {
+        up = true;
+        LOG.log(Level.DEBUG, "connected to {0}", fresh.address());
+        user.up();
+    }
+
+    /** Records that the current socket has carried every call that an earlier one had carried. */
+    void retriesSent() {
+        if (up && abandoned.isPresent() && cutTimer.isEmpty()) {
+            cutTimer = Optional.of(vertx.setTimer(CUT_DELAY_MILLIS, over -> cutAbandoned()));
         }
     }
 
@@ -157,7 +163,26 @@ final class Connection implements MemberSocket.Listener {
             leave("it sent an invalid message: " + garbled.getMessage());
             return;
         }
-        user.heard(message);
+        if (options.discovering()
+                && message instanceof ServerMessage.Event event
+                && Discovery.EVENTS.contains(event.name())) {
+            if (event.name().equals(Discovery.WELCOME)) {
+                welcomed(from, event.data());
+            }
+        } else if (up) {
+            user.heard(message);
+        }
+    }
+
+    private void welcomed(MemberSocket from, JsonObject welcome) {
+        if (!discovery.accepts(from.address(), welcome)) {
+            leave("it is a member of another cluster");
+            return;
+        }
+        rotation.replace(discovery.addresses(from.address(), welcome, credentials.isSent()));
+        if (!up) {
+            use(from);
+        }
     }
 
     @Override
@@ -177,7 +202,9 @@ final class Connection implements MemberSocket.Listener {
         current = Optional.empty();
         lastCloseReason = Optional.of(closeReason);
         LOG.log(wasUp ? Level.INFO : Level.DEBUG, "{0}: {1}", gone.address(), closeReason);
-        Optional<OperationFailure> refusal = closeReason.refusal(gone.address());
+        // A discovered address that refuses the handshake may belong to anyone, or reject the name.
+        Optional<OperationFailure> refusal =
+                closeReason.refusal(gone.address()).filter(refused -> wasUp || discovery.isGiven(gone.address()));
         if (refusal.isPresent() && !mayShowAnother(refusal.get())) {
             user.refused(refusal.get());
             return;
@@ -216,8 +243,8 @@ final class Connection implements MemberSocket.Listener {
     /** Leaves the current member for the next one. */
     void leave(String reason) {
         current.ifPresent(socket -> {
-            cutAbandoned();
             if (up) {
+                cutAbandoned();
                 abandoned = Optional.of(socket);
             } else {
                 socket.cut();
@@ -228,9 +255,14 @@ final class Connection implements MemberSocket.Listener {
 
     /** Checks whether the member is silent; called periodically. */
     void tick(long nowNanos) {
-        if (current.filter(socket -> socket.isSilentAt(nowNanos)).isPresent()) {
+        if (current.filter(socket -> up ? socket.isSilentAt(nowNanos) : isSlowToOpen(socket, nowNanos))
+                .isPresent()) {
             leave("silent for " + options.silence().toMillis() + " ms");
         }
+    }
+
+    private boolean isSlowToOpen(MemberSocket socket, long nowNanos) {
+        return socket.age(nowNanos).compareTo(options.silence()) > 0;
     }
 
     /** Closes the connection for good. Completes when the socket is closed, or after a second. */

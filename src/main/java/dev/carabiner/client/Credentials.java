@@ -28,6 +28,11 @@ final class Credentials {
         return shown;
     }
 
+    /** Whether handshakes carry a credential. */
+    boolean isSent() {
+        return shown.credential().isPresent();
+    }
+
     /** Whether the current credential differs from the one sent last. */
     boolean isThereAnother() {
         try {

@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One WebSocket to one member, from the handshake to its end. Owned by the event loop of the link.
+ * One WebSocket to one member, from the lookup of its host to its end. Owned by the event loop of the link.
  */
 final class MemberSocket {
     private static final short DONE = 1000;
@@ -53,7 +53,7 @@ final class MemberSocket {
         this.begunNanos = nowNanos;
     }
 
-    /** Begins a handshake; call it on the event loop of the link. */
+    /** Creates a socket whose time for the handshake runs from now; call it on the event loop of the link. */
     static MemberSocket begin(WebSocketClient client, Address address, ClientOptions options, Listener listener) {
         ClientWebSocket socket = client.webSocket();
         MemberSocket member = new MemberSocket(address, socket, options.silence(), listener, System.nanoTime());
@@ -63,22 +63,29 @@ final class MemberSocket {
         socket.frameHandler(member::onFrame);
         socket.exceptionHandler(broken -> member.end(CloseReason.of(broken)));
         socket.closeHandler(closed -> member.onClosed());
-        socket.connect(handshake(address, options)).onComplete(done -> {
-            if (done.failed()) {
-                member.onRefused(done.cause());
-            } else {
-                member.onOpen();
-            }
-        });
         return member;
     }
 
-    private static WebSocketConnectOptions handshake(Address address, ClientOptions options) {
+    /** Begins the handshake with this IP address of the host. */
+    void connect(String ip, ClientOptions options) {
+        socket.connect(handshake(ip, options)).onComplete(done -> {
+            if (done.failed()) {
+                onRefused(done.cause());
+            } else {
+                onOpen();
+            }
+        });
+    }
+
+    private WebSocketConnectOptions handshake(String ip, ClientOptions options) {
         WebSocketConnectOptions handshake = new WebSocketConnectOptions();
-        handshake.setHost(address.host());
+        handshake.setHost(ip);
         handshake.setPort(address.port());
         handshake.setSsl(address.tls());
-        handshake.setURI(address.path());
+        handshake.setURI(address.toString()); // With the host, so that the header Host has the name.
+        if (options.discovering()) {
+            handshake.addSubProtocol(Discovery.SUBPROTOCOL);
+        }
         // A page in a browser has an origin; this client has none. The one that Vert.x would send
         // is the address it connects to. Behind a proxy that is not the Host that the member sees.
         handshake.setAllowOriginHeader(false);
@@ -96,6 +103,9 @@ final class MemberSocket {
     }
 
     private void onOpen() {
+        if (open) {
+            return;
+        }
         open = true;
         if (over) {
             cutChannel(); // The client gave it up during the handshake.
@@ -122,6 +132,7 @@ final class MemberSocket {
     }
 
     private void onText(String text) {
+        onOpen(); // A message right behind the handshake may arrive before the handshake is reported.
         if (!over) {
             listener.heard(this, text);
         }
@@ -165,10 +176,10 @@ final class MemberSocket {
      * silent: then this process itself was paused.
      */
     boolean isSilentAt(long nowNanos) {
-        if (open && !over && silence.takePing(nowNanos)) {
+        if (!over && silence.takePing(nowNanos)) {
             socket.writePing(Buffer.buffer()).onFailure(broken -> {});
         }
-        return open ? silence.isGone(nowNanos) : silence.isOverdue(nowNanos);
+        return silence.isGone(nowNanos);
     }
 
     /** Records an answer, and whether it was {@code unavailable}. */

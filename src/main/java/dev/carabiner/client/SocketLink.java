@@ -239,6 +239,7 @@ final class SocketLink {
         public void up() {
             member = connection.flatMap(Connection::member);
             calls.all().forEach(call -> send(call.getKey(), call.getValue()));
+            connection.ifPresent(Connection::retriesSent);
             watcher.startAgain();
             if (!opened.tryComplete()) {
                 reconnectListeners.forEach(Runnable::run);

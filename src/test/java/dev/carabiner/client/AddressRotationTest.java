@@ -15,6 +15,8 @@ import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 final class AddressRotationTest {
+    private static final List<String> IPS = List.of("127.0.0.1", "::1", "127.0.0.2", "127.0.0.3");
+
     private static AddressRotation of(int addresses, long seed) {
         List<Address> all = IntStream.range(0, addresses)
                 .mapToObj(i -> Address.parse(URI.create("ws://member-" + i)))
@@ -76,6 +78,37 @@ final class AddressRotationTest {
         rotation.restartRounds();
 
         assertThat(rotation.moveOn(false)).isLessThan(AddressRotation.FIRST_DELAY);
+    }
+
+    @Property(tries = 100)
+    void choose_ofNamesWithSeveralIps_triesAllInTheFirstRound(
+            @ForAll @IntRange(min = 1, max = 3) int names, @ForAll long seed) {
+        AddressRotation rotation = of(names, seed);
+        Set<String> tried = new HashSet<>();
+        for (int i = 0; i < names * IPS.size(); i++) {
+            String ip = rotation.choose(IPS);
+            tried.add(rotation.here() + ip);
+            assertThat(ip.contains(":")).as("the other version comes last").isEqualTo(i >= names * 3);
+            assertThat(rotation.moveOn(false)).isLessThan(AddressRotation.FIRST_DELAY);
+        }
+
+        assertThat(tried).hasSize(names * IPS.size());
+        assertThat(rotation.hasOthers()).isTrue();
+    }
+
+    @Property(tries = 50)
+    void choose_afterAMemberEnded_neverReturnsToItAtOnce(@ForAll long seed) {
+        AddressRotation rotation = of(1, seed);
+        String last = rotation.choose(IPS);
+        for (int i = 0; i < 20; i++) {
+            if (i % 7 == 0) {
+                rotation.restartRounds();
+            }
+            Duration unused = rotation.moveOn(false);
+            String next = rotation.choose(IPS);
+            assertThat(next).isNotEqualTo(last);
+            last = next;
+        }
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.carabiner.client;
 import dev.carabiner.cluster.TestCluster;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.http.ServerWebSocketHandshake;
 import io.vertx.core.json.JsonObject;
@@ -28,10 +29,15 @@ final class FakeMember {
     private volatile BiConsumer<ServerWebSocket, JsonObject> answering = (socket, request) -> {};
 
     FakeMember(Vertx vertx) {
-        server = vertx.createHttpServer();
+        this(vertx, new HttpServerOptions().setHost("127.0.0.1").setPort(0));
+    }
+
+    /** @param options its address, and its certificate if it has one */
+    FakeMember(Vertx vertx, HttpServerOptions options) {
+        server = vertx.createHttpServer(options.addWebSocketSubProtocol(Discovery.SUBPROTOCOL));
         server.webSocketHandshakeHandler(this::shakeHands);
         server.webSocketHandler(this::accept);
-        HttpServer unused = TestCluster.await(server.listen(0, "127.0.0.1"));
+        HttpServer unused = TestCluster.await(server.listen());
     }
 
     private void shakeHands(ServerWebSocketHandshake handshake) {
@@ -60,6 +66,10 @@ final class FakeMember {
 
     String url() {
         return "ws://127.0.0.1:" + server.actualPort();
+    }
+
+    int port() {
+        return server.actualPort();
     }
 
     /** Answers each handshake with this HTTP status. */

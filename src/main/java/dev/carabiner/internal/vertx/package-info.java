@@ -5,8 +5,8 @@
  *
  * <p>May use {@code dev.carabiner}, {@code ports}, {@code ring} and Vert.x.
  *
- * <p>Invariants: no call blocks or borrows a worker. {@link CallerPromise} answers every caller,
- * even if its context or the one that works has ended.
+ * <p>Invariants: no call blocks, and only {@link HostNames} borrows a worker. {@link CallerPromise}
+ * answers every caller, even if its context or the one that works has ended.
  */
 @NullMarked
 @CheckReturnValue

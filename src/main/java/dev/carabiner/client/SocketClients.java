@@ -1,0 +1,62 @@
+package dev.carabiner.client;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.WebSocketClient;
+import io.vertx.core.http.WebSocketClientOptions;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * The WebSocket clients of a connection: one for each host, because a {@link NamedTlsEngine} serves
+ * one name. Owned by the context of the link.
+ */
+final class SocketClients {
+    /**
+     * The longest answer, in bytes: a page of a thousand locks with their waiters comes as
+     * one message.
+     */
+    private static final int LONGEST_ANSWER = 32 << 20;
+
+    private final Vertx vertx;
+    private final ClientOptions options;
+    /** The least recently used comes first. Vert.x closes a client that is no longer referenced. */
+    private final Map<String, WebSocketClient> byHost = new LinkedHashMap<>(16, 0.75f, true);
+
+    SocketClients(Vertx vertx, ClientOptions options) {
+        this.vertx = vertx;
+        this.options = options;
+    }
+
+    /** The client for this address. */
+    WebSocketClient of(Address address) {
+        WebSocketClient client = byHost.computeIfAbsent(address.host(), this::create);
+        // Discovered members come and go.
+        if (byHost.size() > options.addresses().size() + Discovery.MEMBER_LIMIT) {
+            Iterator<WebSocketClient> eldest = byHost.values().iterator();
+            eldest.next().close().onFailure(gone -> {});
+            eldest.remove();
+        }
+        return client;
+    }
+
+    private WebSocketClient create(String host) {
+        WebSocketClientOptions sockets = new WebSocketClientOptions()
+                // This is the default; set explicitly because the security of the connection depends on it.
+                .setVerifyHost(true)
+                .setSslEngineOptions(new NamedTlsEngine(host))
+                .setConnectTimeout((int) options.silence().toMillis())
+                .setClosingTimeout(1)
+                .setMaxFrameSize(LONGEST_ANSWER)
+                .setMaxMessageSize(LONGEST_ANSWER);
+        options.trust().ifPresent(sockets::setTrustOptions);
+        options.certificate().ifPresent(sockets::setKeyCertOptions);
+        return vertx.createWebSocketClient(sockets);
+    }
+
+    Future<Void> close() {
+        return Future.join(byHost.values().stream().map(WebSocketClient::close).toList())
+                .mapEmpty();
+    }
+}
