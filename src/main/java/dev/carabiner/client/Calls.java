@@ -7,7 +7,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
@@ -18,12 +21,24 @@ final class Calls {
     private final int bound;
     private final int boundOfAcquires;
     private final Map<Long, Request> open = new LinkedHashMap<>();
+    /** The same calls by the end of their waits, so that a check of time limits skips those that still wait. */
+    private final NavigableMap<WaitEnd, Request> byWaitEnd = new TreeMap<>();
+
+    private final SendWindow window = new SendWindow();
     private int acquires;
+    private int cancels;
     private long lastId;
+
+    private record WaitEnd(long nanos, long id) implements Comparable<WaitEnd> {
+        @Override
+        public int compareTo(WaitEnd other) {
+            return nanos == other.nanos ? Long.compare(id, other.id) : Long.signum(nanos - other.nanos);
+        }
+    }
 
     /**
      * @param bound the most unanswered calls; a tenth of them is reserved for operations that do
-     *     not acquire
+     *     not acquire. Cancels are counted apart: each wait may need one, all at the same time.
      */
     Calls(int bound) {
         this.bound = bound;
@@ -37,8 +52,11 @@ final class Calls {
      * @throws OperationFailure {@code too_many} if the limit is reached
      */
     long add(Request request) {
-        if (open.size() >= bound) {
-            throw tooMany("calls", open.size(), bound);
+        if (request.cancels() && cancels >= bound) {
+            throw tooMany("calls of lock.cancel", cancels, bound);
+        }
+        if (!request.cancels() && open.size() - cancels >= bound) {
+            throw tooMany("calls", open.size() - cancels, bound);
         }
         if (request.acquires() && acquires >= boundOfAcquires) {
             throw tooMany("calls of lock.acquire", acquires, boundOfAcquires);
@@ -49,7 +67,10 @@ final class Calls {
     /** Adds one of the client's own requests, which the limit does not affect. */
     long addUnbounded(Request request) {
         open.put(++lastId, request);
+        byWaitEnd.put(new WaitEnd(request.waitEndNanos(), lastId), request);
+        window.add(lastId, request);
         acquires += request.acquires() ? 1 : 0;
+        cancels += request.cancels() ? 1 : 0;
         return lastId;
     }
 
@@ -61,7 +82,12 @@ final class Calls {
     /** Removes a call that has ended; empty if it was removed before. */
     Optional<Request> remove(long id) {
         Optional<Request> removed = Optional.ofNullable(open.remove(id));
-        acquires -= removed.filter(Request::acquires).isPresent() ? 1 : 0;
+        removed.ifPresent(request -> {
+            byWaitEnd.remove(new WaitEnd(request.waitEndNanos(), id));
+            window.remove(id);
+            acquires -= request.acquires() ? 1 : 0;
+            cancels -= request.cancels() ? 1 : 0;
+        });
         return removed;
     }
 
@@ -84,8 +110,46 @@ final class Calls {
                 .flatMap(call -> remove(call.getKey()));
     }
 
+    /** Removes and returns the calls for which the client gives up waiting. */
+    List<Request> removeOverAt(long nowNanos) {
+        List<Request> removed = new ArrayList<>();
+        while (!byWaitEnd.isEmpty() && byWaitEnd.firstEntry().getValue().isOverAt(nowNanos)) {
+            remove(byWaitEnd.firstKey().id()).ifPresent(removed::add);
+        }
+        return removed;
+    }
+
+    /** Whether the current member should have answered one of the calls by now. */
     boolean anyOverdueAt(long nowNanos) {
-        return open.values().stream().anyMatch(request -> request.isOverdueAt(nowNanos));
+        return byWaitEnd.entrySet().stream()
+                .takeWhile(call -> call.getValue().isLateAt(nowNanos))
+                .anyMatch(call -> call.getValue().isOverdueAt(nowNanos)
+                        && !window.holdsBack(call.getKey().id()));
+    }
+
+    /** Puts all calls back into the backlog, for a new socket. */
+    void startOver() {
+        window.clear();
+        open.forEach(window::add);
+    }
+
+    /** The call to send now, with its id; see {@link SendWindow#takeNext}. */
+    Optional<Map.Entry<Long, Request>> takeNext() {
+        return window.takeNext().map(id -> Map.entry(id, Objects.requireNonNull(open.get(id))));
+    }
+
+    /** See {@link SendWindow#takePing}. */
+    boolean takePing() {
+        return window.takePing();
+    }
+
+    void pingAnswered() {
+        window.pingAnswered();
+    }
+
+    /** Whether the backlog still has calls that an earlier socket has carried. */
+    boolean holdsBackRetries() {
+        return window.oldest().map(open::get).filter(Request::isSent).isPresent();
     }
 
     /** A copy of all calls with their ids, in order. */

@@ -39,8 +39,9 @@ import java.util.function.Supplier;
  *
  * <p>The client renews its leases over the next socket. It also sends each unanswered call again
  * there, with the same {@code leaseId} and the rest of its wait. So a wait keeps its place in the
- * queue if the client reaches another member within about 4 s. If the <em>owner</em> of a lock
- * changes, the members deal with it; the client notices a slower answer at most.
+ * queue if it reaches another member within about 4 s; {@code limits.rate} decides how many waits
+ * do. If the <em>owner</em> of a lock changes, the members deal with it; the client notices a
+ * slower answer at most.
  *
  * <p><b>End.</b> The client ends with {@link #close}, when the verticle that made it is undeployed,
  * or when its Vert.x closes and all verticles have stopped.
@@ -96,7 +97,8 @@ public final class CarabinerClient {
         link.onEvent(json::heard);
         link.onReconnect(json::reconnected);
         OwnContext context = new OwnContext(vertx, link.context(), owner);
-        CarabinerClient client = new CarabinerClient(link, new LinkedLocks(context, json, options.holder()));
+        CarabinerClient client =
+                new CarabinerClient(link, new LinkedLocks(context, json, DefaultHolder.orNamedIn(options)));
         // Verticles may work under the locks of a client that belongs to Vert.x until they have stopped.
         Closeable closing = owner.deploymentID() == null
                 ? done -> Verticles.afterAllHaveStopped(vertx, client::close).onComplete(done)

@@ -19,16 +19,18 @@ import java.util.regex.Pattern;
  *     to several: a client with one address has nowhere to go when that member leaves.
  * @param credential sent as {@code Authorization: Bearer} with each handshake
  * @param holder text that shows people who holds a lock, used where
- *     {@link dev.carabiner.LockOptions#holder} is empty; at most 256 characters
+ *     {@link dev.carabiner.LockOptions#holder} is empty; at most 256 characters. If this is empty
+ *     too, as by default, the client sends {@code HOST:PID}.
  * @param connecting how long {@link CarabinerClient#connect} keeps trying before it fails; at least
  *     1 ms, default 10 s
  * @param silence how long a member may be silent before the client leaves it for the next one;
  *     500 ms to 1 min, default 5 s. The client sends a ping after two fifths of this time. A wait
  *     keeps its place in the queue if the client repeats it at another member within 4 s, so a
  *     longer silence costs places.
- * @param inFlight how many calls may be unanswered at once, including waits; 10 to 950, default
- *     900. A tenth is reserved for operations other than {@code lock.acquire}, so that waits never
- *     block renewals and releases.
+ * @param inFlight how many calls may be unanswered at once, including waits; 10 to 20,000, default
+ *     20,000. A tenth is reserved for operations other than {@code lock.acquire}, so that waits
+ *     never block renewals and releases. Calls of {@code lock.cancel} have the same limit to
+ *     themselves.
  * @param frame the longest request in bytes; at least 1024, default 64 KiB, which is also the
  *     default limit of members ({@code limits.frame})
  * @param trust which certificates to accept from {@code wss} and {@code https} addresses, such as
@@ -53,11 +55,8 @@ public record ClientOptions(
     private static final Duration MIN_SILENCE = Duration.ofMillis(500);
     private static final Duration MAX_SILENCE = Duration.ofMinutes(1);
     private static final int LEAST_IN_FLIGHT = 10;
-    /**
-     * A member accepts up to 1000 unanswered requests on one socket; the rest is for the client's
-     * own requests.
-     */
-    private static final int MOST_IN_FLIGHT = 950;
+    /** A member accepts this many waits on one socket. */
+    private static final int MOST_IN_FLIGHT = 20_000;
 
     private static final int LEAST_FRAME = 1024;
     private static final Pattern TOKEN = Pattern.compile("[\\x21-\\x7e]+");
@@ -131,7 +130,7 @@ public record ClientOptions(
                 "",
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(5),
-                900,
+                MOST_IN_FLIGHT,
                 64 << 10,
                 Optional.empty(),
                 Optional.empty());

@@ -28,6 +28,9 @@ final class Request {
 
     private static final Set<String> KNOWN =
             Arrays.stream(Op.values()).map(Op::label).collect(Collectors.toUnmodifiableSet());
+    /** 100 years fit into a long of nanoseconds, with room to compare. */
+    private static final long FOR_EVER_MILLIS = Duration.ofDays(36_500).toMillis();
+
     private static final String WAIT = "wait";
     private static final String WAITED = "waited";
 
@@ -92,6 +95,15 @@ final class Request {
         return op.equals(Op.LOCK_ACQUIRE.label());
     }
 
+    boolean cancels() {
+        return op.equals(Op.LOCK_CANCEL.label());
+    }
+
+    /** Whether this call keeps or ends a lease, and so must not queue behind other calls. */
+    boolean isUrgent() {
+        return op.equals(Op.LOCK_RENEW.label()) || op.equals(Op.LOCK_RELEASE.label());
+    }
+
     /** The length of the last message in characters; 0 before the first. */
     int length() {
         return length;
@@ -140,20 +152,26 @@ final class Request {
 
     /** Whether the member to which it was sent last should have answered by now. */
     boolean isOverdueAt(long nowNanos) {
-        // The wait counts from the call, so the rest of it that was sent ends at the same time.
         return sentNanos.isPresent()
                 && isRepeatable()
                 && nowNanos - sentNanos.get() > SILENCE_TIMEOUT.toNanos()
-                && nowNanos - calledNanos > waitNanos() + SILENCE_TIMEOUT.toNanos();
+                && isLateAt(nowNanos);
+    }
+
+    /** Whether the wait ended so long ago that this call may be overdue. */
+    boolean isLateAt(long nowNanos) {
+        // The wait counts from the call, so the rest of it that was sent ends at the same time.
+        return nowNanos - waitEndNanos() > SILENCE_TIMEOUT.toNanos();
     }
 
     /** Whether the client gives up waiting for an answer. */
     boolean isOverAt(long nowNanos) {
-        return nowNanos - calledNanos > waitNanos() + ANSWER_TIMEOUT.toNanos();
+        return nowNanos - waitEndNanos() > ANSWER_TIMEOUT.toNanos();
     }
 
-    private long waitNanos() {
-        return Duration.ofMillis(waitMillis).toNanos();
+    /** When the wait ends; for a call that does not wait, when it was made. */
+    long waitEndNanos() {
+        return calledNanos + Math.min(waitMillis, FOR_EVER_MILLIS) * 1_000_000;
     }
 
     void succeed(JsonObject result) {

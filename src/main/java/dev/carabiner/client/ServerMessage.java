@@ -13,6 +13,12 @@ import org.jspecify.annotations.Nullable;
 sealed interface ServerMessage {
     <R> R match(Cases<R> cases);
 
+    /** Whether this is the result or the failure of the request with this id. */
+    default boolean answers(long id) {
+        return (this instanceof Result result && result.id() == id)
+                || (this instanceof Failure failure && failure.id().equals(Optional.of(id)));
+    }
+
     /** Handles each kind of message. */
     interface Cases<R> {
         R result(Result message);

@@ -5,6 +5,7 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.Registration;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.protocol.RequestFrame;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Context;
@@ -15,6 +16,7 @@ import io.vertx.core.json.EncodeException;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
@@ -28,6 +30,11 @@ import java.util.random.RandomGenerator;
 final class SocketLink {
     private static final System.Logger LOG = System.getLogger(SocketLink.class.getName());
     private static final long TICK_INTERVAL_MILLIS = 200;
+    /** The id of the ping of {@link SendWindow}. The ids of calls begin at 1. */
+    private static final long PING_ID = 0;
+
+    private static final String PING =
+            new JsonObject().put("id", PING_ID).put("op", RequestFrame.PING).encode();
 
     private final Vertx vertx;
     private final Context context;
@@ -195,29 +202,66 @@ final class SocketLink {
             request.fail(over.get());
             return;
         }
+        long id;
         try {
-            send(bounded ? calls.add(request) : calls.addUnbounded(request), request);
+            id = bounded ? calls.add(request) : calls.addUnbounded(request);
         } catch (OperationFailure refused) {
             request.fail(refused);
+            return;
+        }
+        if (isUp()) {
+            sendBacklog();
+        } else {
+            // A call that can never be sent fails now, and not when there is a socket.
+            Optional<String> unused = messageOrRefuse(id, request, System.nanoTime());
+        }
+    }
+
+    private boolean isUp() {
+        return connection.filter(Connection::isUp).isPresent();
+    }
+
+    /** Sends as many calls as the window has room for. */
+    private void sendBacklog() {
+        // A refused caller may run at once, and a write may end the socket.
+        while (isUp()) {
+            Optional<Map.Entry<Long, Request>> next = calls.takeNext();
+            if (next.isEmpty()) {
+                break;
+            }
+            send(next.get().getKey(), next.get().getValue());
+        }
+        if (isUp() && calls.takePing()) {
+            connection.ifPresent(open -> open.send(PING));
+        }
+        if (!calls.holdsBackRetries()) {
+            connection.ifPresent(Connection::retriesSent);
         }
     }
 
     private void send(long id, Request request) {
         long now = System.nanoTime();
+        messageOrRefuse(id, request, now).ifPresent(message -> {
+            request.sent(now);
+            connection.ifPresent(open -> open.send(message));
+        });
+    }
+
+    /** The message of a call; empty if it has none that a member would take, and has failed. */
+    private Optional<String> messageOrRefuse(long id, Request request, long nowNanos) {
         String message;
         try {
-            message = request.message(id, now);
+            message = request.message(id, nowNanos);
         } catch (EncodeException noJson) {
             // Handled here: if the exception went on, the calls behind this one would not be sent.
             calls.remove(id).ifPresent(call -> call.fail(BadRequests.because("args", "not JSON", "JSON values")));
-            return;
+            return Optional.empty();
         }
         if (isTooLong(message)) {
             calls.remove(id).ifPresent(this::refuseAsTooLong);
-        } else if (connection.filter(Connection::isUp).isPresent()) {
-            request.sent(now);
-            connection.ifPresent(open -> open.send(message));
+            return Optional.empty();
         }
+        return Optional.of(message);
     }
 
     private boolean isTooLong(String message) {
@@ -238,8 +282,8 @@ final class SocketLink {
         @Override
         public void up() {
             member = connection.flatMap(Connection::member);
-            calls.all().forEach(call -> send(call.getKey(), call.getValue()));
-            connection.ifPresent(Connection::retriesSent);
+            calls.startOver();
+            sendBacklog();
             watcher.startAgain();
             if (!opened.tryComplete()) {
                 reconnectListeners.forEach(Runnable::run);
@@ -266,8 +310,13 @@ final class SocketLink {
 
         @Override
         public void heard(ServerMessage message) {
-            boolean unavailable = message.match(this);
-            connection.ifPresent(current -> current.answered(unavailable));
+            if (message.answers(PING_ID)) {
+                calls.pingAnswered(); // A member answers it even if it can do nothing else.
+            } else {
+                boolean unavailable = message.match(this);
+                connection.ifPresent(current -> current.answered(unavailable));
+            }
+            sendBacklog();
         }
 
         @Override
@@ -296,7 +345,7 @@ final class SocketLink {
                 current.leave("it is not responding");
             }
         });
-        for (Request call : calls.removeIf(open -> open.isOverAt(nowNanos))) {
+        for (Request call : calls.removeOverAt(nowNanos)) {
             call.fail(unavailable("no member responded in time" + lastCloseReason()));
             call.undoing().ifPresent(this::undo);
         }

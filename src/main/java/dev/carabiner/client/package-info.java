@@ -6,8 +6,8 @@
  *
  * <p>Entry class: {@link CarabinerClient}. {@link SocketLink} keeps the calls,
  * {@link Connection} the current socket, {@link AddressRotation} the order in which the client
- * tries the members, and {@link Watcher} the watched topics. One event-loop context owns all
- * state; it belongs to no verticle.
+ * tries the members, {@link SendWindow} the order and pace of sending, and {@link Watcher} the
+ * watched topics. One event-loop context owns all state; it belongs to no verticle.
  *
  * <p>Invariants:
  *
@@ -18,6 +18,9 @@
  *       service grants nothing twice. It does not repeat what must not happen twice:
  *       {@code lock.break} without a {@code leaseId} or {@code tokens}, {@code members.drain},
  *       and {@code cluster.beginAnew}.
+ *   <li>A renewal or a release queues behind at most {@value SendWindow#SIZE} calls of other kinds.
+ *   <li>TLS and the header {@code Host} use the name in an address, whichever IP address is dialed.
+ *   <li>A discovered member is never less safe to talk to than the addresses that the user gave.
  *   <li>An answer counts only if it comes over the current socket.
  *   <li>{@code waited} in a grant counts from the call, over all sockets. A holder that adds it to
  *       the time of sending never believes in a lease for too long.

@@ -47,6 +47,40 @@ final class CallsTest {
     }
 
     @Test
+    void add_ofACancelForEachWait_findsRoomAndLeavesRoomForARelease() {
+        fill("lock.acquire", 9);
+        fill("lock.cancel", 10);
+        fill("lock.release", 1);
+
+        assertThatThrownBy(() -> calls.add(request("lock.cancel")))
+                .hasMessage("calls of lock.cancel: 11 in flight (expected: at most 10)");
+    }
+
+    @Test
+    void removeOverAt_takesOnlyThoseWhoseWaitEndedLongAgo() {
+        Request endless = new Request("lock.acquire", JsonObject.of("wait", Long.MAX_VALUE), 0, Request.UNHEARD);
+        Request brief = request("lock.get");
+        assertThat(List.of(calls.add(endless), calls.add(brief))).containsExactly(1L, 2L);
+
+        assertThat(calls.removeOverAt(Request.ANSWER_TIMEOUT.toNanos())).isEmpty();
+        assertThat(calls.removeOverAt(Request.ANSWER_TIMEOUT.toNanos() + 1)).containsExactly(brief);
+    }
+
+    @Test
+    void anyOverdueAt_blamesNoMemberForACallThatOnlyAnEarlierOneGot() {
+        long late = Request.SILENCE_TIMEOUT.toNanos() + 1;
+        fill("lock.get", 1);
+        calls.takeNext().orElseThrow().getValue().sent(0);
+        assertThat(calls.anyOverdueAt(late)).isTrue();
+        assertThat(calls.holdsBackRetries()).isFalse();
+
+        calls.startOver();
+
+        assertThat(calls.anyOverdueAt(late)).isFalse();
+        assertThat(calls.holdsBackRetries()).isTrue();
+    }
+
+    @Test
     void remove_makesRoom_andHappensOnce() {
         fill("lock.acquire", 9);
 

@@ -35,15 +35,16 @@ final class ClientOptionsTest {
         assertThatThrownBy(() -> OPTIONS.withSilence(Duration.ofMillis(499)))
                 .hasMessage("silence: PT0.499S (expected: PT0.5S to PT1M)");
         assertThatThrownBy(() -> OPTIONS.withSilence(Duration.ofSeconds(61))).hasMessageContaining("silence: PT1M1S");
-        assertThatThrownBy(() -> OPTIONS.withInFlight(9)).hasMessage("inFlight: 9 (expected: 10 to 950)");
-        assertThatThrownBy(() -> OPTIONS.withInFlight(951)).hasMessageContaining("inFlight: 951");
+        assertThatThrownBy(() -> OPTIONS.withInFlight(9)).hasMessage("inFlight: 9 (expected: 10 to 20000)");
+        assertThatThrownBy(() -> OPTIONS.withInFlight(20_001)).hasMessageContaining("inFlight: 20001");
         assertThatThrownBy(() -> OPTIONS.withFrame(1023)).hasMessageContaining("frame: 1023");
         assertThatThrownBy(() -> OPTIONS.connectingFor(Duration.ZERO)).hasMessageContaining("connecting: PT0S");
     }
 
     @Test
     void withers_changeOneThingEach() {
-        ClientOptions all = OPTIONS.withCredential("t")
+        ClientOptions all = OPTIONS.discoveringMembers()
+                .withCredential("t")
                 .heldBy("me")
                 .connectingFor(Duration.ofSeconds(1))
                 .withSilence(Duration.ofSeconds(2))
@@ -57,5 +58,12 @@ final class ClientOptionsTest {
         assertThat(all.silence()).isEqualTo(Duration.ofSeconds(2));
         assertThat(all.inFlight()).isEqualTo(20);
         assertThat(all.frame()).isEqualTo(2048);
+        assertThat(all.discovering()).isTrue();
+    }
+
+    @Test
+    void of_byDefault_discoversNothingAndNamesNoHolder() {
+        assertThat(OPTIONS.discovering()).isFalse();
+        assertThat(OPTIONS.holder()).isEmpty();
     }
 }

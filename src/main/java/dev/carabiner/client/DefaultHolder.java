@@ -1,0 +1,66 @@
+package dev.carabiner.client;
+
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The holder name of a client whose user has set none: {@code HOST:PID}. Asks only the kernel and
+ * the environment, because {@link InetAddress#getLocalHost} waits for DNS.
+ */
+final class DefaultHolder {
+    /** Linux serves this file from memory. */
+    private static final Path KERNEL_HOST_NAME = Path.of("/proc/sys/kernel/hostname");
+    /** The longest holder name that members accept. */
+    private static final int LENGTH_LIMIT = 256;
+
+    private DefaultHolder() {}
+
+    /** The holder name that a client with these options sends. */
+    static String orNamedIn(ClientOptions options) {
+        return options.holder().isEmpty()
+                ? of(KERNEL_HOST_NAME, System.getenv(), ProcessHandle.current().pid())
+                : options.holder();
+    }
+
+    static String of(Path hostNameFile, Map<String, String> environment, long pid) {
+        String host = Stream.of(
+                        read(hostNameFile),
+                        environment.getOrDefault("COMPUTERNAME", ""),
+                        environment.getOrDefault("HOSTNAME", ""))
+                .map(name -> name.replaceAll("[^\\x21-\\x7e]", ""))
+                .filter(name -> !name.isEmpty())
+                .findFirst()
+                .or(DefaultHolder::ipAddress)
+                .orElse("localhost");
+        String suffix = ":" + pid;
+        return host.substring(0, Math.min(host.length(), LENGTH_LIMIT - suffix.length())) + suffix;
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException notLinux) {
+            return "";
+        }
+    }
+
+    private static Optional<String> ipAddress() {
+        try {
+            return NetworkInterface.networkInterfaces()
+                    .flatMap(NetworkInterface::inetAddresses)
+                    .filter(ip -> ip instanceof Inet4Address && !ip.isLoopbackAddress() && !ip.isLinkLocalAddress())
+                    .map(InetAddress::getHostAddress)
+                    .findFirst();
+        } catch (SocketException noNetwork) {
+            return Optional.empty();
+        }
+    }
+}
