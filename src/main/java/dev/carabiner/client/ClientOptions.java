@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
  * @param connecting how long {@link CarabinerClient#connect} keeps trying before it fails; at least
  *     1 ms, default 10 s
  * @param silence how long a member may be silent before the client leaves it for the next one;
- *     500 ms to 1 min, default 5 s. The client sends a ping after two fifths of this time. A wait
+ *     500 ms to 1 min, default 3 s. The client sends a ping after two fifths of this time. A wait
  *     keeps its place in the queue if the client repeats it at another member within 4 s, so a
  *     longer silence costs places.
  * @param inFlight how many calls may be unanswered at once, including waits; 10 to 20,000, default
@@ -129,7 +129,7 @@ public record ClientOptions(
                 Optional.empty(),
                 "",
                 Duration.ofSeconds(10),
-                Duration.ofSeconds(5),
+                Duration.ofSeconds(3),
                 MOST_IN_FLIGHT,
                 64 << 10,
                 Optional.empty(),

@@ -3,6 +3,8 @@ package dev.carabiner.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.carabiner.internal.lock.coordinator.WaitReclaimer;
+import dev.carabiner.internal.lock.rules.LockLimits;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -65,5 +67,12 @@ final class ClientOptionsTest {
     void of_byDefault_discoversNothingAndNamesNoHolder() {
         assertThat(OPTIONS.discovering()).isFalse();
         assertThat(OPTIONS.holder()).isEmpty();
+    }
+
+    @Test
+    void silence_byDefault_leavesTimeToRetryAWaitBeforeItLosesItsPlace() {
+        Duration placeKept = LockLimits.RECLAIM_TIMEOUT.minus(WaitReclaimer.RECLAIM_INTERVAL);
+
+        assertThat(OPTIONS.silence()).isLessThanOrEqualTo(placeKept.minusSeconds(1));
     }
 }
