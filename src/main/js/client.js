@@ -399,7 +399,8 @@ class Link {
     this.#socket = socket;
     socket.onmessage = ({ data }) => this.#hear(socket, data);
     socket.onclose = ({ code, reason }) => this.#closed(socket, code, reason);
-    socket.onerror = () => {}; // A close follows, which says as much.
+    // Node 22 fires no close after a failed connect. Where one follows, it comes first, and its code counts.
+    socket.onerror = () => this.#alarms.after(0, () => this.#closed(socket, 1006, 'the connection failed'));
     this.#limitWelcome();
   }
 

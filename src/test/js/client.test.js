@@ -712,3 +712,29 @@ test('a page that is left loses the leases that end with its socket', async cont
 
   assert.deepEqual([lease.held(), kept.held()], [false, true]);
 });
+
+test('addresses that fail with an error and no close are skipped at once, and a short lease survives', async () => {
+  members.welcome = { ...members.welcome, members: ['http://b:8080', 'http://c:8080', 'http://d:8080'] };
+  members.ttl = 5_000;
+  await connected();
+  const lease = await client.locks.acquire('a', { ttl: 5_000 });
+  members.dead = ['a', 'b', 'c'];
+  members.socket.end(1006);
+  await time.pass(400);
+  assert.equal(client.url, 'ws://d:8080/v1/ws');
+  await time.pass(10_000);
+
+  assert.equal(lease.held(), true);
+});
+
+test('a close that follows an error counts once, and with its code', async () => {
+  await connected({}, ['http://a:8080', 'http://b:8080']);
+  const reasons = [];
+  client.onState(({ error }) => error && reasons.push(error.message));
+  members.socket.onerror({});
+  members.socket.end(1013);
+  await time.pass(1_000);
+
+  assert.equal(members.sockets.length, 2);
+  assert.match(reasons.join(), /^[^,]+code 1013$/);
+});

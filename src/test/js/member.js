@@ -81,6 +81,8 @@ export class Members {
   authenticated = true;
   welcome = WELCOME;
   accepts = true;
+  /** The hosts that refuse connections as Node 22 reports it: with `error`, and no `close`. */
+  dead = [];
 
   /** The class to give to the client. */
   get WebSocket() {
@@ -92,7 +94,11 @@ export class Members {
         this.url = url;
         this.protocols = protocols;
         members.sockets.push(this);
-        queueMicrotask(() => (members.accepts ? this.#open() : this.end(1006)));
+        if (members.dead.includes(new URL(url).hostname)) {
+          queueMicrotask(() => this.onerror?.({}));
+        } else {
+          queueMicrotask(() => (members.accepts ? this.#open() : this.end(1006)));
+        }
       }
 
       #open() {
