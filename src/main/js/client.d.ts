@@ -8,7 +8,7 @@ export interface ClientOptions {
    * client ends.
    */
   credential?: string | ((why: { refused: CarabinerError | null }) => string | Promise<string>);
-  /** Shown to people as the holder of this client's locks; at most 256 characters. */
+  /** Shown to people as the holder of this client's locks; at most 256 characters. Default in Node: `HOST:PID`. */
   holder?: string;
   /** Whether to use further members that a member names. Default: true. */
   discover?: boolean;

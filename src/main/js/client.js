@@ -39,6 +39,8 @@ const CLOSE_TIMEOUT = 3_000;
 /** The close code of a socket whose client goes on over another one. */
 const MOVED = 4000;
 const UNANSWERED_LIMIT = 10_000;
+/** Leaves room for the process id in the 256 characters of a holder. */
+const HOST_LIMIT = 240;
 /** How often the client looks at the clock while it has a lease: its timers stand still while the machine sleeps. */
 const SLEEP_CHECK_INTERVAL = 100;
 
@@ -194,6 +196,21 @@ class Backoff {
 /** A new lease id. `crypto.randomUUID` is missing on pages without TLS. */
 function newLeaseId() {
   return Array.from(crypto.getRandomValues(new Uint8Array(16)), byte => byte.toString(16).padStart(2, '0')).join('');
+}
+
+/**
+ * Names this process for people who inspect a lock.
+ *
+ * @returns {string | undefined} `HOST:PID` in Node, and nothing in a browser
+ */
+function defaultHolder() {
+  const { process } = globalThis;
+  if (!process?.versions?.node) {
+    return undefined;
+  }
+  // Not an import, which browsers and bundlers would try to resolve. Node has this function since 20.16 and 22.3.
+  const host = process.getBuiltinModule?.('node:os').hostname() ?? 'unknown';
+  return `${host.slice(0, HOST_LIMIT)}:${process.pid}`;
 }
 
 /** The WebSocket URL of a member, from that of its gateway. */
@@ -1376,7 +1393,7 @@ export class Client {
       acquisitions: new Set(),
       endings: new Set(),
       longestWait: 3_600_000,
-      defaults: options.holder === undefined ? {} : { holder: options.holder },
+      defaults: { holder: options.holder === undefined ? defaultHolder() : options.holder },
       closing: false,
       closed: false,
     };

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { hostname } from 'node:os';
 import { afterEach, beforeEach, test } from 'node:test';
 import { connect } from '../../main/js/client.js';
 import { Members, settle, time } from './member.js';
@@ -737,4 +738,26 @@ test('a close that follows an error counts once, and with its code', async () =>
 
   assert.equal(members.sockets.length, 2);
   assert.match(reasons.join(), /^[^,]+code 1013$/);
+});
+
+test('in Node, the holder is host and process id unless the user names one', async () => {
+  await connected();
+  await client.locks.acquire('a');
+  await client.locks.acquire('b', { holder: '' });
+
+  const host = process.getBuiltinModule ? hostname() : 'unknown';
+  assert.deepEqual(members.asked('lock.acquire').map(({ args }) => args.holder), [`${host}:${process.pid}`, '']);
+});
+
+test('in a browser, there is no holder unless the user names one', async () => {
+  const node = globalThis.process;
+  globalThis.process = undefined;
+  try {
+    client = connect('http://a:8080', { WebSocket: members.WebSocket });
+  } finally {
+    globalThis.process = node;
+  }
+  await client.locks.acquire('a');
+
+  assert.equal('holder' in members.asked('lock.acquire')[0].args, false);
 });
