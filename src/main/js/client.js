@@ -38,7 +38,8 @@ const RELEASE_TIMEOUT = 2_000;
 const CLOSE_TIMEOUT = 3_000;
 /** The close code of a socket whose client goes on over another one. */
 const MOVED = 4000;
-const UNANSWERED_LIMIT = 10_000;
+/** How many requests may be in flight, waits included. */
+const UNANSWERED_LIMIT = 20_000;
 /** Leaves room for the process id in the 256 characters of a holder. */
 const HOST_LIMIT = 240;
 /** How often the client looks at the clock while it has a lease: its timers stand still while the machine sleeps. */
@@ -52,6 +53,9 @@ const MARGIN = 20;
 /** Operations that may be sent again although a member may have carried them out. */
 const REPEATABLE = new Set(['lock.acquire', 'lock.renew', 'lock.release', 'lock.cancel', 'lock.get', 'lock.list',
   'lock.check', 'ring.get', 'ring.owner', 'ring.diff', 'members.list', 'cluster.get', 'watch.start', 'watch.stop']);
+
+/** Operations that get as much room again, so that waits never keep a lease from being renewed or ended. */
+const UPKEEP = new Set(['lock.renew', 'lock.release', 'lock.cancel']);
 
 /**
  * The failure of a request: what a member has answered, or `unavailable` if none has. If the client has sent the
@@ -358,8 +362,9 @@ class Link {
         reject(this.#ended);
         return;
       }
-      if (this.#calls.size >= UNANSWERED_LIMIT) {
-        reject(new CarabinerError('too_many', `${this.#calls.size} requests are unanswered`));
+      const limit = UPKEEP.has(op) ? 2 * UNANSWERED_LIMIT : UNANSWERED_LIMIT;
+      if (this.#calls.size >= limit) {
+        reject(new CarabinerError('too_many', `${op}: ${this.#calls.size} requests in flight (expected: under ${limit})`));
         return;
       }
       const wait = op === 'lock.acquire' ? args.wait ?? 0 : 0;

@@ -761,3 +761,20 @@ test('in a browser, there is no holder unless the user names one', async () => {
 
   assert.equal('holder' in members.asked('lock.acquire')[0].args, false);
 });
+
+test('20,000 waits fit, a wait beyond the bound is refused, and leases are still renewed and released', async () => {
+  await connected();
+  const lease = await client.locks.acquire('a');
+  const { socket } = members;
+  let sent = 0;
+  socket.send = () => sent++;
+  for (let number = 0; number < 20_000; number++) {
+    client.call('lock.acquire', { lock: 'a', leaseId: `${number}`, wait: 60_000 }).catch(() => {});
+  }
+  delete socket.send;
+
+  assert.equal(sent, 20_000);
+  await assert.rejects(client.locks.acquire('b'), { code: 'too_many' });
+  await lease.renew();
+  await lease.release();
+});
