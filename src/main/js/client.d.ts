@@ -74,7 +74,10 @@ export interface Locks {
   request<T>(name: string, callback: (lease: Lease) => T | Promise<T>): Promise<T>;
   request<T>(name: string, options: LockOptions & { ifAvailable: true }, callback: (lease: Lease | null) => T | Promise<T>): Promise<T>;
   request<T>(name: string, options: LockOptions, callback: (lease: Lease) => T | Promise<T>): Promise<T>;
-  /** Acquires a lock that the caller will release. */
+  /**
+   * Acquires a lock that the caller will release. To give up, use the option `wait` or `signal`. If you only stop
+   * awaiting the promise, as `Promise.race` with a timer does, the lock is still granted, and renewed until `close`.
+   */
   acquire(name: string, options: LockOptions & { ifAvailable: true }): Promise<Lease | null>;
   acquire(name: string, options?: LockOptions): Promise<Lease>;
   /** A lock that as many clients can hold at once as it has permits. */

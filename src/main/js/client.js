@@ -370,9 +370,6 @@ class Link {
       const wait = op === 'lock.acquire' ? args.wait ?? 0 : 0;
       // A copy, because repeats must be the same. What cannot be written as JSON fails here, and not later.
       const copy = JSON.parse(JSON.stringify(args));
-      if (op === 'lock.acquire') {
-        copy.leaseId ??= newLeaseId(); // Without one, a repeat would take another lease.
-      }
       const call = { op, args: copy, wait, resolve, reject, at: this.#clock.now(), sentAt: null };
       const id = this.#nextId++;
       this.#calls.set(id, call);
@@ -1216,7 +1213,7 @@ class Locks {
 
   /**
    * Acquires a lock that the caller will release. Resolves with the lease, or with null if
-   * `ifAvailable` is set and the lock is not free.
+   * `ifAvailable` is set and the lock is not free. Only `wait`, `signal` and `close` end the wait.
    */
   async acquire(name, options = {}) {
     const unknown = Object.keys(options).find(key => !OPTIONS.includes(key));
@@ -1430,8 +1427,20 @@ export class Client {
   }
 
   /** Calls any operation of a member, such as `lock.get` or `members.list`. */
-  call(op, args = {}) {
-    return this.#link.call(op, args);
+  async call(op, args = {}) {
+    if (op !== 'lock.acquire' || (args.leaseId ?? null) !== null) {
+      return this.#link.call(op, args);
+    }
+    const lease = { lock: args.lock, leaseId: newLeaseId() }; // Without an id, a repeat would take another lease.
+    try {
+      return await this.#link.call(op, { ...args, ...lease });
+    } catch (failure) {
+      if (failure.code === 'unavailable' || failure.code === 'internal') {
+        // The lock may have been granted, and the caller has no id with which to cancel it [L4].
+        void new Ending(this.#context, 'lock.cancel', lease, args.ttl ?? 30_000);
+      }
+      throw failure;
+    }
   }
 
   election(name) {

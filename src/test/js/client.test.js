@@ -778,3 +778,20 @@ test('20,000 waits fit, a wait beyond the bound is refused, and leases are still
   await lease.renew();
   await lease.release();
 });
+
+test('a plain call of lock.acquire is cancelled if its outcome is unknown and only the client has its id', async () => {
+  await connected();
+  members.on['lock.acquire'] = ({ lock }) => {
+    if (lock !== 'silent') {
+      throw lock === 'taken' ? 'held' : 'unavailable';
+    }
+  };
+  const calls = [{ lock: 'refused' }, { lock: 'silent' }, { lock: 'taken' }, { lock: 'own', leaseId: 'mine' }]
+    .map(args => watched(client.call('lock.acquire', args)));
+  await time.pass(11_000);
+
+  assert.deepEqual(calls.map(({ failure }) => failure.code), ['unavailable', 'unavailable', 'held', 'unavailable']);
+  assert.deepEqual(
+    members.asked('lock.cancel').map(({ args }) => args),
+    members.asked('lock.acquire').slice(0, 2).map(({ args }) => args));
+});
