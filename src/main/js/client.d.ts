@@ -146,8 +146,10 @@ export class Client {
   /** Tells the listener of each change of `state`. Returns a function that ends this. */
   onState(listener: (change: { state: State; error: CarabinerError | null }) => void): () => void;
   /**
-   * Gives up all waits, releases all leases, and closes the socket. Aborts the signals of the leases, because
-   * work under them may go on. Takes 3 s at most, and never fails.
+   * Gives up all waits, and lets the callbacks of `request` and `campaign` finish for up to 10 s, with their leases
+   * renewed. A leader's signal aborts at once. Then aborts the signals of the remaining leases, and releases them;
+   * a lease whose callback still runs a second later is left to expire. Takes 14 s at most, 3 s if no callback runs,
+   * and never fails. A callback that awaits `close` waits 11 s for itself: call it there without `await`.
    */
   close(): Promise<void>;
 }

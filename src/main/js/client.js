@@ -34,6 +34,9 @@ const ACQUIRE_TIMEOUT = 2_000;
 const OVERLAP = 1_000;
 /** How long a request waits for the members to confirm that it has released its lock, or has given up. */
 const RELEASE_TIMEOUT = 2_000;
+/** How long closing waits for work under locks, and how long after it has aborted the signals of that work. */
+const WORK_TIMEOUT = 10_000;
+const ABORT_TIMEOUT = 1_000;
 /** How long closing waits for the members to confirm the end of all leases. */
 const CLOSE_TIMEOUT = 3_000;
 /** The close code of a socket whose client goes on over another one. */
@@ -719,8 +722,9 @@ class Link {
     }
   }
 
-  close() {
-    this.#finish(unavailable('this client is closed'), 1000);
+  /** @param {number} code the close code of the socket */
+  close(code) {
+    this.#finish(unavailable('this client is closed'), code);
   }
 
   /** @param code 1000 lets the member release the leases at once. Otherwise their holders still count on them */
@@ -866,7 +870,12 @@ export class Lease {
 
   /** Whether the lease is held now. Ask this before each step that must not overlap with another holder's. */
   held() {
-    if (this.#state === 'held' && this.remaining() === 0) {
+    return this.#lives() && !this.signal.aborted;
+  }
+
+  /** @returns {boolean} whether the members still hold the lease, even if its holder was told to stop */
+  #lives() {
+    if (this.#state === 'held' && this.#context.clock.now() >= this.#until) {
       this.lose('expired');
     }
     return this.#state === 'held';
@@ -874,13 +883,21 @@ export class Lease {
 
   /** How many milliseconds the lease lasts if it is not renewed. */
   remaining() {
-    return this.#state === 'held' ? Math.max(0, this.#until - this.#context.clock.now()) : 0;
+    return this.#state === 'held' && !this.signal.aborted ? Math.max(0, this.#until - this.#context.clock.now()) : 0;
   }
 
   /** Renews the lease now. Rejects with `lost` if it is not held any more. */
   async renew() {
+    await this.#renew();
     if (!this.held()) {
       throw this.#lost();
+    }
+  }
+
+  /** @returns {Promise<void>} rejects only if the renewal has failed and the lease still lives */
+  async #renew() {
+    if (!this.#lives()) {
+      return;
     }
     const sentAt = this.#context.clock.now();
     try {
@@ -894,12 +911,9 @@ export class Lease {
     } catch (failure) {
       if (failure.code === 'lost') {
         this.lose('gone');
-      } else if (this.held()) {
+      } else if (this.#lives()) {
         throw failure;
       }
-    }
-    if (!this.held()) {
-      throw this.#lost();
     }
   }
 
@@ -942,12 +956,12 @@ export class Lease {
   #renewAgain() {
     const now = this.#context.clock.now();
     this.#renewAt(now + Math.min(Math.max(this.#ttl / 6, 20), 3_000)); // The answer may be lost on its way.
-    this.renew().catch(() => this.#renewAt(now + Math.min(Math.max(this.#ttl / 20, 10), 500)));
+    this.#renew().catch(() => this.#renewAt(now + Math.min(Math.max(this.#ttl / 20, 10), 500)));
   }
 
   #watchClock() {
-    if (this.held()) {
-      this.#cancelExpiry = this.#context.alarms.after(this.remaining(), () => this.#watchClock());
+    if (this.#lives()) {
+      this.#cancelExpiry = this.#context.alarms.after(this.#until - this.#context.clock.now(), () => this.#watchClock());
     }
   }
 
@@ -955,8 +969,20 @@ export class Lease {
   lose(reason) {
     if (this.#state === 'held') {
       this.#stop('lost');
-      this.#abort.abort(new CarabinerError('lost', `the lease of ${this.lock} was lost: ${reason}`, { reason }));
+      this.#tell(reason);
     }
+  }
+
+  /** Not for applications: tells the holder to stop because the client closes. Renewals go on while it stops. */
+  dismiss() {
+    if (this.#state === 'held') {
+      this.#tell('closed');
+    }
+  }
+
+  /** @param {string} reason */
+  #tell(reason) {
+    this.#abort.abort(new CarabinerError('lost', `the lease of ${this.lock} was lost: ${reason}`, { reason }));
   }
 
   /** Not for applications: requests go over another socket now. */
@@ -1191,15 +1217,23 @@ class Locks {
     if (lease === null) {
       return work(null);
     }
+    if (this.#context.closing) {
+      throw unavailable('this client is closed'); // Closing began right after the grant, and releases the lease.
+    }
+    let ended;
     let result;
+    let heldToTheEnd;
+    let failure;
+    this.#context.works.set(lease, new Promise(resolve => (ended = resolve)));
     try {
       result = await work(lease);
-    } catch (failure) {
-      await this.#released(lease); // The failure of the work matters more.
-      throw failure;
+    } finally {
+      heldToTheEnd = lease.held();
+      const released = this.#released(lease);
+      this.#context.works.delete(lease);
+      ended();
+      failure = await released; // A failure of the work matters more.
     }
-    const heldToTheEnd = lease.held();
-    const failure = await this.#released(lease);
     if (!heldToTheEnd || failure?.code === 'lost') {
       throw new CarabinerError('lost', `the lease of ${name} was lost before the work had ended`);
     }
@@ -1258,6 +1292,8 @@ class Locks {
   }
 }
 
+const ELECTIONS = 'election/';
+
 /** An election: the client that holds the lock `election/NAME` leads. */
 class Election {
   #client;
@@ -1265,7 +1301,7 @@ class Election {
 
   constructor(client, name) {
     this.#client = client;
-    this.#lock = `election/${name}`;
+    this.#lock = ELECTIONS + name;
   }
 
   /** Waits until this client leads, and runs the callback, which leads until it ends or `lease.signal` aborts. */
@@ -1391,6 +1427,8 @@ export class Client {
       clock,
       alarms: this.#alarms,
       leases: new Set(),
+      /** @type {Map<Lease, Promise<void>>} The leases under which a callback runs, each with the end of that work. */
+      works: new Map(),
       watchesForSleep: false,
       acquisitions: new Set(),
       endings: new Set(),
@@ -1462,29 +1500,55 @@ export class Client {
     return () => this.#listeners.delete(listener);
   }
 
-  /** Gives up all waits, releases all leases, and closes the socket. Takes 3 s at most, and never fails. */
+  /**
+   * Gives up all waits, lets work under locks end, releases the leases, and closes the socket. A lease whose work
+   * still runs is left to expire. Takes 14 s at most, 3 s without such work, and never fails.
+   */
   close() {
     this.#closing ??= this.#close();
     return this.#closing;
   }
 
   async #close() {
+    const { acquisitions, leases, works, endings } = this.#context;
     this.#context.closing = true;
-    this.#listenToPage('removeEventListener');
-    const ending = [...this.#context.leases].map(lease => {
-      lease.lose('closed'); // Work under it may still go on.
-      return lease.release().catch(() => {});
-    });
-    for (const acquisition of [...this.#context.acquisitions]) {
+    const waits = [...acquisitions].map(acquisition => {
       acquisition.giveUp(unavailable('this client is closed'));
-      ending.push(acquisition.outcome.catch(() => {}));
+      return acquisition.outcome.catch(() => {});
+    });
+    if (works.size > 0) {
+      await this.#awaitWork();
     }
-    ending.push(Promise.allSettled(this.#context.endings)); // Cancels are repeated until they are answered [L5].
+    for (const lease of [...leases]) {
+      lease.lose('closed'); // Work under it may still go on.
+      if (!works.has(lease)) {
+        lease.release().catch(() => {});
+      }
+    }
     if (this.welcome) { // Otherwise no member knows of this client.
-      await this.#alarms.limit(CLOSE_TIMEOUT, Promise.all(ending));
+      // Cancels and releases are repeated until they are answered [L5].
+      await this.#alarms.limit(CLOSE_TIMEOUT, Promise.allSettled([...waits, ...endings]));
     }
-    this.#link.close();
+    this.#listenToPage('removeEventListener');
+    // After any other code, the member would release the leases under the work that still runs.
+    this.#link.close(works.size > 0 ? MOVED : 1000);
     this.#alarms.finish();
+  }
+
+  /**
+   * Waits for the callbacks that run under locks. All leases are renewed meanwhile, because a callback may rely on
+   * any of them.
+   *
+   * @returns {Promise<void>}
+   */
+  async #awaitWork() {
+    const { leases, works } = this.#context;
+    const ended = Promise.all(works.values());
+    // A leader works until it is told to stop, so waiting for it first would only delay its successor.
+    [...works.keys()].filter(lease => lease.lock.startsWith(ELECTIONS)).forEach(lease => lease.dismiss());
+    await this.#alarms.limit(WORK_TIMEOUT, ended);
+    leases.forEach(lease => lease.dismiss());
+    await this.#alarms.limit(ABORT_TIMEOUT, ended);
   }
 
   #up(welcome) {

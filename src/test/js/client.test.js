@@ -795,3 +795,112 @@ test('a plain call of lock.acquire is cancelled if its outcome is unknown and on
     members.asked('lock.cancel').map(({ args }) => args),
     members.asked('lock.acquire').slice(0, 2).map(({ args }) => args));
 });
+
+/** Starts work under a lock. Returns its lease, what has become of the request, and a function that ends the work. */
+async function working(name, options = {}) {
+  const work = {};
+  work.outcome = watched(client.locks.request(name, options, lease => new Promise(end => Object.assign(work, { lease, end }))));
+  await settle();
+  return work;
+}
+
+test('close withdraws waits at once, and renews all leases until the work has ended', async () => {
+  await connected();
+  members.ttl = 1_000;
+  const work = await working('a', { ttl: 1_000 });
+  const plain = await client.locks.acquire('b', { ttl: 1_000 });
+  members.on['lock.acquire'] = () => undefined;
+  const wait = watched(client.locks.request('c', () => assert.fail('no work starts')));
+  const closed = watched(client.close());
+  await settle();
+  assert.equal(wait.failure.code, 'unavailable');
+  assert.equal(members.asked('lock.cancel').length, 1);
+  await time.pass(9_000);
+  assert.deepEqual([work.lease.held(), plain.held(), closed, members.asked('lock.release')], [true, true, {}, []]);
+  work.end('done');
+  await settle();
+
+  assert.deepEqual([work.outcome, closed], [{ value: 'done' }, { value: undefined }]);
+  assert.deepEqual(members.asked('lock.release').map(({ args }) => args.lock), ['a', 'b']);
+  assert.deepEqual([work.lease.signal.aborted, plain.signal.aborted], [false, true]);
+  assert.equal(members.socket.closedWith, 1000);
+  assert.equal(time.timers.size, 0);
+});
+
+test('close tells work that outlasts it, and leaves its lease to expire unless the work then ends', async () => {
+  await connected();
+  const deaf = await working('deaf');
+  const obedient = await working('obedient');
+  obedient.lease.signal.addEventListener('abort', () => setTimeout(obedient.end, 200));
+  const closed = watched(client.close());
+  await time.pass(9_990);
+  assert.equal(deaf.lease.signal.aborted, false);
+  await time.pass(20);
+  assert.equal(deaf.lease.signal.reason.details.reason, 'closed');
+  assert.deepEqual([deaf.lease.held(), deaf.lease.remaining(), members.asked('lock.release')], [false, 0, []]);
+  await time.pass(1_000);
+
+  assert.deepEqual(closed, { value: undefined });
+  assert.deepEqual(members.asked('lock.release').map(({ args }) => args.lock), ['obedient']);
+  assert.equal(members.socket.closedWith, 4000, 'any other code makes the member release the lease');
+  assert.equal(time.timers.size, 0);
+  deaf.end();
+  await settle();
+  assert.deepEqual([deaf.outcome.failure.code, obedient.outcome.failure.code], ['lost', 'lost']);
+});
+
+test('close that the work itself awaits ends, and releases nothing under that work', async () => {
+  await connected();
+  const outcome = watched(client.locks.request('a', () => client.close()));
+  await time.pass(11_100);
+
+  assert.equal(outcome.failure.code, 'lost');
+  assert.deepEqual([members.asked('lock.release'), members.socket.closedWith], [[], 4000]);
+});
+
+test('close that the work starts without awaiting it releases the lease after that work', async () => {
+  await connected();
+  const outcome = watched(client.locks.request('a', async () => {
+    void client.close();
+    await new Promise(resolve => setTimeout(resolve, 500));
+    return members.asked('lock.release').length;
+  }));
+  await time.pass(500);
+
+  assert.deepEqual([outcome, members.asked('lock.release').length, client.state], [{ value: 0 }, 1, 'closed']);
+});
+
+test('close tells a leader at once, and renews its lease until it has stepped down', async () => {
+  await connected();
+  members.ttl = 1_000;
+  let leads;
+  const outcome = watched(client.election('e').campaign({ ttl: 1_000 }, lease => {
+    leads = lease;
+    return new Promise(resolve => lease.signal.addEventListener('abort', () => setTimeout(resolve, 4_000)));
+  }));
+  await settle();
+  const closed = watched(client.close());
+  await time.pass(3_990);
+  assert.deepEqual([leads.signal.aborted, leads.held(), members.asked('lock.release')], [true, false, []]);
+  assert.ok(time.millis - members.asked('lock.renew').at(-1).at < 400);
+  await assert.rejects(leads.renew(), { code: 'lost' });
+  await time.pass(10);
+
+  assert.deepEqual([closed, outcome.failure.code], [{ value: undefined }, 'lost']);
+  assert.deepEqual([members.asked('lock.release').length, members.socket.closedWith], [1, 1000]);
+});
+
+test('no work starts under a lease that close has released, however soon after the grant it is called', async () => {
+  for (let ticks = 0; ticks < 12; ticks++) {
+    await connected();
+    let held = true;
+    watched(client.locks.request('a', lease => (held = lease.held())));
+    for (let tick = 0; tick < ticks; tick++) {
+      await null;
+    }
+    await client.close();
+    await settle();
+
+    assert.equal(held, true, `after ${ticks} microtasks`);
+  }
+});
