@@ -140,7 +140,8 @@ export class Client {
   /**
    * Watches topics: `members`, `ring`, `lock:NAME`, `locks:PREFIX`. The listener gets `watching` with the present
    * state, now and after each change of sockets, then the events, and `ended` with an error if a member refuses
-   * the topics. Returns a function that ends this.
+   * the topics. Events can be lost, so the client reads the state every 5 s, and sends `watching` again if it differs
+   * from what the listener was told. Returns a function that ends this.
    */
   watch(topics: string[], listener: (event: string, data: Record<string, any>) => void): () => void;
   /** Tells the listener of each change of `state`. Returns a function that ends this. */

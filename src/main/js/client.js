@@ -39,6 +39,8 @@ const WORK_TIMEOUT = 10_000;
 const ABORT_TIMEOUT = 1_000;
 /** How long closing waits for the members to confirm the end of all leases. */
 const CLOSE_TIMEOUT = 3_000;
+/** How often watched topics are read again, because events can be lost on an open socket [R5]. */
+const WATCH_INTERVAL = 5_000;
 /** The close code of a socket whose client goes on over another one. */
 const MOVED = 4000;
 /** How many requests may be in flight, waits included. */
@@ -1297,10 +1299,12 @@ const ELECTIONS = 'election/';
 /** An election: the client that holds the lock `election/NAME` leads. */
 class Election {
   #client;
+  #watches;
   #lock;
 
-  constructor(client, name) {
+  constructor(client, watches, name) {
     this.#client = client;
+    this.#watches = watches;
     this.#lock = ELECTIONS + name;
   }
 
@@ -1325,15 +1329,15 @@ class Election {
         listener(leader);
       }
     };
-    const stop = this.#client.watch([`lock:${this.#lock}`], (event, data) => {
+    const stop = this.#watches.add([`lock:${this.#lock}`], (event, data) => {
       const question = ++asked; // Answers may come in another order. Only the last question counts.
       if (event === 'watching') {
         tell(data.state[`lock:${this.#lock}`]);
       } else if (event === 'lock.changed') {
-        // After a failure, the next event or a new socket tells it.
+        // After a failure, the next read of the watch tells it.
         this.#client.locks.get(this.#lock).then(document => question === asked && tell(document), () => {});
       }
-    });
+    }, { everyRead: true });
     return () => {
       asked++;
       stop();
@@ -1345,6 +1349,48 @@ function leaderIn({ holders }) {
   return holders.length > 0 ? { holder: holders[0].holder, token: holders[0].token } : null;
 }
 
+/** What the listener of a watch was told: the leases of its locks, and the versions of members and ring. */
+class WatchedState {
+  /** @type {Map<string, number>} */
+  #facts = new Map();
+
+  /** @param {Record<string, any>} state by topic, as `watch.start` returns it */
+  constructor(state) {
+    for (const [topic, document] of Object.entries(state)) {
+      if (topic === 'members' || topic === 'ring') {
+        this.#facts.set(`${topic}.changed`, document.version);
+      } else {
+        for (const { lock, holders = [] } of document.locks ?? [document]) {
+          holders.forEach(({ token }) => this.#facts.set(`${token} ${lock}`, token));
+        }
+      }
+    }
+  }
+
+  /**
+   * @param {string} event
+   * @param {Record<string, any>} data
+   */
+  apply(event, { version, lock, token, cause }) {
+    if (event !== 'lock.changed') {
+      this.#facts.set(event, version);
+    } else if (cause === 'granted' || cause === 'renewed') {
+      this.#facts.set(`${token} ${lock}`, token);
+    } else {
+      this.#facts.delete(`${token} ${lock}`);
+    }
+  }
+
+  /**
+   * @param {WatchedState | null} other
+   * @returns {boolean}
+   */
+  equals(other) {
+    return other !== null && other.#facts.size === this.#facts.size
+      && [...this.#facts].every(([key, value]) => other.#facts.get(key) === value);
+  }
+}
+
 /** Keeps the topics that the application watches, and watches them again over each new socket. */
 class Watches {
   #context;
@@ -1352,10 +1398,12 @@ class Watches {
 
   constructor(context) {
     this.#context = context;
+    context.alarms.after(WATCH_INTERVAL, () => this.#readAgain());
   }
 
-  add(topics, listener) {
-    const watch = { topics: [...topics], listener };
+  /** @param {{everyRead?: boolean}} options whether the listener also gets a state that it knows already */
+  add(topics, listener, { everyRead = false } = {}) {
+    const watch = { topics: [...topics], listener, everyRead, told: null };
     this.#all.add(watch);
     if (this.#context.link.isUp) {
       this.#start(watch);
@@ -1364,16 +1412,36 @@ class Watches {
   }
 
   startAgain() {
-    this.#all.forEach(watch => this.#start(watch));
+    for (const watch of this.#all) {
+      watch.told = null;
+      this.#start(watch);
+    }
+  }
+
+  /** Reads all at once: a member holds back the events of a socket while it reads for any of its watches. */
+  #readAgain() {
+    if (!this.#context.closed) {
+      this.#context.alarms.after(WATCH_INTERVAL, () => this.#readAgain());
+    }
+    if (this.#context.link.isUp) {
+      [...this.#all].filter(watch => watch.told !== null).forEach(watch => this.#start(watch));
+    }
   }
 
   async #start(watch) {
     try {
       const { watching, state } = await this.#context.link.call('watch.start', { topics: watch.topics });
-      this.#tell(watch, 'watching', { watching, state });
+      const before = watch.told;
+      watch.told = new WatchedState(state);
+      if (watch.everyRead || !watch.told.equals(before)) {
+        this.#tell(watch, 'watching', { watching, state });
+      }
     } catch (failure) {
+      if (isPassing(failure) && watch.told !== null) {
+        return; // The next read follows soon.
+      }
       if (isPassing(failure) && !this.#context.closed) {
-        this.#context.alarms.after(1_000, () => this.#all.has(watch) && this.#start(watch));
+        this.#context.alarms.after(1_000, () => this.#all.has(watch) && watch.told === null && this.#start(watch));
       } else if (this.#all.delete(watch)) {
         tell(watch.listener, 'ended', { error: failure });
       }
@@ -1398,6 +1466,7 @@ class Watches {
   heard(event, data) {
     for (const watch of [...this.#all]) {
       if (watch.topics.some(topic => covers(topic, event, data))) {
+        watch.told?.apply(event, data);
         this.#tell(watch, event, data);
       }
     }
@@ -1482,13 +1551,13 @@ export class Client {
   }
 
   election(name) {
-    return new Election(this, name);
+    return new Election(this, this.#watches, name);
   }
 
   /**
    * Watches topics: `members`, `ring`, `lock:NAME`, `locks:PREFIX`. The listener gets `watching` with the
-   * present state, now and after each change of sockets, then the events, and `ended` with an error if a
-   * member refuses the topics. Returns a function that ends this.
+   * present state, now, after each change of sockets and after it has missed events, then the events, and `ended`
+   * with an error if a member refuses the topics. Returns a function that ends this.
    */
   watch(topics, listener) {
     return this.#watches.add(topics, listener);

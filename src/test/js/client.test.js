@@ -904,3 +904,91 @@ test('no work starts under a lease that close has released, however soon after t
     assert.equal(held, true, `after ${ticks} microtasks`);
   }
 });
+
+/** Has the members answer reads of the lock with the tokens that the returned object holds. */
+function holding(lock, ...tokens) {
+  const held = { tokens };
+  const document = () => ({ lock, holders: held.tokens.map(token => ({ holder: `${token}`, token })) });
+  const stateOf = topic => (topic.startsWith('locks:') ? { locks: [document()] } : document());
+  members.on['lock.get'] = document;
+  members.on['watch.start'] = ({ topics }) =>
+    ({ watching: topics, state: Object.fromEntries(topics.map(topic => [topic, stateOf(topic)])) });
+  return held;
+}
+
+test('an observer of an election learns of a leader whose events were lost on an open socket', async () => {
+  await connected();
+  const held = holding('election/e', 1);
+  const seen = [];
+  client.election('e').observe(({ token }) => seen.push(token));
+  await time.pass(12_000);
+  held.tokens = [2];
+  await time.pass(5_000);
+
+  assert.deepEqual(seen, [1, 2]);
+  assert.equal(members.sockets.length, 1);
+});
+
+test('an observer of an election learns of a leader that it could not read after the event', async () => {
+  await connected();
+  const held = holding('election/e');
+  const seen = [];
+  client.election('e').observe(leader => seen.push(leader?.token));
+  await settle();
+  held.tokens = [1];
+  members.on['lock.get'] = () => {
+    throw 'unavailable';
+  };
+  members.socket.say({ event: 'lock.changed', data: { lock: 'election/e', token: 1, cause: 'granted' } });
+  await time.pass(5_000);
+
+  assert.deepEqual(seen, [undefined, 1]);
+});
+
+for (const topic of ['lock:orders/1', 'locks:orders/']) {
+  test(`a watch of ${topic} gets the state again if it has missed an event, and only then`, async () => {
+    await connected();
+    const held = holding('orders/1');
+    const seen = [];
+    const stop = client.watch([topic], (event, data) => seen.push(data.cause ?? event));
+    await settle();
+    const change = (cause, token) => members.socket.say({ event: 'lock.changed', data: { lock: 'orders/1', token, cause } });
+    change('granted', 1);
+    change('expired', 1);
+    change('granted', 2);
+    held.tokens = [2];
+    await time.pass(20_000);
+    assert.deepEqual(seen.splice(0), ['watching', 'granted', 'expired', 'granted']);
+    held.tokens = []; // As in the state that the listener got last.
+    await time.pass(20_000);
+    assert.deepEqual(seen, ['watching']);
+    stop();
+    const reads = members.asked('watch.start').length;
+    await time.pass(20_000);
+
+    assert.equal(members.asked('watch.start').length, reads);
+  });
+}
+
+test('a watch of the ring gets a version that it has missed, also after a read has failed', async () => {
+  await connected();
+  let version = 1;
+  members.on['watch.start'] = ({ topics }) => {
+    if (version === null) {
+      throw 'unavailable';
+    }
+    return { watching: topics, state: { ring: { version } } };
+  };
+  const seen = [];
+  client.watch(['ring'], (event, data) => seen.push(`${event} ${(data.state?.ring ?? data).version}`));
+  await settle();
+  members.socket.say({ event: 'ring.changed', data: { version: ++version } });
+  await time.pass(5_000);
+  version = null;
+  await time.pass(5_000);
+  version = 3;
+  await time.pass(5_000);
+
+  assert.deepEqual(seen, ['watching 1', 'ring.changed 2', 'watching 3']);
+  assert.equal(members.asked('watch.start').length, 4);
+});
