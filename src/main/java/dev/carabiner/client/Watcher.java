@@ -7,14 +7,21 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Keeps the watched topics, and watches them again over each new socket. It stores topics as the
  * caller wrote them; the member checks their form. Owned by the context of the link.
+ *
+ * <p>Events can be lost on an open socket too, so it reads all topics again every 5 s (rule R5), and
+ * tells the listeners of those whose state is not what they were told.
  */
 final class Watcher {
     /**
@@ -32,12 +39,18 @@ final class Watcher {
     private static final int TOPIC_LIMIT = 20;
 
     private static final long RETRY_DELAY_MILLIS = 1_000;
+    private static final long READ_INTERVAL_MILLIS = 5_000;
+    private static final Set<ErrorCode> RETRIED = Set.of(ErrorCode.UNAVAILABLE, ErrorCode.INTERNAL, ErrorCode.TOO_MANY);
 
     private final Vertx vertx;
     private final Asking asking;
     private final BiConsumer<String, JsonObject> events;
 
-    private final Set<String> topics = new LinkedHashSet<>();
+    private final Map<String, WatchedState> topics = new LinkedHashMap<>();
+    /** The topics whose state the listeners have not got since the socket changed. */
+    private final Set<String> interrupted = new HashSet<>();
+
+    private OptionalLong readTimer = OptionalLong.empty();
     /** Counts sockets, so that answers and retries that belong to an earlier one are ignored. */
     private long socket;
 
@@ -60,19 +73,19 @@ final class Watcher {
     Request.Outcome following(String op, JsonObject args, Request.Outcome caller) {
         List<String> named = named(args);
         if (op.equals(Op.WATCH_START.label())) {
-            return new Followed(() -> topics.addAll(named), caller);
+            return new Followed(result -> started(named, result), caller);
         }
         if (op.equals(Op.WATCH_STOP.label())) {
             stopped(named); // Removed now, and again after the answer, because a start may still be under way.
-            return new Followed(() -> stopped(named), caller);
+            return new Followed(result -> stopped(named), caller);
         }
         return caller;
     }
 
-    private record Followed(Runnable first, Request.Outcome then) implements Request.Outcome {
+    private record Followed(Consumer<JsonObject> first, Request.Outcome then) implements Request.Outcome {
         @Override
         public void succeeded(JsonObject result) {
-            first.run();
+            first.accept(result);
             then.succeeded(result);
         }
 
@@ -96,14 +109,40 @@ final class Watcher {
                 .toList();
     }
 
+    private void started(List<String> some, JsonObject result) {
+        // Only this caller gets the response. Listeners may have watched some of the topics before.
+        resumed(some, result);
+        some.forEach(topic -> topics.computeIfAbsent(topic, added -> new WatchedState(added, result)));
+        if (readTimer.isEmpty()) {
+            readTimer = OptionalLong.of(vertx.setPeriodic(READ_INTERVAL_MILLIS, due -> readAgain()));
+        }
+    }
+
     private void stopped(List<String> some) {
         some.forEach(topics::remove);
+        some.forEach(interrupted::remove);
+    }
+
+    /** Notes an event of the member that the listeners get. */
+    void heard(String event, JsonObject data) {
+        topics.values().forEach(told -> told.apply(event, data));
     }
 
     /** Watches all topics again over a new socket. */
     void startAgain() {
         socket++;
-        List<String> all = List.copyOf(topics);
+        interrupted.addAll(topics.keySet());
+        startInParts(List.copyOf(topics.keySet()));
+    }
+
+    /** Reads the topics again, except those that are still being started over a new socket. */
+    void readAgain() {
+        startInParts(topics.keySet().stream()
+                .filter(topic -> !interrupted.contains(topic))
+                .toList());
+    }
+
+    private void startInParts(List<String> all) {
         for (int from = 0; from < all.size(); from += TOPIC_LIMIT) {
             startAgain(all.subList(from, Math.min(all.size(), from + TOPIC_LIMIT)));
         }
@@ -133,21 +172,29 @@ final class Watcher {
     }
 
     private void resumed(List<String> part, JsonObject result) {
-        List<String> watched = stillWatched(part);
-        if (!watched.isEmpty()) {
-            JsonObject state = result.getJsonObject("state", new JsonObject());
-            state.getMap().keySet().retainAll(watched);
+        List<String> missed = new ArrayList<>();
+        for (String topic : stillWatched(part)) {
+            WatchedState now = new WatchedState(topic, result);
+            WatchedState told = topics.put(topic, now);
+            if (interrupted.remove(topic) || told == null || !told.matches(now)) {
+                missed.add(topic);
+            }
+        }
+        if (!missed.isEmpty()) {
+            JsonObject state = result.getJsonObject("state", new JsonObject()).copy();
+            state.getMap().keySet().retainAll(missed);
             events.accept(
-                    RESUMED, new JsonObject().put("watching", array(watched)).put("state", state));
+                    RESUMED, new JsonObject().put("watching", array(missed)).put("state", state));
         }
     }
 
     private void refused(List<String> part, OperationFailure failure) {
-        if (failure.code() == ErrorCode.UNAVAILABLE || failure.code() == ErrorCode.INTERNAL) {
+        if (RETRIED.contains(failure.code())) {
             long over = socket;
             long unused = vertx.setTimer(RETRY_DELAY_MILLIS, again -> {
                 if (over == socket) {
-                    startAgain(part);
+                    // The others wait for the next read: a member holds back events while it reads.
+                    startAgain(part.stream().filter(interrupted::contains).toList());
                 }
             });
             return;
@@ -160,7 +207,7 @@ final class Watcher {
     }
 
     private List<String> stillWatched(List<String> some) {
-        return some.stream().filter(topics::contains).toList();
+        return some.stream().filter(topics::containsKey).toList();
     }
 
     private static JsonArray array(List<String> texts) {
@@ -171,5 +218,7 @@ final class Watcher {
     void close() {
         socket++;
         topics.clear();
+        interrupted.clear();
+        readTimer.ifPresent(vertx::cancelTimer);
     }
 }

@@ -1,0 +1,63 @@
+package dev.carabiner.client;
+
+import dev.carabiner.internal.protocol.LockEvents;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * What listeners were told about one topic: the leases of its locks, or the version of the members
+ * or the ring. A later read that differs from it shows that they may have missed an event. Owned by
+ * the context of the link.
+ */
+final class WatchedState {
+    private static final String LOCK = "lock:";
+    private static final String LOCKS = "locks:";
+
+    private final String topic;
+    private final Set<HeldLease> leases = new HashSet<>();
+    private long version;
+
+    private record HeldLease(String lock, long token) {}
+
+    /** @param result the response to a {@code watch.start} that named the topic */
+    WatchedState(String topic, JsonObject result) {
+        this.topic = topic;
+        JsonObject state = result.getJsonObject("state", new JsonObject()).getJsonObject(topic, new JsonObject());
+        this.version = state.getLong("version", 0L);
+        List<JsonObject> locks =
+                topic.startsWith(LOCKS) ? objects(state, "locks").toList() : List.of(state);
+        for (JsonObject lock : locks) {
+            objects(lock, "holders")
+                    .forEach(holder -> leases.add(new HeldLease(lock.getString("lock"), holder.getLong("token"))));
+        }
+    }
+
+    /** Applies an event, if it belongs to this topic. */
+    void apply(String event, JsonObject data) {
+        if (event.equals(topic + ".changed")) {
+            version = data.getLong("version", 0L);
+        } else if (event.equals(LockEvents.CHANGED) && covers(data.getString("lock", ""))) {
+            HeldLease lease = new HeldLease(data.getString("lock", ""), data.getLong("token", 0L));
+            switch (data.getString("cause", "")) {
+                case "granted", "renewed" -> leases.add(lease);
+                default -> leases.remove(lease);
+            }
+        }
+    }
+
+    boolean matches(WatchedState other) {
+        return version == other.version && leases.equals(other.leases);
+    }
+
+    private boolean covers(String lock) {
+        return topic.startsWith(LOCKS) ? lock.startsWith(topic.substring(LOCKS.length())) : topic.equals(LOCK + lock);
+    }
+
+    private static Stream<JsonObject> objects(JsonObject document, String field) {
+        return document.getJsonArray(field, new JsonArray()).stream().map(JsonObject.class::cast);
+    }
+}
