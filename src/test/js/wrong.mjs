@@ -46,7 +46,7 @@ function changing({ out = message => message, back = message => message, code = 
 
 /** Keeps a request from the member, and answers it. */
 function swallow({ id, args }, socket) {
-  queueMicrotask(() => socket.hear({ id, ok: true, result: { ttl: 10_000, ...args } }));
+  queueMicrotask(() => socket.hear({ id, ok: true, result: { ttl: 10_000, state: {}, ...args } }));
   return null;
 }
 
@@ -181,6 +181,10 @@ const WRONG = {
     changing({
       out: (message, socket) => (message.op === 'watch.start' && socket.isLater ? swallow(message, socket) : message),
     }),
+  R5: () => {
+    let reads = 0;
+    return changing({ out: message => (message.op === 'watch.start' && reads++ > 0 ? null : message) });
+  },
 };
 
 await Promise.all(

@@ -72,6 +72,7 @@ channels:
             result: {type: object}
       watch.start:
         summary: Returns the current state of the topics, and reports their changes from then on
+        description: Events can be lost on an open socket. Resend this request every 5 s to read the state again.
         payload:
           type: object
           additionalProperties: false

@@ -45,7 +45,8 @@ class WrongClientsIT {
             Map.entry(Rule.R1, "changed-member"),
             Map.entry(Rule.R2, "broken-socket"),
             Map.entry(Rule.R3, "silent-member"),
-            Map.entry(Rule.R4, "broken-socket"));
+            Map.entry(Rule.R4, "broken-socket"),
+            Map.entry(Rule.R5, "quiet-watch"));
 
     /** A kit does not judge while a busy machine pauses it, so each client has several tries. */
     private static final int TRIES = 3;

@@ -18,6 +18,7 @@ public final class Judge {
         EndingRules.judge(transcript, findings);
         HoldingRules.judge(transcript, findings);
         SocketRules.judge(transcript, findings);
+        WatchRule.judge(transcript, findings);
         if (!transcript.ends().isEmpty() && !findings.haveBreach()) {
             judgeEnd(transcript, findings);
         }

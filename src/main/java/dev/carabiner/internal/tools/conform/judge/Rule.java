@@ -21,7 +21,8 @@ public enum Rule {
     R1("the client connects again soon, then with longer pauses"),
     R2("on a new socket, leases are renewed and requests retried"),
     R3("the client leaves a silent member"),
-    R4("watches are started again");
+    R4("watches are started again"),
+    R5("watched topics are read again every 5 s");
 
     private final String summary;
 

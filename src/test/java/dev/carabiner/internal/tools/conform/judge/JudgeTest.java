@@ -330,4 +330,25 @@ class JudgeTest {
                 400 close 0 1006 member
                 """ + BACK + RENEWED_THERE + RELEASED_LATER)).containsExactly(Rule.R4);
     }
+
+    @Test
+    void watchThatIsNotReadAgain_breaksR5() {
+        String watching = HELD + """
+                20 ask 0 3 watch.start topics=lock:jobs
+                21 ok 0 3
+                """ + RELEASED.replace("905 close 0 1000 client\n", "");
+        String closed = "7000 close 0 1000 client";
+
+        assertThat(brokenIn(watching + closed)).containsExactly(Rule.R5);
+        assertThat(brokenIn(watching + "5500 ask 0 4 lock.get lock=jobs\n5501 ok 0 4\n" + closed))
+                .containsExactly(Rule.R5);
+        assertThat(brokenIn(watching + "5000 ask 0 4 lock.get lock=other\n5001 ok 0 4\n" + closed))
+                .containsExactly(Rule.R5);
+        for (String right :
+                Set.of("watch.start topics=lock:jobs", "lock.get lock=jobs", "watch.stop topics=lock:jobs")) {
+            assertThat(brokenIn(watching + "5000 ask 0 4 " + right + "\n5001 ok 0 4\n" + closed))
+                    .as(right)
+                    .isEmpty();
+        }
+    }
 }

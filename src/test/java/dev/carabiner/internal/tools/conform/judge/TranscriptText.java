@@ -74,7 +74,8 @@ final class TranscriptText {
         Map<String, Object> fields = new HashMap<>();
         for (int i = first; i < words.length; i++) {
             String[] field = words[i].split("=", 2);
-            fields.put(field[0], field[1].matches("\\d+") ? Long.valueOf(field[1]) : field[1]);
+            Object value = field[1].matches("\\d+") ? Long.valueOf(field[1]) : field[1];
+            fields.put(field[0], field[0].equals("topics") ? List.of(value) : value);
         }
         return fields;
     }
