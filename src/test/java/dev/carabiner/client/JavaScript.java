@@ -19,14 +19,45 @@ public final class JavaScript {
 
     private JavaScript() {}
 
+    /** The installations of Node that tests use. Their WebSockets report failures differently. */
+    public enum Node {
+        ON_PATH,
+        VERSION_22;
+
+        /** Returns the program. Skips the test if it is missing. */
+        public Path program() {
+            if (this == VERSION_22) {
+                assumeTrue(node22().isPresent(), "NODE_22_HOME: not set, so only the Node on the PATH is tested");
+                return node22().orElseThrow();
+            }
+            Optional<Path> node = find("node");
+            assumeTrue(node.isPresent(), "node: not on the PATH (expected: Node 20 or newer), so this test is skipped");
+            return node.orElseThrow();
+        }
+    }
+
     /**
-     * Starts Node in the folder of the programs, for two minutes at most. Skips the test if there
-     * is no Node.
+     * Returns the program for tests that take too long to run twice: Node 22 if there is one. Skips
+     * the test if there is no Node.
      */
+    public static Path node() {
+        return node22().orElseGet(Node.ON_PATH::program);
+    }
+
+    private static Optional<Path> node22() {
+        return Optional.ofNullable(System.getenv("NODE_22_HOME"))
+                .filter(home -> !home.isEmpty())
+                .map(home -> Path.of(home, "bin", "node").toAbsolutePath());
+    }
+
+    /** Starts {@link #node()}. */
     public static Process start(String... arguments) throws IOException {
-        Optional<Path> node = find("node");
-        assumeTrue(node.isPresent(), "node: not on the PATH (expected: Node 20 or newer), so this test is skipped");
-        List<String> command = new ArrayList<>(List.of(node.orElseThrow().toString()));
+        return start(node(), arguments);
+    }
+
+    /** Starts Node in the folder of the programs, for two minutes at most. */
+    public static Process start(Path node, String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(List.of(node.toString()));
         command.addAll(List.of(arguments));
         Process started = new ProcessBuilder(command)
                 .directory(FOLDER.toFile())

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.carabiner.ThreeMembers;
 import dev.carabiner.ThreeWithVictim;
+import dev.carabiner.client.JavaScript.Node;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.gateway.RawPeer;
 import io.vertx.core.json.JsonArray;
@@ -21,15 +22,17 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the JavaScript client. */
 final class JavaScriptClientIT {
     private static final int SECONDS = 60;
 
-    @Test
-    void client_withMembersPlayedByTests_followsTheRules() throws Exception {
-        Process tests = JavaScript.start("--test", "--test-reporter=tap");
+    @ParameterizedTest
+    @EnumSource
+    void client_withMembersPlayedByTests_followsTheRules(Node node) throws Exception {
+        Process tests = JavaScript.start(node.program(), "--experimental-websocket", "--test", "--test-reporter=tap");
         try (BufferedReader lines = tests.inputReader()) {
             List<String> output = lines.lines().toList();
 
@@ -59,8 +62,9 @@ final class JavaScriptClientIT {
 
     @Test
     void clients_whoseMemberLeaves_goOnWithTheOthers() throws Exception {
+        Path node = JavaScript.node();
         try (ThreeMembers cluster = ThreeMembers.start()) {
-            JsonObject seen = contend(cluster.urls(), () -> cluster.stop(cluster.member(0)));
+            JsonObject seen = contend(node, cluster.urls(), () -> cluster.stop(cluster.member(0)));
 
             assertThat(seen.getJsonObject("states").getInteger("connecting"))
                     .as("a client has gone on over another member")
@@ -72,8 +76,9 @@ final class JavaScriptClientIT {
     @ParameterizedTest
     @ValueSource(strings = {"KILL", "CONT"})
     void clients_whoseMemberStandsStill_goOnWithTheOthers(String end, @TempDir Path folder) throws Exception {
+        Path node = end.equals("KILL") ? JavaScript.node() : Node.ON_PATH.program(); // One case for each Node.
         try (ThreeWithVictim cluster = ThreeWithVictim.start(folder, "")) {
-            JsonObject seen = contend(cluster.urls(), () -> {
+            JsonObject seen = contend(node, cluster.urls(), () -> {
                 cluster.victim().signal("STOP");
                 TimeUnit.SECONDS.sleep(6); // Longer than the clients bear with a silent member.
                 cluster.victim().signal(end);
@@ -101,10 +106,10 @@ final class JavaScriptClientIT {
     }
 
     /** Lets clients contend for a lock, and returns what they have seen. */
-    private static JsonObject contend(List<String> urls, Trouble trouble) throws Exception {
+    private static JsonObject contend(Path node, List<String> urls, Trouble trouble) throws Exception {
         List<String> arguments = new ArrayList<>(List.of("--experimental-websocket", "contend.js"));
         arguments.addAll(urls);
-        Process clients = JavaScript.start(arguments.toArray(String[]::new));
+        Process clients = JavaScript.start(node, arguments.toArray(String[]::new));
         try (BufferedReader lines = clients.inputReader()) {
             String line = lines.readLine();
             while (line != null && !line.equals("contending")) {

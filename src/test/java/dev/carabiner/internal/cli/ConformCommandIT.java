@@ -26,12 +26,11 @@ class ConformCommandIT {
 
     @Test
     void conform_ofTheJavaScriptClient_findsAllRulesKept() throws Exception {
-        assumeTrue(
-                JavaScript.find("node").isPresent(), "node: not on the PATH, so the JavaScript client is not tested");
+        String node = JavaScript.node().toString();
         try (ChildProcess kit = ChildProcess.start(directory, Map.of(), "conform", "--port", "0", "--json")) {
             kit.awaitError("waiting for a client", Duration.ofMinutes(1));
             Process program = new ProcessBuilder(
-                            "node", "--experimental-websocket", "src/test/js/conform.mjs", urlIn(kit))
+                            node, "--experimental-websocket", "src/test/js/conform.mjs", urlIn(kit))
                     .inheritIO()
                     .start();
             try {
@@ -52,11 +51,11 @@ class ConformCommandIT {
 
     @Test
     void conform_ofAWrongClient_namesTheRuleAndExitsWith1() throws Exception {
-        assumeTrue(JavaScript.find("node").isPresent(), "node: not on the PATH, so there is no wrong client");
+        Path node = JavaScript.node();
         try (ChildProcess kit =
                 ChildProcess.start(directory, Map.of(), "conform", "--port", "0", "--only", "unknown-fields")) {
             kit.awaitError("waiting for a client", Duration.ofMinutes(1));
-            Process program = JavaScript.start("--experimental-websocket", "wrong.mjs", "H6=" + urlIn(kit));
+            Process program = JavaScript.start(node, "--experimental-websocket", "wrong.mjs", "H6=" + urlIn(kit));
             try {
                 int status = kit.awaitExit(Duration.ofMinutes(1));
                 assumeTrue(kit.out().stream().noneMatch(line -> line.contains("too busy")), "the machine is too busy");
