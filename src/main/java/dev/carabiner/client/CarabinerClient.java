@@ -185,10 +185,11 @@ public final class CarabinerClient {
      * {@code watch.start}), and two of this client:
      *
      * <ul>
-     *   <li>{@code watch.resumed} {@code {watching, state}}: the client has changed sockets and
-     *       watches these topics again. It missed the events in between, but {@code state} includes
-     *       their effect; it has the form that {@code watch.start} answers. Many topics come in
-     *       several such events. Later events are newer than this state, or included in it.
+     *   <li>{@code watch.resumed} {@code {watching, state}}: the client may have missed events of
+     *       these topics. It has changed sockets, or it has read them again, as it does every 5 s,
+     *       and found other holders or versions than the events told. {@code state} includes the
+     *       effect of what was missed; it has the form that {@code watch.start} answers. Many topics
+     *       come in several such events. Later events are newer than this state, or included in it.
      *   <li>{@code watch.ended} {@code {topics, error}}: the client no longer watches these topics,
      *       because the member refused them.
      * </ul>

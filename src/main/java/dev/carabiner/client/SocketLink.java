@@ -333,6 +333,7 @@ final class SocketLink {
 
         @Override
         public Boolean event(ServerMessage.Event message) {
+            watcher.heard(message.name(), message.data());
             tell(message.name(), message.data());
             return false;
         }
