@@ -16,6 +16,7 @@ import dev.carabiner.internal.protocol.AcquireArgs;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -46,6 +47,7 @@ final class Acquisition implements LockRequest {
     // Owned by the holder's context.
     private final Promise<LinkedLease> outcome = Promise.promise();
     private final Promise<Void> settled = Promise.promise();
+    private Map<String, Acquisition> byLeaseId;
     private LeaseRequest request;
     /** Counts the requests: only the failure of the last one decides. */
     private int lastAttempt;
@@ -116,8 +118,12 @@ final class Acquisition implements LockRequest {
         return settled.future();
     }
 
-    /** @param keeper gets the lease before the caller does */
-    void begin(Consumer<LinkedLease> keeper) {
+    /**
+     * @param asking holds this acquire under its current lease id, until it is over
+     * @param keeper gets the lease before the caller does
+     */
+    void begin(Map<String, Acquisition> asking, Consumer<LinkedLease> keeper) {
+        byLeaseId = asking;
         outcome.future().onSuccess(keeper::accept).onSuccess(this::give);
         try {
             drawLeaseId();
@@ -125,12 +131,18 @@ final class Acquisition implements LockRequest {
             fail(ServiceErrors.forCaller(refused));
             return;
         }
+        outcome.future().onComplete(decided -> forgetLeaseId());
         ask();
     }
 
     private void drawLeaseId() {
         request = AcquireArgs.request(lock, context.newLeaseId(), options, link.subject());
+        byLeaseId.put(request.key().leaseId().value(), this);
         unknown = false;
+    }
+
+    private void forgetLeaseId() {
+        byLeaseId.remove(request.key().leaseId().value());
     }
 
     private void give(LinkedLease lease) {
@@ -248,16 +260,14 @@ final class Acquisition implements LockRequest {
      * nothing under it.
      */
     private void lapsed() {
+        forgetLeaseId();
         drawLeaseId();
         again(ServiceErrors.unavailable("the lease ended before its grant arrived"));
     }
 
-    /**
-     * The service reports that a lease has ended. If it has the id of this acquire, it was granted
-     * and lost before the grant arrived here.
-     */
-    void heardLost(String leaseId) {
-        if (!over && leaseId.equals(request.key().leaseId().value())) {
+    /** The service reports that the lease was granted and lost before the grant arrived here. */
+    void heardLost() {
+        if (!over) {
             lastAttempt++;
             cancelTimer();
             lapsed();
@@ -266,6 +276,8 @@ final class Acquisition implements LockRequest {
 
     private void refused(Throwable failure, Duration wait) {
         ErrorCode code = ServiceErrors.code(failure);
+        // The link may have sent the request to another member before, which granted it.
+        unknown |= ServiceErrors.isRepeated(failure);
         boolean waiting = context.nanoTime() - deadlineNanos < 0;
         if (code == ErrorCode.UNAVAILABLE) {
             unknown = true;
@@ -275,6 +287,7 @@ final class Acquisition implements LockRequest {
         } else if (code == ErrorCode.TIMEOUT && waiting) {
             // The holder had split the wait, and its request to prolong it came too late. Nothing
             // is held.
+            forgetLeaseId();
             drawLeaseId();
             ask();
         } else if (code == ErrorCode.BAD_REQUEST && bound.lower(wait, String.valueOf(failure.getMessage()))) {

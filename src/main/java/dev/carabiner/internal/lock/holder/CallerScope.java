@@ -59,10 +59,6 @@ final class CallerScope {
         return () -> endings.remove(ending);
     }
 
-    List<Acquisition> asking() {
-        return List.copyOf(asking);
-    }
-
     /** Completes when the work that runs now has ended, or has lost its leases. */
     Future<Void> workEnded() {
         return Future.join(held(Use.WORK).stream().map(LinkedLease::ended).toList())
@@ -83,7 +79,7 @@ final class CallerScope {
     Future<Void> close(LockException why) {
         if (refusal.isEmpty()) {
             refusal = Optional.of(why);
-            asking().forEach(acquisition -> acquisition.giveUp(why));
+            List.copyOf(asking).forEach(acquisition -> acquisition.giveUp(why));
             List.copyOf(endings).forEach(Runnable::run);
         }
         return Future.join(asking.stream().map(Acquisition::settled).toList()).mapEmpty();

@@ -63,12 +63,6 @@ final class CallerScopes {
         return scope;
     }
 
-    List<CallerScope> all() {
-        List<CallerScope> all = new ArrayList<>(List.of(outside));
-        verticles.values().forEach(entry -> all.add(entry.scope()));
-        return all;
-    }
-
     /** Notes that the member has begun to shut down, so that all leases are about to end. */
     void beginToEnd() {
         ending = true;
@@ -118,7 +112,8 @@ final class CallerScopes {
         assert context.isCurrent() : "not on the holder's context";
         closing = true;
         ending = true;
-        List<CallerScope> all = all();
+        List<CallerScope> all = new ArrayList<>(List.of(outside));
+        verticles.values().forEach(entry -> all.add(entry.scope()));
         List<Future<Void>> worked = all.stream()
                 .map(scope -> scope.workEnded().compose(earlierWork -> {
                     Future<Void> unused = scope.close(closed());

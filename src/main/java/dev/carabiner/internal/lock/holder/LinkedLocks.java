@@ -43,6 +43,7 @@ public final class LinkedLocks implements Locks {
 
     // Owned by the holder's context.
     private final CallerScopes scopes;
+    private final Map<String, Acquisition> asking = new HashMap<>();
     private final Map<String, LinkedLease> held = new LinkedHashMap<>();
     private final Map<String, List<LeaderWatch>> watches = new HashMap<>();
     private final Set<SingletonVerticle> singletons = new LinkedHashSet<>();
@@ -88,7 +89,7 @@ public final class LinkedLocks implements Locks {
             scope.refusal()
                     .ifPresentOrElse(
                             acquisition::fail,
-                            () -> acquisition.begin(lease -> {
+                            () -> acquisition.begin(asking, lease -> {
                                 scope.add(lease, use);
                                 held.put(lease.leaseId(), lease);
                                 lease.ended().onComplete(ended -> held.remove(lease.leaseId()));
@@ -254,9 +255,10 @@ public final class LinkedLocks implements Locks {
             // In a turn of its own: a grant that came before it may still be on its way here.
             context.run(() -> {
                 LinkedLease lease = held.get(leaseId);
-                if (lease == null) {
-                    scopes.all().forEach(scope -> scope.asking().forEach(asking -> asking.heardLost(leaseId)));
-                } else if (lease.token() == token) { // Otherwise it is about an earlier grant.
+                Acquisition acquisition = asking.get(leaseId);
+                if (acquisition != null) {
+                    acquisition.heardLost();
+                } else if (lease != null && lease.token() == token) { // Otherwise it is about an earlier grant.
                     lease.lose(how);
                 }
             });

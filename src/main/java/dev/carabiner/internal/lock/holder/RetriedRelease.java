@@ -1,7 +1,6 @@
 package dev.carabiner.internal.lock.holder;
 
 import dev.carabiner.ErrorCode;
-import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.timing.Backoff;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.LeaseKey;
@@ -80,7 +79,7 @@ public final class RetriedRelease {
         if (code == ErrorCode.LOST) {
             // The service may answer a repeat with "lost" because an earlier request, whose answer
             // did not arrive, ended the lease.
-            answered.complete(repeated || isRepeated(failure));
+            answered.complete(repeated || ServiceErrors.isRepeated(failure));
         } else if (code != ErrorCode.UNAVAILABLE && code != ErrorCode.TOO_MANY) {
             answered.fail(ServiceErrors.forCaller(failure));
         } else if (context.nanoTime() + backoff.peek().toNanos() - giveUpNanos >= 0) {
@@ -89,10 +88,5 @@ public final class RetriedRelease {
             repeated |= code == ErrorCode.UNAVAILABLE;
             Timers.Timer unused = context.after(backoff.next(), this::ask);
         }
-    }
-
-    /** Whether the link had sent the request before, over another connection. */
-    private static boolean isRepeated(Throwable failure) {
-        return failure instanceof OperationFailure refused && refused.details().getBoolean(LockLink.REPEATED, false);
     }
 }

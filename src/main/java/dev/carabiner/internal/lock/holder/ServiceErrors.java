@@ -20,6 +20,11 @@ final class ServiceErrors {
         return ErrorCode.UNAVAILABLE;
     }
 
+    /** Whether the link had sent the request before, over another connection. */
+    static boolean isRepeated(Throwable failure) {
+        return failure instanceof OperationFailure refused && refused.details().getBoolean(LockLink.REPEATED, false);
+    }
+
     /** The failure as the caller gets it. */
     static LockException forCaller(Throwable failure) {
         if (failure instanceof LockException said) {

@@ -6,6 +6,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
+import dev.carabiner.OperationFailure;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
@@ -67,6 +68,19 @@ final class LinkedLocksTest {
         assertThat(link.take("lock.release").leaseId()).isEqualTo(asked.leaseId());
         time.passMillis(20_000);
         assertThat(link.isQuiet()).isTrue();
+    }
+
+    @Test
+    void acquire_refusedAfterTheLinkHadSentItElsewhere_isCancelled() {
+        Future<Lease> acquiring = locks.acquire("jobs", TEN_SECONDS);
+        ScriptedLink.Asked asked = link.take("lock.acquire");
+
+        asked.answer().fail(new OperationFailure(ErrorCode.TOO_MANY, "busy", JsonObject.of(LockLink.REPEATED, true)));
+
+        ScriptedLink.Asked cancel = link.take("lock.cancel");
+        assertThat(cancel.leaseId()).isEqualTo(asked.leaseId());
+        link.answer(cancel, new JsonObject());
+        assertThat(code(acquiring)).isEqualTo("too_many");
     }
 
     @Test
