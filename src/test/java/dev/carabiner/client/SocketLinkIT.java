@@ -426,6 +426,11 @@ final class SocketLinkIT {
                         new JsonObject(
                                 "{\"event\":\"watch.resumed\",\"data\":{\"watching\":[\"ring\"],\"state\":{\"ring\":{\"version\":9}}}}"));
         assertThat(events.get(1).getString("event")).isEqualTo("ring.changed");
+
+        // The next read finds another version than that event told.
+        unused = TestCluster.await(link.call("watch.start", JsonObject.of("topics", JsonArray.of("ring"))));
+        TestCluster.awaitUntil("the state", () -> events.size() == 3);
+        assertThat(events.get(2)).isEqualTo(events.get(0));
     }
 
     @Test

@@ -22,7 +22,7 @@ public record LockBounds(Duration ttlDefault, Duration ttlMin, Duration ttlMax, 
         }
     }
 
-    /** @throws dev.carabiner.OperationFailure {@code bad_request} if a time is out of bounds */
+    /** Refuses the request with {@code bad_request} if one of its times is out of bounds. */
     public void check(LeaseRequest request, long waitMillis) {
         Duration unusedTtl = Arguments.millis("ttl", request.ttlMillis(), ttlMin, ttlMax);
         Duration unusedWait = Arguments.millis("wait", waitMillis, Duration.ZERO, waitMax);
