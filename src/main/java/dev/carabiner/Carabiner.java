@@ -391,9 +391,9 @@ public final class Carabiner {
      *       {@code unavailable}, and closes sockets with code 1001. A client that repeats its
      *       acquire at another member within 4 s, with the same {@code leaseId}, keeps its place in
      *       the queue.
-     *   <li>It undeploys all verticles. Their leases are renewed, and {@link #locks} is usable, for
-     *       as long as they take to stop.
-     *   <li>It withdraws the waits of {@link #locks}, and gives work under {@link Locks#withLock}
+     *   <li>It undeploys all verticles, and withdraws the waits that they had begun before. Their
+     *       leases are renewed, and {@link #locks} is usable, for as long as they take to stop.
+     *   <li>It withdraws the remaining waits, and gives work under {@link Locks#withLock}
      *       10 s to end. It completes {@link Lease#lost} of each lease that is still held, and
      *       releases it; a lease under which work still runs is left to expire.
      *   <li>It closes Vert.x: it releases the locks of {@code sharedData()}, takes this member out
@@ -410,7 +410,7 @@ public final class Carabiner {
     public Future<Void> close() {
         if (closing.compareAndSet(false, true)) {
             if (Contexts.isClosing(vertx)) {
-                service.departed().onComplete(closed); // The member leaves by itself.
+                service.left().onComplete(closed); // The member leaves by itself.
             } else {
                 // Not on the caller's context, which ends with its verticle.
                 Contexts.create(vertx).runOnContext(now -> shutDown());
@@ -432,7 +432,10 @@ public final class Carabiner {
                 .eventually(gateways::close)
                 .eventually(() -> Verticles.undeployAll(vertx))
                 .eventually(locks::close)
-                .onComplete(left -> vertx.close().onComplete(closed));
+                // Vert.x answers a second close at once, and the application may have made the first.
+                .onComplete(ended -> Future.join(vertx.close(), service.left())
+                        .<Void>mapEmpty()
+                        .onComplete(closed));
     }
 
     @SuppressWarnings("deprecation") // Exists only for the deprecated methods.

@@ -3,6 +3,9 @@ package dev.carabiner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +39,24 @@ final class ClosedVertxIT {
             assertThat(member.stopped())
                     .as("one listener, however often it is asked")
                     .isSameAs(member.stopped());
+        }
+    }
+
+    @Test
+    void close_ofVertxWithAChildVerticleThatFailsToStop_ends() throws Exception {
+        try (ThreeMembers cluster = ThreeMembers.start(1, 0, Map.of())) {
+            Vertx vertx = cluster.member(0).vertx();
+            VerticleBase child = new VerticleBase() {
+                @Override
+                public Future<?> stop() {
+                    return Future.failedFuture("no");
+                }
+            };
+            vertx.deployVerticle(context -> vertx.deployVerticle(child)).await(60, TimeUnit.SECONDS);
+
+            vertx.close().await(60, TimeUnit.SECONDS);
+
+            assertThat(vertx.deploymentIDs()).isEmpty();
         }
     }
 }

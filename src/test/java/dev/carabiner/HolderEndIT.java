@@ -31,6 +31,8 @@ final class HolderEndIT {
     void shutdown_ofAMember_keepsItsLeasesUntilItsVerticlesHaveStopped(String way) throws Exception {
         Carabiner member = cluster.startAnother();
         try (Worker worker = Worker.deploy(member.vertx(), member.locks(), "member/" + way)) {
+            Lease taken = await(cluster.member(0).locks().acquire("standby/" + way, Worker.OPTIONS));
+            Worker.standBy(member.vertx(), member.locks(), taken.lock());
             Lease plain = await(member.locks().acquire("plain/" + way, Worker.OPTIONS));
             Leadership leadership = await(member.election(way).campaign("me"));
             List<Future<Lease.Loss>> losses = List.of(plain.lost(), leadership.lost());
@@ -51,6 +53,7 @@ final class HolderEndIT {
             assertThat(plain.isHeld()).isTrue();
             worker.finish();
             await(ended);
+            await(taken.release());
             assertThat(await(overlap)).isFalse();
             assertThat(losses).allMatch(loss -> loss.result() == Lease.Loss.GONE);
             var unused = await(cluster.member(0)

@@ -129,10 +129,8 @@ final class LastMembersIT {
             });
             awaitUntil("the singleton runs", () -> singleton.leadership().isPresent());
 
-            await(member.locks().withLock("at once", Worker.OPTIONS, lease -> {
-                go.complete();
-                return member.close();
-            }));
+            go.complete();
+            await(member.locks().withLock("at once", Worker.OPTIONS, lease -> member.close()));
 
             await(worked.future());
             boolean atTheEnd = await(

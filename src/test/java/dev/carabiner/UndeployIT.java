@@ -40,7 +40,10 @@ final class UndeployIT {
                 return start.get();
             }
         };
-        return member.vertx().deployVerticle(verticle, new DeploymentOptions().setThreadingModel(threads));
+        return member.vertx()
+                .deployVerticle(
+                        verticle,
+                        new DeploymentOptions().setThreadingModel(threads).setWorkerPoolName("own"));
     }
 
     private static void awaitLock(String lock, int holders, int waiting) {
@@ -124,8 +127,23 @@ final class UndeployIT {
             return working.future();
         }));
 
-        await(member.vertx().undeploy(id));
+        Promise<Lease.Loss> told = Promise.promise();
+        String worker = await(deploy(ThreadingModel.WORKER, () -> {
+            Promise<Void> begun = Promise.promise();
+            var unused = member.locks().withLock("dead worker", OPTIONS.withTtl(Duration.ofSeconds(20)), lease -> {
+                lease.lost().onComplete(told);
+                begun.complete();
+                return Promise.promise().future();
+            });
+            return begun.future();
+        }));
 
+        await(member.vertx().undeploy(id));
+        await(member.vertx().undeploy(worker));
+
+        assertThat(await(told.future()))
+                .as("heard on threads that end with the verticle")
+                .isEqualTo(Lease.Loss.GONE);
         Lease dead = await(working.future());
         boolean overlap =
                 await(member.locks().withLock("dead work", OPTIONS, lease -> Future.succeededFuture(dead.isHeld())));

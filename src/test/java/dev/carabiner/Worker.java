@@ -34,6 +34,24 @@ final class Worker extends VerticleBase implements AutoCloseable {
         return worker;
     }
 
+    /** Deploys a verticle whose stop() waits for a withLock that gets no lock. */
+    static void standBy(Vertx vertx, Locks locks, String lock) {
+        var unused = await(vertx.deployVerticle(new VerticleBase() {
+            private Future<?> work = Future.succeededFuture();
+
+            @Override
+            public Future<?> start() {
+                work = locks.withLock(lock, OPTIONS.waitingForEver(), lease -> Future.succeededFuture());
+                return Future.succeededFuture();
+            }
+
+            @Override
+            public Future<?> stop() {
+                return work.otherwiseEmpty();
+            }
+        }));
+    }
+
     /** Asks again while the answer is {@code unavailable}, as it may be on a busy machine. */
     static void answered(Supplier<Future<?>> asking) {
         long deadline = System.nanoTime() + Duration.ofSeconds(10).toNanos();

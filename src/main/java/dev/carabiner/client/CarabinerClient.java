@@ -44,11 +44,10 @@ import java.util.function.Supplier;
  * slower answer at most.
  *
  * <p><b>End.</b> The client ends with {@link #close}, when the verticle that made it is undeployed,
- * or when its Vert.x closes and all verticles have stopped.
- * It also ends if a member refuses its credentials (401 or 403 to the
- * handshake, 4401 or 4403 as close code) and it has no others, because every further try would fail
- * too. If the process dies, the members withdraw its waits at once, and its leases last until the
- * end of their time to live.
+ * or when its Vert.x closes and all verticles have stopped. It also ends if a member refuses its
+ * credentials (401 or 403 to the handshake, 4401 or 4403 as close code) and it has no others,
+ * because every further try would fail too. If the process dies, the members withdraw its waits at
+ * once, and its leases last until the end of their time to live.
  */
 public final class CarabinerClient {
     private static final System.Logger LOG = System.getLogger(CarabinerClient.class.getName());
@@ -100,9 +99,14 @@ public final class CarabinerClient {
         CarabinerClient client =
                 new CarabinerClient(link, new LinkedLocks(context, json, DefaultHolder.orNamedIn(options)));
         // Verticles may work under the locks of a client that belongs to Vert.x until they have stopped.
-        Closeable closing = owner.deploymentID() == null
-                ? done -> Verticles.afterAllHaveStopped(vertx, client::close).onComplete(done)
-                : done -> client.close().onComplete(done);
+        Closeable closing = done -> {
+            if (owner.deploymentID() == null) {
+                client.locks.vertxCloses();
+                Verticles.afterAllHaveStopped(vertx, client::close).onComplete(done);
+            } else {
+                client.close().onComplete(done);
+            }
+        };
         if (!Contexts.tryOnClose(owner, closing)) {
             // The client would not learn that Vert.x has closed, and the timers that limit
             // connecting would be gone.

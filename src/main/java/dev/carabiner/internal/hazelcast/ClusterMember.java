@@ -120,6 +120,11 @@ public final class ClusterMember {
         manager.beginLeaving();
     }
 
+    /** Completes when this member has left the cluster. */
+    public Future<Void> left() {
+        return manager.left();
+    }
+
     /** Tells the other members that this one shuts down, and may still have holders. */
     public void beginToStop() {
         manager.mesh().beginToStop();

@@ -64,6 +64,7 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
     private final RegistrationRepair.Register entries = new RegistrationRepair.Register();
     private final ProvidedLocks locks = new ProvidedLocks();
     private final Promise<StopReason> stopped = Promise.promise();
+    private final Promise<Void> left = Promise.promise();
     private volatile @Nullable Vertx vertx;
     private volatile @Nullable JoinedCluster joinedCluster;
     private volatile Optional<MemberRegisters> registers = Optional.empty();
@@ -342,7 +343,12 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
                 .transform(unneeded -> giveUpVote(current))
                 .transform(released -> closeMesh())
                 .transform(closed -> leaveHazelcast())
+                .andThen(out -> left.tryComplete())
                 .onComplete(promise);
+    }
+
+    Future<Void> left() {
+        return left.future();
     }
 
     /** Gives up the vote of this member, if it has one. Ends within seconds, and never fails. */

@@ -141,7 +141,12 @@ public final class MemberService {
      */
     public LinkedLocks locks(CoordinatorLink.Observer calls) {
         link = Optional.of(link(settings.bounds(), Optional.of(calls)));
-        return new LinkedLocks(holderContext(), link.get(), name());
+        LinkedLocks locks = new LinkedLocks(holderContext(), link.get(), name());
+        Contexts.onClose(vertx, closing -> {
+            locks.vertxCloses();
+            closing.succeed();
+        });
+        return locks;
     }
 
     private CoordinatorLink link(LockBounds bounds, Optional<CoordinatorLink.Observer> calls) {
@@ -388,9 +393,9 @@ public final class MemberService {
         return shutdown.depart();
     }
 
-    /** Completes when {@link #depart} has ended, and does not start it. */
-    public Future<Void> departed() {
-        return shutdown.departed();
+    /** Completes when Vert.x has left the cluster, which is the last thing that it does as it closes. */
+    public Future<Void> left() {
+        return cluster.left();
     }
 
     /** Tells the other members that this one shuts down, and may still have holders. */

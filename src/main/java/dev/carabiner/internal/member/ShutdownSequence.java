@@ -3,6 +3,7 @@ package dev.carabiner.internal.member;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.Contexts;
+import dev.carabiner.internal.vertx.Verticles;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -128,10 +129,6 @@ final class ShutdownSequence {
         return over.future();
     }
 
-    Future<Void> departed() {
-        return over.future();
-    }
-
     /**
      * Waits until the application's verticles have stopped, if Vert.x is closing. They may work
      * under locks until the last of them has stopped, and give the locks back as they stop. The
@@ -140,6 +137,12 @@ final class ShutdownSequence {
     private Future<Void> applicationStopped() {
         Promise<Void> stopped = Promise.promise();
         lookAtApplication(stopped);
+        if (!stopped.future().isComplete()) {
+            // Vert.x never stops a verticle whose child has failed to stop. By then it has asked all.
+            vertx.timer(1, TimeUnit.SECONDS)
+                    .compose(later -> Verticles.undeployAll(vertx))
+                    .onComplete(asked -> {});
+        }
         return stopped.future();
     }
 

@@ -60,20 +60,30 @@ public final class Verticles {
      * children fails to stop. Call this on a context that belongs to no verticle.
      */
     public static Future<Void> undeploy(Vertx vertx, String id) {
+        return undeploy(vertx, id, false);
+    }
+
+    /** @param broken whether a descendant has failed to stop, which leaves those above it half stopped */
+    private static Future<Void> undeploy(Vertx vertx, String id, boolean broken) {
         DeploymentContext deployment = manager(vertx).deployment(id);
         if (deployment == null || !vertx.deploymentIDs().contains(id)) {
             return Future.succeededFuture();
         }
-        Future<Void> asked;
-        if (!isStopping(deployment)) {
+        boolean stopping = isStopping(deployment); // First: its children are stopping by then.
+        List<DeploymentContext> stoppingChildren = manager(vertx).deployments().stream()
+                .filter(other -> other.isChild() && isStopping(other))
+                .toList();
+        Future<Void> asked = Future.succeededFuture();
+        if (!stopping) {
             asked = vertx.undeploy(id);
-        } else if (manager(vertx).deployments().stream().anyMatch(other -> other.isChild() && isStopping(other))) {
-            asked = Future.succeededFuture(); // Asked again now, it would not wait for its children.
-        } else {
+        } else if (stoppingChildren.isEmpty()) { // Asked again sooner, it would not wait for its children.
             asked = vertx.undeploy(id).otherwiseEmpty();
+        } else if (broken) {
+            stoppingChildren.forEach(child -> vertx.undeploy(child.id()));
         }
-        return asked.eventually(() -> vertx.deploymentIDs().contains(id)
-                ? vertx.timer(POLL_INTERVAL_MILLIS).compose(later -> undeploy(vertx, id))
+        Future<Void> outcome = asked;
+        return outcome.eventually(() -> vertx.deploymentIDs().contains(id)
+                ? vertx.timer(POLL_INTERVAL_MILLIS).compose(later -> undeploy(vertx, id, broken || outcome.failed()))
                 : Future.succeededFuture());
     }
 
@@ -82,16 +92,16 @@ public final class Verticles {
      * context that belongs to no verticle.
      */
     public static Future<Void> undeployAll(Vertx vertx) {
-        return Future.join(ofTheApplication(vertx)
-                        .filter(deployment -> !deployment.isChild())
-                        .map(deployment -> undeploy(vertx, deployment.id())
-                                .onFailure(failure -> LOG.log(
-                                        Level.WARNING,
-                                        "verticle " + deployment.id() + " failed to stop gracefully",
-                                        failure))
-                                .otherwiseEmpty())
-                        .toList())
-                .mapEmpty();
+        List<Future<Void>> stopped = ofTheApplication(vertx)
+                .filter(deployment -> !deployment.isChild())
+                .map(deployment -> undeploy(vertx, deployment.id())
+                        .onFailure(failure -> LOG.log(
+                                Level.WARNING, "verticle " + deployment.id() + " failed to stop gracefully", failure)))
+                .toList();
+        // Others may have started meanwhile.
+        return stopped.isEmpty()
+                ? Future.succeededFuture()
+                : Future.join(stopped).transform(all -> undeployAll(vertx));
     }
 
     /**

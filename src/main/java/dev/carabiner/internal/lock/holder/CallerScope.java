@@ -15,7 +15,9 @@ import java.util.Set;
  * observers and singletons. Owned by the holder's context.
  */
 final class CallerScope {
-    private final Set<Acquisition> asking = new LinkedHashSet<>();
+    /** Each with whether the verticle asked for it while it was stopping. */
+    private final Map<Acquisition, Boolean> asking = new LinkedHashMap<>();
+
     private final Map<LinkedLease, Use> leases = new LinkedHashMap<>();
     private final Set<Runnable> endings = new LinkedHashSet<>();
     private Optional<LockException> refusal = Optional.empty();
@@ -35,8 +37,8 @@ final class CallerScope {
         return refusal;
     }
 
-    void add(Acquisition acquisition) {
-        asking.add(acquisition);
+    void add(Acquisition acquisition, boolean whileStopping) {
+        asking.put(acquisition, whileStopping);
         acquisition.settled().onComplete(settled -> asking.remove(acquisition));
     }
 
@@ -71,6 +73,20 @@ final class CallerScope {
                 .toList();
     }
 
+    /** Withdraws all waits. */
+    void withdraw(LockException why) {
+        List.copyOf(asking.keySet()).forEach(acquisition -> acquisition.giveUp(why));
+    }
+
+    /** Withdraws the waits that had begun before the verticle began to stop. */
+    void withdrawEarlier(LockException why) {
+        new LinkedHashMap<>(asking).forEach((acquisition, whileStopping) -> {
+            if (!whileStopping) {
+                acquisition.giveUp(why);
+            }
+        });
+    }
+
     /**
      * Refuses further requests, withdraws the waits, and ends the observers and singletons.
      *
@@ -79,10 +95,11 @@ final class CallerScope {
     Future<Void> close(LockException why) {
         if (refusal.isEmpty()) {
             refusal = Optional.of(why);
-            List.copyOf(asking).forEach(acquisition -> acquisition.giveUp(why));
+            withdraw(why);
             List.copyOf(endings).forEach(Runnable::run);
         }
-        return Future.join(asking.stream().map(Acquisition::settled).toList()).mapEmpty();
+        return Future.join(asking.keySet().stream().map(Acquisition::settled).toList())
+                .mapEmpty();
     }
 
     /**

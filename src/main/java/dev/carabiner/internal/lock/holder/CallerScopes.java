@@ -25,6 +25,7 @@ final class CallerScopes {
     /** How long to wait for the service to confirm releases and withdrawals. */
     static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
 
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Logger LOG = System.getLogger(CallerScopes.class.getName());
 
     private final HolderContext context;
@@ -63,27 +64,52 @@ final class CallerScopes {
         return scope;
     }
 
-    /** Notes that the member has begun to shut down, so that all leases are about to end. */
+    /** Notes that a shutdown has begun, so that all leases are about to end. */
     void beginToEnd() {
-        ending = true;
+        if (!ending) {
+            ending = true;
+            withdrawWaitsOfStoppingVerticles();
+        }
+    }
+
+    /**
+     * A {@code stop()} that waits for its {@code withLock} would never end while another holder keeps
+     * the lock. Vert.x has no event for the beginning of an undeployment, so this polls.
+     */
+    private void withdrawWaitsOfStoppingVerticles() {
+        if (!closing) {
+            new LinkedHashMap<>(verticles).forEach((verticle, entry) -> {
+                if (verticle.isStopping()) {
+                    entry.scope().withdrawEarlier(ServiceErrors.unavailable("the verticle is stopping"));
+                }
+            });
+            var unused = context.after(POLL_INTERVAL, this::withdrawWaitsOfStoppingVerticles);
+        }
     }
 
     boolean isEnding() {
         return ending || context.isEnding();
     }
 
-    /** From any thread. The undeployment waits for the service, but not for work that may be dead. */
+    /**
+     * From any thread. The undeployment waits for the service. It waits for work, which may be dead,
+     * only if it would end the threads on which that work has to finish, or to hear of its loss.
+     */
     private Future<Void> gone(CallingVerticle verticle, CallerScope scope, String name) {
         Promise<Void> done = Promise.promise();
         context.run(() -> {
             Future<Void> withdrawn = scope.close(undeployed(name));
-            Future<Void> worked = scope.workEnded();
-            Future<Void> released = within(LinkedLocks.WORK_TIMEOUT, worked).compose(over -> {
+            Future<Void> worked = within(LinkedLocks.WORK_TIMEOUT, scope.workEnded());
+            Future<Void> released = worked.compose(over -> {
                 warnOfLeasesThatStay(scope, name);
                 return scope.revoke(EnumSet.of(Use.VERTICLE, Use.WORK));
             });
-            within(RELEASE_TIMEOUT, worked.isComplete() ? Future.join(withdrawn, released) : withdrawn)
-                    .onComplete(done);
+            if (worked.isComplete() || verticle.endsItsThreads()) {
+                worked.compose(over -> within(RELEASE_TIMEOUT, Future.join(withdrawn, released)))
+                        .onComplete(done);
+            } else {
+                within(RELEASE_TIMEOUT, withdrawn).onComplete(done);
+            }
             // Closing must still find the leases that stay.
             released.onComplete(over -> scope.held(Use.UNKNOWN).forEach(lease -> outside.add(lease, Use.UNKNOWN)))
                     .compose(over -> withdrawn)
@@ -105,8 +131,8 @@ final class CallerScopes {
     }
 
     /**
-     * Closes all scopes and ends all leases. A scope stays open until the work that runs in it now
-     * has ended, because that work may need further locks.
+     * Closes all scopes and ends all leases. A scope takes new requests until the work that runs in it
+     * now has ended, because that work may need further locks.
      */
     Future<Void> close() {
         assert context.isCurrent() : "not on the holder's context";
@@ -114,6 +140,7 @@ final class CallerScopes {
         ending = true;
         List<CallerScope> all = new ArrayList<>(List.of(outside));
         verticles.values().forEach(entry -> all.add(entry.scope()));
+        all.forEach(scope -> scope.withdraw(closed()));
         List<Future<Void>> worked = all.stream()
                 .map(scope -> scope.workEnded().compose(earlierWork -> {
                     Future<Void> unused = scope.close(closed());

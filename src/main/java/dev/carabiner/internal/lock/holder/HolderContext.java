@@ -64,6 +64,11 @@ public interface HolderContext extends Timers {
         /** Its class and its id, for people. */
         String name();
 
+        /** Whether its undeployment may end the threads on which its callbacks run. */
+        default boolean endsItsThreads() {
+            return false;
+        }
+
         /** Whether its undeployment has begun. */
         boolean isStopping();
 

@@ -24,7 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 final class LinkedLease implements Lease {
     private static final Logger LOG = System.getLogger(LinkedLease.class.getName());
 
-    /** How long a release waits for the listeners of {@link #lost} on a context that is blocked. */
+    /** How long the holder waits for the listeners of {@link #lost} on a context that is blocked. */
     private static final Duration TELLING_TIMEOUT = Duration.ofMillis(500);
 
     private final HolderContext context;
@@ -242,25 +242,24 @@ final class LinkedLease implements Lease {
         if (stage == Stage.HELD) {
             LOG.log(Level.WARNING, "work under lock {0} did not end in time; its lease is left to expire", lock());
             lingers = true;
-            stop(Stage.LOST);
-            lost.complete(Loss.GONE);
-            settled.complete();
+            tellGone().onComplete(heard -> settled.complete());
         }
     }
 
     /** Tells the holder, and releases the lease when its listeners have run. */
     void revoke() {
         if (stage == Stage.HELD) {
-            stop(Stage.LOST);
-            Promise<Void> told = Promise.promise();
-            // A context runs the listeners of a future in order, so this one comes last.
-            Future.join(List.copyOf(lostThere.values())).onComplete(heard -> context.run(told::complete));
-            lost.complete(Loss.GONE);
-            new Deadlines(context)
-                    .within(TELLING_TIMEOUT, "lost()", told.future())
-                    .transform(heard -> sendRelease())
-                    .onComplete(answered -> settled.complete());
+            tellGone().transform(heard -> sendRelease()).onComplete(answered -> settled.complete());
         }
+    }
+
+    private Future<Void> tellGone() {
+        stop(Stage.LOST);
+        Promise<Void> told = Promise.promise();
+        // A context runs the listeners of a future in order, so this one comes last.
+        Future.join(List.copyOf(lostThere.values())).onComplete(heard -> context.run(told::complete));
+        lost.complete(Loss.GONE);
+        return new Deadlines(context).within(TELLING_TIMEOUT, "lost()", told.future());
     }
 
     private void stop(Stage next) {

@@ -85,7 +85,9 @@ public final class LinkedLocks implements Locks {
                 context, link, name, options.holder().isEmpty() ? options.heldBy(holder) : options, bound);
         context.run(() -> {
             CallerScope scope = scopes.of(caller);
-            scope.add(acquisition);
+            scope.add(
+                    acquisition,
+                    isEnding() && caller.filter(CallingVerticle::isStopping).isPresent());
             scope.refusal()
                     .ifPresentOrElse(
                             acquisition::fail,
@@ -199,13 +201,18 @@ public final class LinkedLocks implements Locks {
         return scopes.isEnding();
     }
 
+    /** Notes that Vert.x has begun to close, and is about to stop all verticles. */
+    public void vertxCloses() {
+        context.run(scopes::beginToEnd);
+    }
+
     /**
      * Stops the singletons, because the member has begun to shut down. The locks stay usable.
      *
      * @return completes when the singletons have stopped, or after 5 s
      */
     public Future<Void> beginToClose() {
-        return here(() -> scopes.within(STOP_TIMEOUT, stopSingletons()));
+        return here(() -> scopes.within(STOP_TIMEOUT, stopSingletons(SingletonVerticle::closed)));
     }
 
     /**
@@ -218,17 +225,18 @@ public final class LinkedLocks implements Locks {
     public Future<Void> close() {
         return here(() -> {
             if (closed.isEmpty()) {
-                closed = Optional.of(stopSingletons().compose(stopped -> scopes.close()));
+                closed = Optional.of(
+                        stopSingletons(SingletonVerticle::closedOrAbandoned).compose(stopped -> scopes.close()));
             }
             return closed.get();
         });
     }
 
-    private Future<Void> stopSingletons() {
+    private Future<Void> stopSingletons(Function<SingletonVerticle, Future<Void>> end) {
         scopes.beginToEnd();
         List<SingletonVerticle> all = List.copyOf(singletons);
         all.forEach(SingletonVerticle::closeHere);
-        return Future.join(all.stream().map(SingletonVerticle::closed).toList()).mapEmpty();
+        return Future.join(all.stream().map(end).toList()).mapEmpty();
     }
 
     /** Whether the caller is the function of a {@link #withLock}, which {@link #close} waits for. */

@@ -125,6 +125,11 @@ public final class OwnContext implements HolderContext {
         }
 
         @Override
+        public boolean endsItsThreads() {
+            return !context.isEventLoopContext();
+        }
+
+        @Override
         public boolean isStopping() {
             return Verticles.isStopping(context);
         }

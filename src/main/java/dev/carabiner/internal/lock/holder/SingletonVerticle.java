@@ -6,6 +6,7 @@ import dev.carabiner.LockOptions;
 import dev.carabiner.SingletonDeployment;
 import dev.carabiner.SingletonOptions;
 import dev.carabiner.internal.base.timing.Backoff;
+import dev.carabiner.internal.base.timing.Deadlines;
 import dev.carabiner.internal.lock.holder.HolderContext.CallingVerticle;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
@@ -108,6 +109,20 @@ final class SingletonVerticle implements SingletonDeployment {
     /** Completes when this deployment is closed. */
     Future<Void> closed() {
         return closed.future();
+    }
+
+    /**
+     * As {@link #closed}, but gives up on a verticle whose start does not end within the time that
+     * any work has. Nothing but the end of Vert.x can break that start off.
+     */
+    Future<Void> closedOrAbandoned() {
+        return new Deadlines(context)
+                .within(LinkedLocks.WORK_TIMEOUT, "stop", closed())
+                .recover(late -> {
+                    Optional<Term> stuck = term.filter(now -> now.starting);
+                    stuck.ifPresent(now -> ((LinkedLease) now.leadership.lease()).abandon());
+                    return stuck.isPresent() ? Future.succeededFuture() : closed();
+                });
     }
 
     void campaign() {

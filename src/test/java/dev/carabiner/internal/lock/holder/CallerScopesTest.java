@@ -119,7 +119,12 @@ final class CallerScopesTest {
     @Test
     void close_whileWorkRuns_servesItsVerticleAloneAndUntilThatWorkEnds() {
         Future<String> unused = beginWork();
+        Future<Lease> earlier = time.as(verticle, () -> locks.acquire("earlier", OPTIONS));
+        ScriptedLink.Asked unanswered = link.take("lock.acquire");
         Future<Void> closing = locks.close();
+        confirm("lock.cancel");
+        assertThat(code(earlier)).isEqualTo("unavailable");
+        assertThat(link.sent("lock.cancel", unanswered.leaseId())).isOne();
 
         Future<Lease> outside = locks.acquire("other", OPTIONS);
         Future<Lease> newcomer = time.as(new TestVerticle("New"), () -> locks.acquire("other", OPTIONS));
@@ -132,6 +137,27 @@ final class CallerScopesTest {
         confirm("lock.release");
         assertThat(code(nested)).isEqualTo("unavailable");
         assertThat(closing.succeeded()).isTrue();
+    }
+
+    @Test
+    void shutdown_withdrawsTheEarlierWaitsOfAVerticleWhenItBeginsToStop() {
+        Future<Void> unused = locks.beginToClose();
+        Future<Lease> earlier = time.as(verticle, () -> locks.acquire("jobs", OPTIONS));
+        ScriptedLink.Asked asked = link.take("lock.acquire");
+        time.passMillis(1_000);
+        assertThat(link.isQuiet()).isTrue();
+
+        verticle.beginToStop();
+        Future<Lease> inStop = time.as(verticle, () -> locks.acquire("tidying", OPTIONS));
+        ScriptedLink.Asked tidying = link.take("lock.acquire");
+        time.passMillis(100);
+
+        confirm("lock.cancel");
+        assertThat(link.sent("lock.cancel", asked.leaseId())).isOne();
+        assertThat(code(earlier)).isEqualTo("unavailable");
+        time.passMillis(1_000);
+        link.grant(tidying, 8);
+        assertThat(inStop.succeeded()).isTrue();
     }
 
     @Test

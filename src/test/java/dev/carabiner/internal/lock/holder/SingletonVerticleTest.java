@@ -249,6 +249,19 @@ final class SingletonVerticleTest {
     }
 
     @Test
+    void closeOfTheLocks_withAVerticleThatNeverStarts_tellsItAndLeavesItsLeaseToExpire() {
+        elected(1);
+        Future<Void> closing = locks.close();
+
+        passRenewed(10_010);
+
+        assertThat(closing.succeeded()).isTrue();
+        assertThat(stage.terms.get(0).lost().isComplete()).isTrue();
+        time.passMillis(60_000);
+        assertThat(link.isQuiet()).isTrue();
+    }
+
+    @Test
     void verticleThatOtherCodeUndeploys_countsAsAFailedStart() {
         for (long pause : List.of(1_000, 2_000, 4_000)) {
             elected(1);
