@@ -31,7 +31,12 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
+import dev.carabiner.internal.lock.holder.OwnContext;
+import dev.carabiner.internal.lock.holder.ShardLoops;
+import dev.carabiner.internal.lock.holder.VertxDeployer;
 import dev.carabiner.internal.lock.service.LockMember;
+import dev.carabiner.internal.lock.shareddata.QueueingLockProvider;
+import dev.carabiner.internal.operations.CoordinatorLink;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -322,6 +327,13 @@ final class ArchitectureTest {
                 .anyMatch(type::isEquivalentTo));
     }
 
+    /** The holders and their link to a member, without what adapts them to a real Vert.x. */
+    private static final DescribedPredicate<JavaClass> SIMULATED_HOLDERS = resideInAnyPackage(
+                    ROOT + ".internal.lock.holder", ROOT + ".internal.lock.shareddata")
+            .and(not(
+                    belongToAnyOf(OwnContext.class, VertxDeployer.class, ShardLoops.class, QueueingLockProvider.class)))
+            .or(belongToAnyOf(CoordinatorLink.class));
+
     /** Simulations run these production classes. Verticles connect them to a real Vert.x. */
     private static final DescribedPredicate<JavaClass> SIMULATED = resideInAnyPackage(
                     CONSENSUS,
@@ -330,7 +342,8 @@ final class ArchitectureTest {
                     OWNERS_SIDE,
                     CALLERS_SIDE,
                     ROOT + ".internal.lock.service")
-            .and(not(assignableTo(io.vertx.core.Deployable.class)));
+            .and(not(assignableTo(io.vertx.core.Deployable.class)))
+            .or(SIMULATED_HOLDERS);
 
     @ArchTest
     static final ArchRule WHAT_IS_SIMULATED_SEES_VERTX_ONLY_THROUGH_PORTS = noClasses()
@@ -369,6 +382,8 @@ final class ArchitectureTest {
                                 io.vertx.core.Handler.class,
                                 io.vertx.core.Completable.class,
                                 io.vertx.core.Expectation.class,
+                                io.vertx.core.CompositeFuture.class,
+                                io.vertx.core.shareddata.Lock.class,
                                 io.vertx.core.buffer.Buffer.class)
                         .anyMatch(type::isEquivalentTo))
                 .or(resideInAPackage("io.vertx.core.json"));

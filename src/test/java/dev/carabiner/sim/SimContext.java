@@ -6,6 +6,7 @@ import dev.carabiner.internal.vertx.ContextTimers;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 
@@ -24,10 +25,14 @@ public final class SimContext implements Timers, Ticker {
     private final long originNanos;
     private final double rate;
     private final List<SimScheduler.Event> held = new ArrayList<>();
+    private final List<Stop> stops = new ArrayList<>();
     private Duration wallOffset = Duration.ZERO;
     private long pausedNanos;
     private boolean paused;
     private boolean killed;
+
+    /** A span of true time in which no task ran; until {@link Long#MAX_VALUE} if it has not ended. */
+    public record Stop(long fromNanos, long untilNanos) {}
 
     SimContext(SimScheduler scheduler, String name, long originNanos, double rate) {
         this.scheduler = scheduler;
@@ -43,6 +48,16 @@ public final class SimContext implements Timers, Ticker {
     /** Runs a task on this event loop, as soon as the current task has ended. */
     public void run(Runnable task) {
         scheduler.schedule(this, 0, task);
+    }
+
+    /** Runs a task at once, as a task of this event loop: for what a process does first. */
+    public void enter(Runnable task) {
+        scheduler.enter(this, task);
+    }
+
+    @Override
+    public boolean isCurrent() {
+        return scheduler.isCurrent(this);
     }
 
     /**
@@ -92,12 +107,17 @@ public final class SimContext implements Timers, Ticker {
 
     /** Holds back all tasks until {@link #resume}; the clocks go on. */
     public void pause() {
+        beginStop();
         paused = true;
         pausedNanos = scheduler.nowNanos();
     }
 
     /** Goes on, and runs at once and in order all tasks that fell due during the pause. */
     public void resume() {
+        if (paused && !killed) {
+            Stop last = stops.remove(stops.size() - 1);
+            stops.add(new Stop(last.fromNanos(), scheduler.nowNanos()));
+        }
         paused = false;
         held.forEach(event -> scheduler.put(this, scheduler.nowNanos(), event));
         held.clear();
@@ -105,8 +125,20 @@ public final class SimContext implements Timers, Ticker {
 
     /** Ends this life without notice: no task runs on it any more. */
     public void kill() {
+        beginStop();
         killed = true;
         held.clear();
+    }
+
+    private void beginStop() {
+        if (!paused && !killed) {
+            stops.add(new Stop(scheduler.nowNanos(), Long.MAX_VALUE));
+        }
+    }
+
+    /** The pauses of this life in order, and then its end, if it was killed. */
+    public List<Stop> stops() {
+        return Collections.unmodifiableList(stops);
     }
 
     /** How long this context has been paused; zero if it is not paused. */

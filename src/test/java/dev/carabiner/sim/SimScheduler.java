@@ -31,6 +31,7 @@ public final class SimScheduler {
 
     private final Deque<Line> trace = new ArrayDeque<>();
     private final SimContext world;
+    private SimContext current;
     private long nowNanos;
     private Duration wallShift = Duration.ZERO;
     private long events;
@@ -74,6 +75,7 @@ public final class SimScheduler {
         this.seed = seed;
         this.random = new Random(seed);
         this.world = new SimContext(this, "world", 0, 1);
+        this.current = world;
     }
 
     /** The context outside of all members, for faults and the course of a test. It never pauses. */
@@ -172,9 +174,23 @@ public final class SimScheduler {
         if (context.admits(event) && event.task != null) {
             events++;
             fold(context.name());
-            event.task.run();
+            enter(context, event.task);
         }
         return true;
+    }
+
+    void enter(SimContext context, Runnable task) {
+        SimContext outer = current;
+        current = context;
+        try {
+            task.run();
+        } finally {
+            current = outer;
+        }
+    }
+
+    boolean isCurrent(SimContext context) {
+        return current == context;
     }
 
     private void advance() {

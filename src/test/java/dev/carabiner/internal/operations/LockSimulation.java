@@ -11,12 +11,14 @@ import dev.carabiner.sim.locks.AnswerCheck;
 import dev.carabiner.sim.locks.BreakCheck;
 import dev.carabiner.sim.locks.Call;
 import dev.carabiner.sim.locks.CountCheck;
+import dev.carabiner.sim.locks.EarlyEndCheck;
 import dev.carabiner.sim.locks.EndedCheck;
 import dev.carabiner.sim.locks.ExclusionCheck;
 import dev.carabiner.sim.locks.ExpiryCheck;
 import dev.carabiner.sim.locks.GhostCheck;
 import dev.carabiner.sim.locks.GrantedAsAskedCheck;
 import dev.carabiner.sim.locks.IdleLockCheck;
+import dev.carabiner.sim.locks.LateEndCheck;
 import dev.carabiner.sim.locks.LockCheck;
 import dev.carabiner.sim.locks.LockHistory;
 import dev.carabiner.sim.locks.OrderCheck;
@@ -28,6 +30,7 @@ import dev.carabiner.sim.locks.TokenCheck;
 import dev.carabiner.sim.locks.TruthCheck;
 import dev.carabiner.sim.locks.UnconfirmedCheck;
 import dev.carabiner.sim.locks.WithdrawalCheck;
+import dev.carabiner.sim.locks.WorkCheck;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,8 +43,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates one run: a cluster with clients, a time with faults, a time without, and then the
- * checks of the whole history.
+ * Simulates one run: a cluster with clients and applications, a time with faults, a time without,
+ * and then the checks of the whole history.
  */
 final class LockSimulation {
     /** Within this time after the last fault, every member answers for every lock. */
@@ -116,10 +119,14 @@ final class LockSimulation {
             clients.add(client);
             client.start();
         }
+        if (scheduler.chance(0.6)) {
+            cluster.applications().startClient();
+        }
         SimulationStorm storm = new SimulationStorm(cluster, profile, clients);
         storm.rage();
         calmNanos = scheduler.nowNanos();
         storm.end();
+        cluster.applications().calmDown();
         serves();
         clients.forEach(SimulationClient::stop);
         comesToRest();
@@ -259,6 +266,9 @@ final class LockSimulation {
         boolean promptly =
                 membersWork && profile.hasNone(Fault.BUS, Fault.ONE_WAY, Fault.CRASH, Fault.RESTART, Fault.LOSS);
         checks.add(new GhostCheck(promptly));
+        checks.add(new WorkCheck(profile.coldStartGrace(), profile.promisesExclusion()));
+        checks.add(new EarlyEndCheck(profile.shutdownsOnly()));
+        checks.add(new LateEndCheck());
         for (LockCheck check : checks) {
             check.violation(history).ifPresent(what -> violations.put(check.invariant(), what));
         }

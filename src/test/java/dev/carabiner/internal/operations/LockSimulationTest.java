@@ -112,4 +112,17 @@ class LockSimulationTest {
                     .isNotEqualTo(first.scheduler().traceHash());
         }
     }
+
+    @Test
+    void sameSeed_withProductionHolders_givesTheSameRun() {
+        try (SimulationRun run = new SimulationRun()) {
+            LockSimulation first = new LockSimulation(1);
+            LockSimulation second = new LockSimulation(1);
+            assertThat(run.run(first).reached())
+                    .containsKeys("work under WITH_LOCK", "a shutdown of a member with holders")
+                    .isEqualTo(run.run(second).reached());
+            assertThat(first.scheduler().traceHash())
+                    .isEqualTo(second.scheduler().traceHash());
+        }
+    }
 }

@@ -19,7 +19,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 
-/** A client program that takes one lease after the other, through the member it is connected to. */
+/**
+ * A scripted client that takes one lease after the other, through the member it is connected to. It
+ * also does what the production holders of a {@link SimulationApplication} never do: it sends late
+ * copies, reuses lease ids, and moves leases between sockets.
+ */
 final class SimulationClient {
     /** A few busy locks, each used in one way. */
     static final List<LockName> LOCKS =
@@ -254,7 +258,9 @@ final class SimulationClient {
 
     /** Runs a task at a member, after everything that was sent there before. */
     void send(SimulationNode node, Runnable task) {
-        lastArrivalNanos = Math.max(lastArrivalNanos + 1, scheduler().nowNanos() + delay().toNanos());
+        lastArrivalNanos = Math.max(
+                lastArrivalNanos + 1,
+                scheduler().nowNanos() + profile.socketDelay(scheduler()).toNanos());
         node.context().runAfter(Duration.ofNanos(lastArrivalNanos - scheduler().nowNanos()), task);
     }
 
@@ -263,18 +269,11 @@ final class SimulationClient {
      */
     void receive(Runnable task) {
         int now = life;
-        context.runAfter(delay(), () -> {
+        context.runAfter(profile.socketDelay(scheduler()), () -> {
             if (life == now) {
                 task.run();
             }
         });
-    }
-
-    private Duration delay() {
-        boolean slow = scheduler().chance(profile.slowSockets() ? 0.05 : 0);
-        return slow
-                ? scheduler().between(Duration.ZERO, Duration.ofSeconds(2))
-                : scheduler().between(Duration.ofNanos(50_000), Duration.ofMillis(2));
     }
 
     /** Crashes the client without notice, and starts it again some time later. */

@@ -19,6 +19,8 @@ import dev.carabiner.sim.SimMembers.SimMember;
 import dev.carabiner.sim.SimRegister;
 import dev.carabiner.sim.SimScheduler;
 import dev.carabiner.sim.locks.LockHistory;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +39,7 @@ final class SimulationCluster {
     private final LockHistory history;
     private final SimulationProfile profile;
     private final LockLimits limits;
+    private final SimulationApplications applications;
     private final List<SimRegister> registers = new ArrayList<>();
 
     // Owned by the simulation, which has one thread.
@@ -56,6 +59,7 @@ final class SimulationCluster {
                 profile.has(Fault.SHORT_MEMORY) ? LockLimits.DEFAULT.withTombstoneBytes(1_000) : LockLimits.DEFAULT;
         this.limits = seed % 2 == 0 ? bounds : bounds.withBulk(1);
         this.history = new LockHistory(members.scheduler(), SimulationCluster::shardOf, profile.drift());
+        this.applications = new SimulationApplications(this, profile);
         members.drift(profile.drift() / 2);
         bus.tap(history);
         for (int shard = 0; shard < SHARDS; shard++) {
@@ -83,6 +87,10 @@ final class SimulationCluster {
 
     LockHistory history() {
         return history;
+    }
+
+    SimulationApplications applications() {
+        return applications;
     }
 
     /** The registers of all shards. */
@@ -130,10 +138,11 @@ final class SimulationCluster {
         bus.listen(member.id(), locks::onMessage);
         ports.bus().onClosed(peer -> history.reached("a closed connection"));
         watchForTheGone(member);
-        locks.start();
+        context.enter(locks::start);
         SimulationNode node = new SimulationNode(member, locks, history, profile);
         running.add(node);
         started.add(node);
+        member.joined().onSuccess(joined -> context.run(() -> applications.joined(node)));
     }
 
     private void watchForTheGone(SimMember member) {
@@ -155,22 +164,39 @@ final class SimulationCluster {
     }
 
     /**
-     * Makes a member leave as on SIGTERM: it leaves the ring, hands over its shards, leaves the
+     * Makes a member leave as on SIGTERM, in the order of {@code Carabiner.close}: it stops its
+     * singletons, hands over its shards, sends its clients away, ends its holders, leaves the
      * register, and ends.
      */
     void drain(SimulationNode node, Runnable ended) {
         scheduler().note("drain " + node.id());
         running.remove(node);
+        Optional<SimulationApplication> application = applications.in(node);
+        node.context().run(() -> application
+                .map(SimulationApplication::beginToClose)
+                .orElseGet(Future::succeededFuture)
+                .transform(stopped -> handOver(node))
+                .compose(served ->
+                        application.map(SimulationApplication::shutDown).orElseGet(Future::succeededFuture))
+                .onComplete(closed -> node.context().run(() -> {
+                    if (closed.failed()) {
+                        throw new AssertionError("the shutdown of " + node + " failed", closed.cause());
+                    }
+                    node.locks().coordinator().giveUpAll();
+                    node.whenEmpty(Duration.ofMillis(500), () -> leaveRegister(node, ended));
+                })));
+    }
+
+    private Future<Void> handOver(SimulationNode node) {
+        Promise<Void> done = Promise.promise();
         node.member()
                 .membership()
                 .leave()
                 .onComplete(left -> node.whenIdle(Duration.ofSeconds(3), () -> {
                     node.retire();
-                    node.whenEmpty(Duration.ofMillis(500), () -> {
-                        node.locks().coordinator().giveUpAll();
-                        node.whenEmpty(Duration.ofMillis(500), () -> leaveRegister(node, ended));
-                    });
+                    node.whenEmpty(Duration.ofMillis(500), done::complete);
                 }));
+        return done.future();
     }
 
     private void leaveRegister(SimulationNode node, Runnable ended) {

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.operations;
 
+import dev.carabiner.MemberState;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseId;
@@ -11,6 +12,7 @@ import dev.carabiner.internal.protocol.BreakArgs;
 import dev.carabiner.internal.protocol.Broken;
 import dev.carabiner.internal.protocol.CheckArgs;
 import dev.carabiner.internal.protocol.LeaseArgs;
+import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockDocument;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.RenewArgs;
@@ -113,10 +115,25 @@ final class SimulationNode {
         if (retired) {
             return Future.failedFuture(LockFailures.unavailable("this member is leaving; ask another one"));
         }
-        Future<Grant> granted = socket.acquire(request, waitMillis, closes);
-        acquires.put(granted, request.key());
+        return asked(request.key(), socket.acquire(request, waitMillis, closes));
+    }
+
+    /** Notes the acquire of a client, which {@link #retire} sends to another member. */
+    Future<Grant> asked(LeaseKey key, Future<Grant> granted) {
+        acquires.put(granted, key);
         granted.onComplete(end -> acquires.remove(granted));
         return granted;
+    }
+
+    /** Creates the link of a production holder to this member. */
+    CoordinatorLink link(LockBounds bounds) {
+        CoordinatorLink link = new CoordinatorLink(Principal.ANYBODY, bounds, this::id, Optional.empty());
+        link.joined(locks, member.membership());
+        return link;
+    }
+
+    boolean isRetired() {
+        return retired;
     }
 
     /**
@@ -198,7 +215,8 @@ final class SimulationNode {
         locks.coordinator().callerGone(key, granted);
     }
 
-    private Future<Outcome> track(Call call, long waitMillis, Future<Outcome> outcome) {
+    /** Records the outcome of a call, and checks that it comes in time. */
+    Future<Outcome> track(Call call, long waitMillis, Future<Outcome> outcome) {
         Duration limit = profile.answerLimit(Duration.ofNanos(history.now()));
         long bound = context().nanoTime() + waitMillis * 1_000_000 + limit.toNanos();
         Pending open = new Pending(call, bound);
@@ -255,9 +273,12 @@ final class SimulationNode {
                 + pending.stream().map(Pending::call).toList() + ")";
     }
 
-    /** Waits until other members have taken over its shards, as a leaving member does. */
+    /** Waits until other members have taken over its shards, if any is active, as a leaving member does. */
     void whenIdle(Duration limit, Runnable next) {
-        if (limit.isNegative() || locks.isIdle()) {
+        boolean isLast = member.view().members().stream()
+                .noneMatch(other ->
+                        other.state() == MemberState.ACTIVE && !other.id().equals(id()));
+        if (limit.isNegative() || isLast || locks.isIdle()) {
             next.run();
         } else {
             Duration pause = Duration.ofMillis(20);

@@ -2,6 +2,7 @@ package dev.carabiner.internal.operations;
 
 import dev.carabiner.sim.SimRegister.Fate;
 import dev.carabiner.sim.SimRegister.Faults;
+import dev.carabiner.sim.SimScheduler;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
@@ -171,7 +172,16 @@ record SimulationProfile(
         SimulationProfile any = new SimulationProfile(faults, drift, grace, members, clients, connections, false);
         SimulationProfile aimed =
                 random.nextInt(2) == 0 ? any.aimed(THEMES.get(random.nextInt(THEMES.size())), random) : any;
-        return aimed.keptByMembers(random.nextInt(3) > 0);
+        boolean consensus = random.nextInt(3) > 0;
+        return (random.nextInt(24) == 0 ? any.withShutdownsOnly() : aimed).keptByMembers(consensus);
+    }
+
+    /** This profile with no fault of members but graceful shutdowns, which must cost no lease. */
+    private SimulationProfile withShutdownsOnly() {
+        Set<Fault> all = EnumSet.copyOf(CLIENTS_ONLY);
+        all.retainAll(faults);
+        all.add(Fault.DRAIN);
+        return new SimulationProfile(all, drift, coldStartGrace, members, clients, connections, false);
     }
 
     /** The same, with registers that the members keep, if that is wished and possible. */
@@ -239,6 +249,11 @@ record SimulationProfile(
         return CLIENTS_ONLY.containsAll(faults);
     }
 
+    /** Whether members suffer nothing worse than graceful shutdowns. */
+    boolean shutdownsOnly() {
+        return faults.stream().allMatch(fault -> fault == Fault.DRAIN || CLIENTS_ONLY.contains(fault));
+    }
+
     /**
      * How long a call may take beyond its wait. If the only fault of members is that connections
      * end, then each end costs a moment, and not the second after which a member repeats a request
@@ -266,8 +281,11 @@ record SimulationProfile(
         return has(Fault.FICKLE_CLIENTS);
     }
 
-    boolean slowSockets() {
-        return has(Fault.SLOW_SOCKETS);
+    /** Draws the time that one message takes between a client and a member. */
+    Duration socketDelay(SimScheduler scheduler) {
+        return scheduler.chance(has(Fault.SLOW_SOCKETS) ? 0.05 : 0)
+                ? scheduler.between(Duration.ZERO, Duration.ofSeconds(2))
+                : scheduler.between(Duration.ofNanos(50_000), Duration.ofMillis(2));
     }
 
     /**

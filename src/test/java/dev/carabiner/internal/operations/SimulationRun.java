@@ -17,6 +17,9 @@ public final class SimulationRun implements LongFunction<String>, AutoCloseable,
     // Keep a reference, because otherwise the logger and its level could be garbage-collected.
     private static final Logger LOGGER = Logger.getLogger("dev.carabiner");
 
+    /** Errors that report a lost lease, and no bug. The checks decide whether it may be lost. */
+    private static final List<String> LOSSES = List.of("was lost while held", "has not stopped here");
+
     private final Thread thread = Thread.currentThread();
     private final List<String> bugs = new ArrayList<>();
     private final Handler handler = new Bugs();
@@ -39,7 +42,9 @@ public final class SimulationRun implements LongFunction<String>, AutoCloseable,
     private final class Bugs extends Handler {
         @Override
         public void publish(LogRecord entry) {
-            if (Thread.currentThread() == thread && entry.getLevel().intValue() >= Level.SEVERE.intValue()) {
+            if (Thread.currentThread() == thread
+                    && entry.getLevel().intValue() >= Level.SEVERE.intValue()
+                    && LOSSES.stream().noneMatch(entry.getMessage()::contains)) {
                 bugs.add(entry.getMessage() + " " + entry.getThrown());
             }
         }

@@ -118,13 +118,24 @@ final class SimulationStorm {
                         .shiftWallClock(scheduler.between(Duration.ofHours(-1), Duration.ofHours(1))));
             case FICKLE_CLIENTS, SLOW_SOCKETS, IDS_AGAIN, SOCKETS_CHANGE, DEATH_AT_GRANT, CLOCK_BACK -> {}
             case CROSSED_GRANTS, CROWD, RECONNECTS, SHORT_MEMORY -> {}
-            case CLIENTS -> strike(clients.get(random.nextInt(clients.size())));
+            case CLIENTS -> {
+                strike(clients.get(random.nextInt(clients.size())));
+                if (random.nextInt(4) == 0) {
+                    cluster.applications().strikeClient();
+                }
+            }
             case BREAK -> {
                 for (int breaks = 1 + random.nextInt(3); breaks > 0; breaks--) {
                     cluster.anyRunning().ifPresent(this::breakLeases);
                 }
             }
-            case DRAIN -> cluster.anyRunning().filter(SimulationNode::hasJoined).ifPresent(this::drain);
+            case DRAIN -> {
+                if (profile.shutdownsOnly() && !profile.consensus() && random.nextInt(4) == 0) {
+                    drainAll();
+                } else {
+                    cluster.anyRunning().filter(SimulationNode::hasJoined).ifPresent(this::drain);
+                }
+            }
             case RESTART -> restart(true);
             case LOSS -> restart(false);
             case HALF_OPEN ->
@@ -187,6 +198,7 @@ final class SimulationStorm {
     }
 
     private void disconnect(SimulationNode node) {
+        cluster.applications().disconnected(node);
         clients.forEach(client -> client.context()
                 .runAfter(scheduler.between(Duration.ZERO, Duration.ofSeconds(1)), () -> client.disconnected(node)));
     }
@@ -295,6 +307,23 @@ final class SimulationStorm {
             disconnect(node);
             startIfMissing(name(node));
         });
+    }
+
+    /** Shuts all members down at once, and starts them again when the last one has ended. */
+    private void drainAll() {
+        List<SimulationNode> all = cluster.running();
+        if (all.size() < profile.members() || !all.stream().allMatch(SimulationNode::hasJoined)) {
+            return;
+        }
+        cluster.history().reached("a shutdown of all members at once");
+        List<SimulationNode> left = new ArrayList<>(all);
+        all.forEach(node -> cluster.drain(node, () -> {
+            disconnect(node);
+            left.remove(node);
+            if (left.isEmpty()) {
+                all.forEach(ended -> startIfMissing(name(ended)));
+            }
+        }));
     }
 
     private void restart(boolean kept) {

@@ -20,7 +20,7 @@ import java.util.Optional;
 public final class ExclusionCheck implements LockCheck {
     @Override
     public Optional<String> violation(LockHistory history) {
-        endTheBroken(history);
+        endTheBroken(history, history.holds());
         return among(history.holds());
     }
 
@@ -47,9 +47,12 @@ public final class ExclusionCheck implements LockCheck {
      * Ends what clients believe to hold where an operator has broken the lease. They may hear
      * of it later.
      */
-    static void endTheBroken(LockHistory history) {
+    static void endTheBroken(LockHistory history, List<Hold> holds) {
+        if (history.breaks().isEmpty()) {
+            return;
+        }
         Map<Long, List<Hold>> byToken = new HashMap<>();
-        for (Hold hold : history.holds()) {
+        for (Hold hold : holds) {
             byToken.computeIfAbsent(hold.token, token -> new ArrayList<>()).add(hold);
         }
         for (List<Stand> stands : history.stands()) {

@@ -45,6 +45,7 @@ public final class LockHistory implements SimBus.Tap {
     // Owned by the simulation, which has one thread.
     private final List<Call> calls = new ArrayList<>();
     private final List<Hold> holds = new ArrayList<>();
+    private final List<Demand> demands = new ArrayList<>();
     private final Map<AttemptId, Asked> asked = new LinkedHashMap<>();
     private final List<Said> said = new ArrayList<>();
     private final Map<Hearing, NavigableMap<Long, Long>> closedBelow = new HashMap<>();
@@ -107,6 +108,20 @@ public final class LockHistory implements SimBus.Tap {
         Hold hold = new Hold(client, request, token, scheduler.nowNanos(), untilNanos);
         holds.add(hold);
         return hold;
+    }
+
+    public Demand demand(String name, Demand.Kind kind, Demand.Origin origin) {
+        Demand demand = new Demand(name, kind, origin);
+        demands.add(demand);
+        return demand;
+    }
+
+    List<Demand> demands() {
+        return demands;
+    }
+
+    List<Work> works() {
+        return demands.stream().flatMap(demand -> demand.works.stream()).toList();
     }
 
     /** Counts an event that shows that the run was worth something. */
@@ -181,6 +196,11 @@ public final class LockHistory implements SimBus.Tap {
             at = next;
         }
         return served;
+    }
+
+    /** The first time from then on at which all registers were lost. */
+    Optional<Long> lossAfter(long nanos) {
+        return losses.stream().filter(loss -> loss >= nanos).findFirst();
     }
 
     boolean wasLost() {
@@ -385,7 +405,7 @@ public final class LockHistory implements SimBus.Tap {
                 .anyMatch(asked -> asked.reached(end.writer(), end.formedNanos() + 1));
     }
 
-    private List<Asked> breaks() {
+    List<Asked> breaks() {
         if (breaks == null) {
             breaks = asked.values().stream()
                     .filter(asked -> asked.command instanceof LockCommand.Break)

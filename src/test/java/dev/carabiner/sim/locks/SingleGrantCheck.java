@@ -27,7 +27,7 @@ public final class SingleGrantCheck implements LockCheck {
                 }
             }
         }
-        ExclusionCheck.endTheBroken(history);
+        ExclusionCheck.endTheBroken(history, history.holds());
         return heldWithTwoTokens(history.holds());
     }
 

@@ -14,6 +14,7 @@ final class Mutants {
                         RuleMutants.ALL,
                         EndingMutants.ALL,
                         CoordinatorMutants.ALL,
+                        HolderMutants.ALL,
                         MemberMutants.ALL,
                         ConsensusMutants.ALL,
                         GroupMutants.ALL)
