@@ -194,7 +194,7 @@ final class Acquisition implements LockRequest {
         }
         cancelTimer();
         lastAttempt++; // From now on, ignore failures of earlier requests.
-        long from = LeaseClock.grantedNanos(sentNanos, answer.waitedMillis());
+        long from = LeaseClock.grantedNanos(sentNanos, answer.waitedMillis(), context.nanoTime());
         LinkedLease.Terms terms = new LinkedLease.Terms(token, from, answer.ttlMillis());
         long ttlNanos = Duration.ofMillis(terms.ttlMillis()).toNanos();
         if (leftNanos(terms) >= ttlNanos / 2) {

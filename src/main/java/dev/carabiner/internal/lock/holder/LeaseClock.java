@@ -13,9 +13,12 @@ final class LeaseClock {
 
     private LeaseClock() {}
 
-    /** The time from which the holder counts a lease that was granted after a wait. */
-    static long grantedNanos(long sentNanos, long waitedMillis) {
-        return sentNanos + lessDrift(waitedMillis);
+    /**
+     * The time from which the holder counts a lease that was granted after a wait. Never after the
+     * grant has arrived, however fast the other clock runs.
+     */
+    static long grantedNanos(long sentNanos, long waitedMillis, long arrivedNanos) {
+        return sentNanos + Math.min(lessDrift(waitedMillis), arrivedNanos - sentNanos);
     }
 
     /** The time until which the holder may rely on a lease that counts from {@code fromNanos}. */

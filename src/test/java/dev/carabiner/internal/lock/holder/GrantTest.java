@@ -32,6 +32,16 @@ final class GrantTest {
     }
 
     @Test
+    void grant_ofAMemberWhoseClockRunsTooFast_countsFromItsArrivalAtTheLatest() {
+        Future<Lease> acquiring = locks.acquire("jobs", WAIT);
+        ScriptedLink.Asked asked = link.take("lock.acquire");
+        time.passMillis(50_000);
+        link.grant(asked, 7, 55_000);
+
+        assertThat(acquiring.result().remaining()).isEqualTo(Duration.ofMillis(9_880));
+    }
+
+    @Test
     void grant_afterALongWait_isRenewedBeforeItIsHandedOut() {
         Future<Lease> acquiring = locks.acquire("jobs", TRY.waitingFor(Duration.ofMinutes(50)));
         ScriptedLink.Asked asked = link.take("lock.acquire");
