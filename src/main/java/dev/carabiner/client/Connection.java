@@ -262,7 +262,9 @@ final class Connection implements MemberSocket.Listener {
     }
 
     private boolean isSlowToOpen(MemberSocket socket, long nowNanos) {
-        return socket.age(nowNanos).compareTo(options.silence()) > 0;
+        // The first handshake of a JVM on a busy host takes seconds, and starting over gains little.
+        Duration limit = options.silence().multipliedBy(rotation.hasOthers() ? 1 : 2);
+        return socket.age(nowNanos).compareTo(limit) > 0;
     }
 
     /** Closes the connection for good. Completes when the socket is closed, or after a second. */
