@@ -38,7 +38,9 @@ final class ManyWaitsIT {
         TestCluster.awaitUntil(
                 count + " waiters",
                 Duration.ofSeconds(60),
-                () -> document(client, lock).getInteger("waiting") == count);
+                () -> TestCluster.await(client.call("lock.get", JsonObject.of("lock", lock))
+                        .map(document -> document.getInteger("waiting") == count)
+                        .otherwise(false))); // A busy owner may not respond in time.
     }
 
     @Test

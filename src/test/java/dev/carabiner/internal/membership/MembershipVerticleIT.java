@@ -115,7 +115,7 @@ class MembershipVerticleIT {
         });
         assertThat(onCaller.get(BOUND_SECONDS, TimeUnit.SECONDS)).isTrue();
         member.ring().hint(1);
-        await(member.leave());
+        await(deploy(verticle("b")));
         assertThat(heardOnCaller.get(BOUND_SECONDS, TimeUnit.SECONDS)).isTrue();
     }
 
