@@ -98,9 +98,9 @@ final class OwnerMutants {
                     failing(
                             "internal.lock.owner.ShardLaneTest#claim_afterAnotherOwnerHasCommitted_doesNotUseAnOldHandover"),
                     edit(
-                            CLAIM,
-                            "found.filter(state -> state.commitId().equals(what.commitId())).isPresent()",
-                            "found.isPresent()")),
+                            INBOX,
+                            "parts = partsOf(commitId);",
+                            "parts = partsOf(handovers.keySet().stream().findAny().orElse(commitId));")),
             Mutant.of(
                     "a handover is one message",
                     "A message between members carries so much that no event loop is held up.",
@@ -126,7 +126,16 @@ final class OwnerMutants {
                     "parts of two handovers make one",
                     "The parts of a handover belong to one state of the register.",
                     failing("internal.lock.owner.HandoverInboxTest#received_partsOfTwoHandovers_hasNothingOfTheFormer"),
-                    edit(INBOX, "parts.clear(); // They belong", "// They belong")),
+                    edit(
+                            INBOX,
+                            "first -> new TreeMap<>()",
+                            "first -> handovers.values().stream().findAny().orElseGet(TreeMap::new)")),
+            Mutant.of(
+                    "a late part displaces a handover",
+                    "Waits and tombstones survive an orderly change of owner, whatever else arrives.",
+                    failing(
+                            "internal.lock.owner.HandoverInboxTest#received_afterALatePartOfAnEarlierHandover_isStillWhole"),
+                    edit(INBOX, "HANDOVER_LIMIT = 4", "HANDOVER_LIMIT = 1")),
             Mutant.of(
                     "no remaining times",
                     "A handover commits the remaining times, or a holder that renewed late is expired early.",

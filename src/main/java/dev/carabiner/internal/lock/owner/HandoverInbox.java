@@ -3,35 +3,48 @@ package dev.carabiner.internal.lock.owner;
 import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.Handed;
 import dev.carabiner.internal.lock.rules.Part;
 import dev.carabiner.internal.lock.rules.SoftTransfer;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
 /**
  * Collects what the last owner of a shard sends at its handover, in whichever order the
- * parts arrive.
+ * parts arrive. A late part of an earlier handover must not displace them, and only the register
+ * shows which handover counts. So it keeps the last few apart, by the commit of each.
  */
 final class HandoverInbox {
+    private static final int HANDOVER_LIMIT = 4;
+
     // Owned by the lane of the shard.
-    private final TreeMap<Integer, Handed> parts = new TreeMap<>();
+    private final Map<String, NavigableMap<Integer, Handed>> handovers = new LinkedHashMap<>();
 
     void add(Handed part) {
-        if (!parts.isEmpty() && !parts.firstEntry().getValue().commitId().equals(part.commitId())) {
-            parts.clear(); // They belong to another handover and fit no state any more.
+        handovers
+                .computeIfAbsent(part.commitId(), first -> new TreeMap<>())
+                .put(part.part().index(), part);
+        if (handovers.size() > HANDOVER_LIMIT) {
+            handovers.remove(handovers.keySet().iterator().next());
         }
-        parts.put(part.part().index(), part);
     }
 
-    boolean isWhole() {
-        return !parts.isEmpty()
-                && parts.size() == parts.firstEntry().getValue().part().count();
+    /** Whether all parts of the same handover have arrived. */
+    boolean isWhole(Handed part) {
+        return partsOf(part.commitId()).size() == part.part().count();
+    }
+
+    private NavigableMap<Integer, Handed> partsOf(String commitId) {
+        return handovers.getOrDefault(commitId, new TreeMap<>());
     }
 
     /**
-     * What has arrived, if it includes all waits. Without them, a lock could be granted past
-     * its waiters.
+     * What has arrived of the handover that made this commit, if it includes all waits. Without
+     * them, a lock could be granted past its waiters.
      */
-    Optional<Handed> received() {
+    Optional<Handed> received(String commitId) {
+        NavigableMap<Integer, Handed> parts = partsOf(commitId);
         if (parts.isEmpty()) {
             return Optional.empty();
         }
@@ -48,6 +61,6 @@ final class HandoverInbox {
     }
 
     void clear() {
-        parts.clear();
+        handovers.clear();
     }
 }

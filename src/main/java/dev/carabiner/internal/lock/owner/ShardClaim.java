@@ -19,7 +19,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +50,7 @@ final class ShardClaim {
     private final LaneContext context;
     private final int shard;
     private final Register register;
-    private final Supplier<Optional<Handed>> handed;
+    private final Function<String, Optional<Handed>> handed;
     private final Promise<Optional<ShardLane.Serving>> outcome = Promise.promise();
 
     // Owned by the coordination context.
@@ -63,11 +63,8 @@ final class ShardClaim {
 
     private boolean closed;
 
-    /**
-     * @param handed returns what the shard was handed last; it fits one state of the register only,
-     *     so it is never used with a wrong one
-     */
-    ShardClaim(LaneContext context, int shard, Register register, Supplier<Optional<Handed>> handed) {
+    /** @param handed returns what was handed over with a commit, by its id */
+    ShardClaim(LaneContext context, int shard, Register register, Function<String, Optional<Handed>> handed) {
         this.context = context;
         this.shard = shard;
         this.register = register;
@@ -215,9 +212,7 @@ final class ShardClaim {
     private ShardLane.Serving begin(Optional<ShardState> found, StoredShard committed) {
         // What was handed over belongs to exactly the state that the handover committed, and to no
         // later one.
-        Optional<Handed> orderly = handed.get()
-                .filter(what -> found.filter(state -> state.commitId().equals(what.commitId()))
-                        .isPresent());
+        Optional<Handed> orderly = found.map(ShardState::commitId).flatMap(handed);
         // By the newest ring: a member that has joined during the claim may have waits already.
         Set<String> coordinators = new HashSet<>();
         context.ring().view().members().forEach(member -> coordinators.add(member.id()));

@@ -198,7 +198,7 @@ public final class ShardLane {
         }
         if (claim != null) {
             // The former owner answers a second copy of the request too, with nothing.
-            claim.heard(part.isEmpty() || handed.isWhole());
+            claim.heard(part.map(handed::isWhole).orElse(true));
         }
     }
 

@@ -43,15 +43,19 @@ final class HandoverInboxTest {
     }
 
     private Optional<SoftTransfer> received() {
-        return inbox.received().map(Handed::transfer);
+        return inbox.received("m1:1").map(Handed::transfer);
+    }
+
+    private boolean isWhole() {
+        return inbox.isWhole(Handed.whole("m1:1", TRANSFER, Map.of()).inParts(1).get(0));
     }
 
     @Test
     void received_allPartsInAnyOrder_isWhatWasHandedOver() {
         add("m1:1", 3, 1, 1, 0);
-        assertThat(inbox.isWhole()).isFalse();
+        assertThat(isWhole()).isFalse();
         add("m1:1", 2);
-        assertThat(inbox.isWhole()).isTrue();
+        assertThat(isWhole()).isTrue();
         assertThat(received()).contains(TRANSFER);
     }
 
@@ -64,7 +68,7 @@ final class HandoverInboxTest {
     @Test
     void received_withoutSomeOfTheTombstones_hasTheRest() {
         add("m1:1", 0, 1, 3);
-        assertThat(inbox.isWhole()).isFalse();
+        assertThat(isWhole()).isFalse();
         assertThat(received()).contains(new SoftTransfer(TRANSFER.waits(), List.of(ended("d")), 0));
     }
 
@@ -73,5 +77,14 @@ final class HandoverInboxTest {
         add("m1:1", 0, 2, 3);
         add("m1:2", 1);
         assertThat(received()).isEmpty();
+        assertThat(inbox.received("m1:2")).isEmpty();
+    }
+
+    @Test
+    void received_afterALatePartOfAnEarlierHandover_isStillWhole() {
+        add("m1:1", 0, 1, 2, 3);
+        add("m2:7", 2);
+
+        assertThat(received()).contains(TRANSFER);
     }
 }
