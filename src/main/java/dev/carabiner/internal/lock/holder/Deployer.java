@@ -14,6 +14,6 @@ public interface Deployer {
     /** Completes when the verticle has stopped, also if other code had begun to undeploy it. */
     Future<Void> undeploy(String id);
 
-    /** Completes when the verticle has stopped, whoever undeployed it. */
+    /** Completes when the verticle has stopped, also if other code undeployed it. */
     Future<Void> undeployed(String id);
 }
