@@ -70,8 +70,8 @@ public final class Consensus {
         this.quorumLoss = new QuorumLossPolicy(self, plan, others);
         this.joining = new Joining(self, plan, contacts, others, environment.ticker(), this::send, this::found);
         this.duties = new LeaderDuties(self, plan, contacts, others, operations, this::send);
-        this.transfer = new StateTransfer(generations, contacts, environment, this::send);
-        this.floor = new TokenFloor(operations, contacts);
+        this.transfer = new StateTransfer(generations, environment, this::send);
+        this.floor = new TokenFloor(operations);
         this.departure = new Departure(self, votes ? Intent.STAYS : Intent.WATCHES, generations, operations, others);
         bus.onClosed(this::closed);
         look();
@@ -84,7 +84,7 @@ public final class Consensus {
 
     /** Returns one register. */
     public Register register(String name) {
-        return new VersionedRegister(name, operations, this::asLeader, contacts::format);
+        return new VersionedRegister(name, operations, this::asLeader);
     }
 
     /**
@@ -400,19 +400,15 @@ public final class Consensus {
     private void propose(Seat here, String from, Packet.Call call) {
         Operation operation = requested(here.generation(), from, call);
         here.propose(operation, answer -> {
-            if (!entriesNameRequesters() || !here.isKnownToRequester(operation, answer)) {
+            if (!here.isKnownToRequester(operation, answer)) {
                 send(from, new Packet.Reply(call.id(), answer));
             }
         });
     }
 
-    private boolean entriesNameRequesters() {
-        return contacts.format() >= OperationCodec.FIRST_WITH_REQUESTERS;
-    }
-
-    private Operation requested(Generation generation, String from, Packet.Call call) {
+    private static Operation requested(Generation generation, String from, Packet.Call call) {
         int place = generation.voters().indexOf(from);
-        return place < 0 || !entriesNameRequesters() || call.operation().isInternal()
+        return place < 0 || call.operation().isInternal()
                 ? call.operation()
                 : new Operation.Requested(place, call.id(), call.operation());
     }

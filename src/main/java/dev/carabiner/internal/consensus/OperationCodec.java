@@ -6,12 +6,6 @@ import java.util.OptionalLong;
 
 /** Writes and reads operations. */
 final class OperationCodec {
-    /** Since this format, an entry names the voter that asked for it. */
-    static final int FIRST_WITH_REQUESTERS = 3;
-
-    /** Since this format, there is {@link Operation.Raise}. */
-    static final int FIRST_WITH_FLOORS = 3;
-
     private static final int BEGIN = 0;
     private static final int WRITE = 1;
     private static final int READ = 2;
@@ -45,9 +39,7 @@ final class OperationCodec {
         } else if (operation instanceof Operation.Raise raise) {
             out.tag(RAISE).number(raise.floor());
         } else if (operation instanceof Operation.Requested requested) {
-            if (out.format() >= FIRST_WITH_REQUESTERS) { // Older members wait for the answer of the leader.
-                out.tag(REQUESTED).tag(requested.voter()).number(requested.call());
-            }
+            out.tag(REQUESTED).tag(requested.voter()).number(requested.call());
             write(out, requested.operation());
         } else {
             out.tag(BEGIN);
@@ -55,7 +47,7 @@ final class OperationCodec {
     }
 
     private static void write(BinaryWriter out, Operation.Read read) {
-        if (out.format() >= 3 && !read.known().equals(Version.NONE)) { // Older members always send the value.
+        if (!read.known().equals(Version.NONE)) {
             write(out.tag(READ_IF_CHANGED).text(read.register()), read.known());
         } else {
             out.tag(READ).text(read.register());

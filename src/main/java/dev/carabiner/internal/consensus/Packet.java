@@ -19,7 +19,7 @@ sealed interface Packet {
      * @param leader as far as the sender knows it; empty if there is none
      * @param unseated whether the sender should have a seat in it, and has none
      * @param holds whether it has the registers with which the generation began
-     * @param hears how many members it hears, itself included; 0 if it does not say
+     * @param hears how many members it hears, itself included
      */
     record News(
             Generation generation,

@@ -7,9 +7,6 @@ import java.util.stream.Stream;
 
 /** Writes and reads packets. */
 final class PacketCodec {
-    /** Since this format, there are the kinds from 16 on, and news say how many members are heard. */
-    static final int FIRST_WITH_PIECES = 3;
-
     private static final int RAFT = 1;
     private static final int SILENCE = 2;
     private static final int NEWS = 3;
@@ -134,21 +131,12 @@ final class PacketCodec {
     private static void write(BinaryWriter out, Packet.News news) {
         write(out, news.generation());
         out.flag(news.committed()).text(news.leader()).tag(news.intent().code());
-        out.flag(news.unseated()).flag(news.holds());
-        if (out.format() >= FIRST_WITH_PIECES) {
-            out.number(news.hears());
-        }
+        out.flag(news.unseated()).flag(news.holds()).number(news.hears());
     }
 
     private static Packet.News news(BinaryReader in) {
         return new Packet.News(
-                generation(in),
-                in.flag(),
-                in.text(),
-                Intent.of(in.tag()),
-                in.flag(),
-                in.flag(),
-                in.format() >= FIRST_WITH_PIECES ? in.smallNumber() : 0);
+                generation(in), in.flag(), in.text(), Intent.of(in.tag()), in.flag(), in.flag(), in.smallNumber());
     }
 
     private static void write(BinaryWriter out, Packet.Start start) {

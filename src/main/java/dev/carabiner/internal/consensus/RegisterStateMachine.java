@@ -87,9 +87,7 @@ final class RegisterStateMachine implements StateMachine {
         } else if (logLimits.isOver(index, written)) {
             close(new Operation.Seal(generation.voters(), ""));
             return new Answer.Refused(Answer.Reason.SEALED);
-        } else if (logLimits.isFull(index, written) || operation instanceof Operation.Raise) {
-            // An older voter that was away cannot read a raise. The next generation hands it the result.
-
+        } else if (logLimits.isFull(index, written)) {
             listener.accept(Event.FULL);
         }
         return apply(registers, at, operation);

@@ -15,7 +15,7 @@ final class StateTransfer {
     static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final GenerationTracker generations;
-    private final Contacts contacts;
+
     private final Ticker ticker;
     private final int pieceBytes;
     private final Forming.PacketSender sender;
@@ -25,13 +25,10 @@ final class StateTransfer {
     /** @param pieces how many have arrived, and make up {@code registers} */
     private record Download(String source, Generation generation, Registers registers, int pieces, long askedNanos) {}
 
-    StateTransfer(
-            GenerationTracker generations,
-            Contacts contacts,
-            ConsensusEnvironment environment,
-            Forming.PacketSender sender) {
+    StateTransfer(GenerationTracker generations, ConsensusEnvironment environment, Forming.PacketSender sender) {
+
         this.generations = generations;
-        this.contacts = contacts;
+
         this.ticker = environment.ticker();
         this.pieceBytes = environment.logLimits().piece();
         this.sender = sender;
@@ -66,7 +63,7 @@ final class StateTransfer {
 
     private void send(String to, Packet.Start start, int index) {
         List<Registers> pieces = start.registers().pieces(pieceBytes);
-        if (pieces.size() == 1 || contacts.format() < PacketCodec.FIRST_WITH_PIECES) {
+        if (pieces.size() == 1) {
             sender.send(to, start);
         } else if (index < pieces.size()) {
             Optional<Long> digest =

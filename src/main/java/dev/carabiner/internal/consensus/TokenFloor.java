@@ -8,7 +8,6 @@ import java.util.Optional;
  */
 final class TokenFloor {
     private final PendingOperations operations;
-    private final Contacts contacts;
 
     private Optional<Owed> owed = Optional.empty();
     private boolean raising;
@@ -16,9 +15,8 @@ final class TokenFloor {
     /** @param group the one whose tokens are below the floor; empty if they are of several */
     private record Owed(String group, long floor) {}
 
-    TokenFloor(PendingOperations operations, Contacts contacts) {
+    TokenFloor(PendingOperations operations) {
         this.operations = operations;
-        this.contacts = contacts;
     }
 
     /** This member has left a group whose tokens are below this floor. */
@@ -35,11 +33,9 @@ final class TokenFloor {
         return floor;
     }
 
-    /** Whether this member must not use the registers yet. It does not wait for older members, which know no floor. */
+    /** Whether this member must not use the registers yet.  */
     boolean isDueIn(Generation present) {
-        return owed.isPresent()
-                && !owed.get().group().equals(present.group())
-                && contacts.format() >= OperationCodec.FIRST_WITH_FLOORS;
+        return owed.isPresent() && !owed.get().group().equals(present.group());
     }
 
     /** Asks the leader to raise the tokens, if that is due. */

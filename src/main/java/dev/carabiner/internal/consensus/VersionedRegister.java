@@ -6,7 +6,6 @@ import io.vertx.core.buffer.Buffer;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,24 +17,20 @@ final class VersionedRegister implements Register {
     private final String name;
     private final PendingOperations operations;
     private final Function<Operation, Future<Answer>> asLeader;
-    private final IntSupplier format;
+
     private Optional<Seen> seen = Optional.empty();
 
     private record Seen(Version version, @Nullable Buffer value) {}
 
     /**
+     * Creates a register.
+     *
      * @param asLeader carries out an operation only if this member leads
-     * @param format the newest that all connected members know
      */
-    VersionedRegister(
-            String name,
-            PendingOperations operations,
-            Function<Operation, Future<Answer>> asLeader,
-            IntSupplier format) {
+    VersionedRegister(String name, PendingOperations operations, Function<Operation, Future<Answer>> asLeader) {
         this.asLeader = asLeader;
         this.name = name;
         this.operations = operations;
-        this.format = format;
     }
 
     @Override
@@ -71,14 +66,11 @@ final class VersionedRegister implements Register {
 
     @Override
     public Future<Boolean> extend(Buffer expected, Buffer next) {
-        // An older voter could not read the entry.
-        return format.getAsInt() < 3
-                ? compareAndSet(expected, next)
-                : change(
-                        expected,
-                        next,
-                        version -> operations.begin(
-                                new Operation.Extend(name, version, next.getBuffer(expected.length(), next.length()))));
+        return change(
+                expected,
+                next,
+                version -> operations.begin(
+                        new Operation.Extend(name, version, next.getBuffer(expected.length(), next.length()))));
     }
 
     private Future<Boolean> change(

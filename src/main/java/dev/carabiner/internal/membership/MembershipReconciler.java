@@ -50,7 +50,7 @@ final class MembershipReconciler {
         Optional<Member> holder = next.stream()
                 .filter(member -> member.name().equals(self.name()) && !isSelf(member))
                 .findFirst();
-        standAs(goal, next, holder.isPresent(), nextVersion, format);
+        standAs(goal, next, holder.isPresent(), nextVersion);
 
         // After a roll-back write even unchanged members. Otherwise views with a newer version
         // would never change again.
@@ -63,15 +63,14 @@ final class MembershipReconciler {
         return new MembershipAction.Settled();
     }
 
-    private void standAs(
-            DesiredMembership goal, List<Member> members, boolean nameTaken, long nextVersion, int format) {
+    private void standAs(DesiredMembership goal, List<Member> members, boolean nameTaken, long nextVersion) {
         switch (goal) {
             case NONE -> {}
             case ACTIVE -> {
                 if (members.stream().anyMatch(this::isSelf)) {
-                    become(MemberState.ACTIVE, members, format);
+                    become(MemberState.ACTIVE, members);
                 } else if (!nameTaken) {
-                    members.add(own(MemberState.ACTIVE, nextVersion, format));
+                    members.add(own(MemberState.ACTIVE, nextVersion));
                 }
             }
             case LEAVING -> {
@@ -79,18 +78,17 @@ final class MembershipReconciler {
                 // picks one of several that leave at once.
                 boolean relieved =
                         members.stream().anyMatch(other -> !isSelf(other) && other.state() == MemberState.ACTIVE);
-                become(relieved ? MemberState.LEAVING : MemberState.ACTIVE, members, format);
+                become(relieved ? MemberState.LEAVING : MemberState.ACTIVE, members);
             }
             case OUT -> members.removeIf(this::isSelf);
         }
     }
 
-    private void become(MemberState state, List<Member> members, int format) {
-        members.replaceAll(member -> isSelf(member) ? own(state, member.incarnation(), format) : member);
+    private void become(MemberState state, List<Member> members) {
+        members.replaceAll(member -> isSelf(member) ? own(state, member.incarnation()) : member);
     }
 
-    /** Returns the entry of this member, as far as it can be written in this format. */
-    private Member own(MemberState state, long incarnation, int format) {
+    private Member own(MemberState state, long incarnation) {
         return new Member(
                 self.name(),
                 self.id(),
@@ -103,7 +101,7 @@ final class MembershipReconciler {
                 incarnation,
                 self.format(),
                 self.release(),
-                format < 3 || self.votes());
+                self.votes());
     }
 
     private boolean isSelf(Member member) {

@@ -82,13 +82,7 @@ final class RingDescriptorCodec {
 
     private static JsonArray encodeMembers(RingDescriptor descriptor) {
         JsonArray array = new JsonArray();
-        for (Member member : descriptor.members()) {
-            JsonObject json = encodeMember(member);
-            if (descriptor.format() >= 3) {
-                json.put("votes", member.votes());
-            }
-            array.add(json);
-        }
+        descriptor.members().forEach(member -> array.add(encodeMember(member)));
         return array;
     }
 
@@ -104,7 +98,8 @@ final class RingDescriptorCodec {
                 .put("joined", Instant.ofEpochSecond(member.joinedSeconds()).toString())
                 .put("incarnation", member.incarnation())
                 .put("format", member.format())
-                .put("release", member.release().isEmpty() ? null : member.release());
+                .put("release", member.release().isEmpty() ? null : member.release())
+                .put("votes", member.votes());
     }
 
     private static JsonObject parse(Buffer bytes) {

@@ -107,15 +107,6 @@ class PacketCodecTest {
     }
 
     @Test
-    void entry_forOlderMembers_comesWithoutTheCallOfItsSender() {
-        Packet.Raft read = (Packet.Raft) PacketCodec.decode("a", PacketCodec.encode(append(1), Format.OLDEST));
-
-        assertThat(((AppendEntriesRequest) read.message()).getLogEntries())
-                .singleElement()
-                .satisfies(entry -> assertThat(entry.getOperation()).isEqualTo(WRITE));
-    }
-
-    @Test
     void append_thatIsTooLong_isCutToWhatFits() {
         AppendEntriesRequest all = (AppendEntriesRequest) append(100).message();
 

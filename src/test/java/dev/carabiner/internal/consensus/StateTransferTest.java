@@ -29,14 +29,10 @@ class StateTransferTest {
     private final Deque<Packet> sent = new ArrayDeque<>();
     private final GenerationTracker generations = new GenerationTracker("a");
     private final Packet.Start start = new Packet.Start(GENERATION, "a", registers());
-    private final OpenContacts contacts = List::of;
 
     /** Plays both ends. */
     private final StateTransfer transfer = new StateTransfer(
-            generations,
-            contacts,
-            new ConsensusEnvironment(time, time, new Random(1), LIMITS),
-            (to, packet) -> sent.add(packet));
+            generations, new ConsensusEnvironment(time, time, new Random(1), LIMITS), (to, packet) -> sent.add(packet));
 
     private static Registers registers() {
         Registers registers = new Registers();

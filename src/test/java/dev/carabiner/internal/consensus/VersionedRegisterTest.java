@@ -2,7 +2,6 @@ package dev.carabiner.internal.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.ports.ManualTime;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -21,11 +20,11 @@ final class VersionedRegisterTest {
     private final List<Operation> sent = new ArrayList<>();
     private final List<Answer> answers = new ArrayList<>();
     private final PendingOperations operations = new PendingOperations(time, this::carry);
-    private final VersionedRegister register = register(Format.NEWEST);
+    private final VersionedRegister register = register();
     private long index;
 
-    private VersionedRegister register(int format) {
-        return new VersionedRegister("r", operations, operations::once, () -> format);
+    private VersionedRegister register() {
+        return new VersionedRegister("r", operations, operations::once);
     }
 
     private Optional<String> carry(long id, Operation operation) {
@@ -41,7 +40,7 @@ final class VersionedRegisterTest {
     }
 
     private void assertHolds(Buffer value) {
-        assertThat(result(register(Format.NEWEST).read())).isEqualTo(value);
+        assertThat(result(register().read())).isEqualTo(value);
     }
 
     @Test
@@ -55,20 +54,11 @@ final class VersionedRegisterTest {
     @Test
     void extend_anotherValueThanTheExpectedOne_changesNothing() {
         assertThat(result(register.compareAndSet(null, ONE))).isTrue();
-        VersionedRegister other = register(Format.NEWEST);
+        VersionedRegister other = register();
         Buffer foreign = Buffer.buffer("another");
         assertThat(result(other.compareAndSet(ONE, foreign))).isTrue();
         assertThat(result(register.extend(ONE, TWO))).isFalse();
         assertHolds(foreign);
-    }
-
-    @Test
-    void extend_whileAnOldMemberIsConnected_sendsTheWhole() {
-        VersionedRegister careful = register(2);
-        assertThat(result(careful.compareAndSet(null, ONE))).isTrue();
-        assertThat(result(careful.extend(ONE, TWO))).isTrue();
-        assertThat(sent).noneMatch(Operation.Extend.class::isInstance);
-        assertHolds(TWO);
     }
 
     @Test
@@ -77,7 +67,7 @@ final class VersionedRegisterTest {
         Buffer first = result(register.read());
         assertThat(((Answer.Applied) answers.get(answers.size() - 1)).value()).isEmpty();
         assertThat(first).isEqualTo(ONE);
-        assertThat(result(register(Format.NEWEST).compareAndSet(ONE, TWO))).isTrue();
+        assertThat(result(register().compareAndSet(ONE, TWO))).isTrue();
         assertThat(result(register.read())).isEqualTo(TWO);
         assertThat(((Answer.Applied) answers.get(answers.size() - 1)).value()).contains(TWO);
     }

@@ -222,6 +222,7 @@ final class KeyedFramesTest {
             }
         }
         assertThat(refused).isGreaterThan(10_000);
-        assertThatThrownBy(() -> read(Buffer.buffer(new byte[] {9, 1}))).hasMessageContaining("9 (expected: 1 to 3)");
+        assertThatThrownBy(() -> read(Buffer.buffer(new byte[] {(byte) (0x80 + Format.NEWEST), 9, 1})))
+                .hasMessageContaining("9 (expected: 1 to 3)");
     }
 }

@@ -46,9 +46,7 @@ public final class BinaryReader {
 
     /** As {@link #readFormat}, for what {@link BinaryWriter#marked} has begun. */
     public void readMark(String what) {
-        need(1);
-        boolean marked = (bytes[offset + position] & Format.MARK) != 0;
-        use(marked ? tag() - Format.MARK : Format.LAST_UNMARKED, what);
+        use(tag() - Format.MARK, what);
     }
 
     private void use(int number, String what) {

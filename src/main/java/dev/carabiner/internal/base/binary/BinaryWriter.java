@@ -43,10 +43,9 @@ public final class BinaryWriter {
         return new BinaryWriter(expectedBytes, format);
     }
 
-    /** Begins a packet of the consensus or a keyed message, which had no number in old formats. */
+    /** Begins a packet of the consensus or a keyed message. */
     public static BinaryWriter marked(int format, int expectedBytes) {
-        BinaryWriter out = new BinaryWriter(expectedBytes, format);
-        return format <= Format.LAST_UNMARKED ? out : out.tag(Format.MARK + format);
+        return new BinaryWriter(expectedBytes, format).tag(Format.MARK + format);
     }
 
     /** Returns the {@link Format} that is to be written. */

@@ -14,17 +14,11 @@ package dev.carabiner.internal.base.binary;
  */
 public final class Format {
     /** The newest format that this release reads and writes. */
-    public static final int NEWEST = 3;
+    public static final int NEWEST = 4;
     /** The oldest one: that of the release before. */
-    public static final int OLDEST = 2;
+    public static final int OLDEST = 3;
 
-    /**
-     * The last format in which packets of the consensus and keyed messages carried no number. Since
-     * then their first byte is {@link #MARK} more than the number; in that format it was a kind,
-     * which is less than that.
-     */
-    static final int LAST_UNMARKED = 2;
-
+    /** Packets of the consensus and keyed messages begin with this plus the number of their format. */
     static final int MARK = 0x80;
 
     private Format() {}

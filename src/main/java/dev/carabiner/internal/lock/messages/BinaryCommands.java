@@ -33,14 +33,13 @@ final class BinaryCommands {
 
     /** @param base a number that is not greater than that of any command in the message */
     static void write(BinaryWriter out, LockCommand command, long base) {
-        // Since format 3, the numbers count from the base. They grow for as long as the
-        // member lives.
-        command.match(new Writer(out, out.format() >= 3 ? base : 0));
+        // The numbers count from the base, because they grow for as long as the member lives.
+        command.match(new Writer(out, base));
     }
 
     static LockCommand read(BinaryReader in, String coordinator, long base) {
         int kind = in.tag();
-        AttemptId origin = new AttemptId(coordinator, in.number() + (in.format() >= 3 ? base : 0));
+        AttemptId origin = new AttemptId(coordinator, in.number() + base);
         return switch (kind) {
             case ACQUIRE ->
                 new LockCommand.Acquire(

@@ -51,8 +51,8 @@ final class BinaryLocks {
 
     static void writeLease(BinaryWriter out, HeldLease lease) {
         writeRequest(out, lease.request());
-        // Since format 3, 0 stands for the time to live of the request, which few renewals exceed.
-        boolean same = out.format() >= 3 && lease.ttlMillis() == lease.request().ttlMillis();
+        // 0 stands for the time to live of the request, which few renewals exceed.
+        boolean same = lease.ttlMillis() == lease.request().ttlMillis();
         out.number(lease.token().value()).number(same ? 0 : lease.ttlMillis()).number(lease.acquiredMillis());
     }
 
@@ -65,7 +65,7 @@ final class BinaryLocks {
         LeaseRequest request = readRequest(in);
         FencingToken token = new FencingToken(in.number());
         long ttlMillis = in.number();
-        boolean same = in.format() >= 3 && ttlMillis == 0;
+        boolean same = ttlMillis == 0;
         return new HeldLease(request, token, same ? request.ttlMillis() : ttlMillis, in.number(), grantedTo.apply(in));
     }
 

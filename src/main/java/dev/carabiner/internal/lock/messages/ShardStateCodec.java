@@ -21,9 +21,6 @@ import java.util.Set;
  * know the format refuses to touch the shard, because it would lose what it cannot read.
  */
 public final class ShardStateCodec {
-    /** Since this format, changes may follow the whole state. */
-    static final int FIRST_WITH_CHANGES = 3;
-
     private static final int BYTES_A_LEASE = 128;
 
     private ShardStateCodec() {}
@@ -124,7 +121,7 @@ public final class ShardStateCodec {
         for (Map.Entry<LeaseKey, Long> left : in.list(entry -> Map.entry(BinaryLocks.readKey(entry), entry.number()))) {
             remaining.put(left.getKey(), left.getValue());
         }
-        while (in.format() >= FIRST_WITH_CHANGES && !in.isAtEnd()) {
+        while (!in.isAtEnd()) {
             commitId = BinaryLocks.readCommitId(in);
             lastToken = new FencingToken(in.number());
             in.list(ShardStateCodec::readLock).forEach(lock -> replace(leases, lock.getKey(), lock.getValue()));

@@ -52,7 +52,7 @@ public record StoredShard(ShardState state, GrowingBytes value, int wholeBytes) 
      * @param format in which the next state has to be written
      */
     public Optional<StoredShard> extendedTo(ShardState next, Set<LockName> locks, int format) {
-        if (format < ShardStateCodec.FIRST_WITH_CHANGES || format != format()) {
+        if (format != format()) {
             return Optional.empty();
         }
         Buffer change = ShardStateCodec.encodeChange(next, locks, format);

@@ -69,11 +69,7 @@ final class ShardStateCodecTest {
     @Test
     void decode_bytesTooMany_isRefused() {
         ShardState shard = new LockValues(1).shard();
-        Buffer old = ShardStateCodec.encode(shard, Format.OLDEST).appendByte((byte) 0);
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> ShardStateCodec.decode(old))
-                .withMessageContaining("1 bytes too many");
-        // What follows the whole state in later formats has to be a change.
+        // What follows the whole state has to be a change.
         Buffer next = ShardStateCodec.encode(shard, Format.NEWEST).appendByte((byte) 0);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ShardStateCodec.decode(next))

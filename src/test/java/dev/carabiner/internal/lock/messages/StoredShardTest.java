@@ -86,10 +86,10 @@ final class StoredShardTest {
     }
 
     @Test
-    void extendedTo_formatOfThePresentOrTheNextValueWithoutChanges_isEmpty() {
+    void extendedTo_anotherFormat_isEmpty() {
         ShardState state = owned(new LockValues(1));
         StoredShard old = StoredShard.whole(state, Format.OLDEST);
-        assertThat(old.extendedTo(state, Set.of(), Format.OLDEST)).isEmpty();
+
         assertThat(old.extendedTo(state, Set.of(), Format.NEWEST)).isEmpty();
         assertThat(StoredShard.whole(state, Format.NEWEST).extendedTo(state, Set.of(), Format.OLDEST))
                 .isEmpty();
