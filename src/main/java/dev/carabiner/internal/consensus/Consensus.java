@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiPredicate;
 
 /**
  * The part of one member in keeping the registers. Finds or forms the group, takes a seat where the
@@ -39,6 +40,7 @@ public final class Consensus {
     private final StateTransfer transfer;
     private final TokenFloor floor;
     private final Departure departure;
+    private final RivalCheck rival = new RivalCheck(this::send);
 
     private Optional<Seat> seat = Optional.empty();
     private Optional<String> leader = Optional.empty();
@@ -66,13 +68,14 @@ public final class Consensus {
         this.generations = new GenerationTracker(self);
         this.operations = new PendingOperations(environment.timers(), this::carry);
         this.counters = new CounterSession(self, operations);
-        this.others = new OtherMembers(self, contacts);
+        this.others = new OtherMembers(self, contacts, this::send);
         this.quorumLoss = new QuorumLossPolicy(self, plan, others);
         this.joining = new Joining(self, plan, contacts, others, environment.ticker(), this::send, this::found);
-        this.duties = new LeaderDuties(self, plan, contacts, others, operations, this::send);
+        this.duties = new LeaderDuties(self, plan, others, operations, this::send);
         this.transfer = new StateTransfer(generations, environment, this::send);
         this.floor = new TokenFloor(operations);
-        this.departure = new Departure(self, votes ? Intent.STAYS : Intent.WATCHES, generations, operations, others);
+        this.departure =
+                new Departure(self, votes ? Intent.STAYS : Intent.WATCHES, generations, operations, counters, others);
         bus.onClosed(this::closed);
         look();
     }
@@ -129,13 +132,13 @@ public final class Consensus {
      */
     public Optional<String> beginAnew(String voter) {
         Optional<String> refusal = quorumLoss.refusalToBeginAnew(status(), voter);
-        if (refusal.isEmpty()) {
-            Generation present = generation().orElseThrow();
-            if (voter.equals(self)) {
-                seat.ifPresent(here -> goOnAlone(present, here.withTail(), true));
-            } else {
-                send(voter, new Packet.BeginAnew(present.group()));
-            }
+        if (refusal.isEmpty() && voter.equals(self)) {
+            seat.ifPresent(here -> goOnAlone(here.generation(), here.withTail(), true));
+        } else if (refusal.isEmpty()) {
+            others.survivors()
+                    .groupOf(voter)
+                    .or(() -> generation().map(Generation::group))
+                    .ifPresent(group -> send(voter, new Packet.BeginAnew(group)));
         }
         return refusal;
     }
@@ -161,18 +164,27 @@ public final class Consensus {
 
     /** Returns how the registers stand. */
     public ConsensusStatus status() {
-        List<String> present = generation().stream()
-                .flatMap(Generation::members)
-                .filter(id -> id.equals(self) || others.liveness().isHere(id))
-                .toList();
+        boolean led = leader().isPresent();
+        List<String> survivors = others.survivors().ids();
+        // A voter whose own generation may go on sends no operator to the remains of another one.
+        boolean mayServe = led || (seat.isPresent() && !survivors.contains(self));
         return new ConsensusStatus(
                 generation(),
                 leader(),
-                present,
+                voters((present, id) ->
+                        id.equals(self) || (others.liveness().isHere(id) && !others.hasLeft(present, id))),
+                voters((present, id) -> !led && others.isOut(present, id)),
                 others.partners().size() + 1,
                 plan.founding(contacts.founders()),
                 others.fresh().size() - others.partners().size(),
-                joining.lastVoter());
+                joining.lastVoter(),
+                mayServe ? List.of() : survivors);
+    }
+
+    private List<String> voters(BiPredicate<Generation, String> isSo) {
+        return generation().stream()
+                .flatMap(present -> present.members().filter(id -> isSo.test(present, id)))
+                .toList();
     }
 
     /** Takes a packet of another member. */
@@ -196,6 +208,7 @@ public final class Consensus {
             serve(from, call);
         } else if (packet instanceof Packet.Reply reply) {
             operations.answered(from, reply.id(), reply.answer());
+            rival.answered(from, reply, now()).filter(this::givesWayTo).ifPresent(this::giveWay);
         } else if (packet instanceof Packet.News news) {
             hear(from, news);
         } else {
@@ -220,10 +233,15 @@ public final class Consensus {
             var unused = generation()
                     .filter(present -> present.group().equals(anew.group()))
                     .flatMap(present -> beginAnew(self));
+        } else if (packet instanceof Packet.Left left) {
+            others.heardLeft(from, left);
+        } else if (packet instanceof Packet.Lost lost) {
+            others.survivors().heard(from, lost, now());
         } else if (packet instanceof Packet.Ping ping) {
             send(from, new Packet.Pong(ping.number()));
         } else if (packet instanceof Packet.Pong pong) {
-            if (duties.answered(from, pong.number())) {
+            others.namesakes().answered(from, pong.number());
+            if (duties.answered(from, pong.number(), now())) {
                 lead(now());
             }
         } else {
@@ -293,14 +311,16 @@ public final class Consensus {
                 generation().map(Generation::toString).orElse("no group"),
                 reason);
         Optional<Generation> left = generation();
+        left.ifPresent(last -> environment.listener().leaves(self, last));
         Registers known = seat.map(Seat::now)
                 .or(() -> generations.start().map(Packet.Start::registers))
                 .orElseGet(Registers::new);
+        boolean served = seat.map(Seat::mayHaveServed).orElse(true);
         seat.ifPresent(Seat::end);
         seat = Optional.empty();
         leader = Optional.empty();
         others.leaveGroup();
-        generations.leave();
+        generations.leave(served);
         // Last, for it reads all values, and this member may be leaving for lack of memory.
         left.ifPresent(last -> floor.left(
                 last.group(),
@@ -315,8 +335,17 @@ public final class Consensus {
         // A member of another group does not vote in this one.
         Intent intends = generations.isForeign(there) ? Intent.WATCHES : news.intent();
         others.liveness().heard(from, intends, !(news.unseated() && generations.isPresent(there)), now);
+        others.namesakes().hears(news, now);
+        if (!news.leader().isEmpty()) {
+            others.survivors().forget(from);
+        }
+        if (contacts.format() >= PacketCodec.FIRST_WITH_PROOFS) {
+            generations
+                    .renounce(there, generations.isForeign(there) || joining.hasMissed(news))
+                    .ifPresent(left -> send(from, left));
+        }
         if (generation().isEmpty()) {
-            if (generations.isLater(there) && joining.hears(from, news)) {
+            if (joining.hears(from, news) && generations.isLater(there)) {
                 reach(from, news);
             }
         } else if (generations.isForeign(there)) {
@@ -347,6 +376,7 @@ public final class Consensus {
         boolean needed = there.voters().contains(self) || (seat.isPresent() && !news.committed());
         if (!plan.strict() || !whole || needed) {
             if (news.holds()) {
+                leaderNanos = now(); // The group has gone on, so it is not lost.
                 transfer.ask(from, there);
             }
         } else if (generations.follows(there)) {
@@ -360,31 +390,33 @@ public final class Consensus {
 
     /** Another member belongs to another group. One of the two groups has to end. */
     private void meet(String from, Packet.News news) {
-        Generation present = generation().orElseThrow();
-        if (others.count(present, others::isGone) >= present.majority()) {
-            leaveGroup("its voters have moved to " + news.generation());
-            return;
-        }
         if (!news.committed() || news.leader().isEmpty()) {
             return;
         }
         if (!news.leader().equals(from)) {
-            // Only its leader proves that a group lives. Other members may believe in one that has ended.
             contacts.meet(news.leader());
+        } else if (givesWayTo(news.generation())) {
+            rival.ask(from, news.generation(), now());
+        }
+    }
+
+    private boolean givesWayTo(Generation other) {
+        return generations.isForeign(other) && quorumLoss.givesWayTo(other, view());
+    }
+
+    /** Another group has just committed, and this member's group has to end for it. */
+    private void giveWay(Generation other) {
+        if (!isLeader()) {
+            leaveGroup("it has no leader, and " + other + " has one");
             return;
         }
-        boolean outlasted = news.generation().outlasts(present);
-        if (isLeaderless() && (outlasted || seat.isEmpty() || others.isLost(present))) {
-            leaveGroup("it has no leader, and " + news.generation() + " has one");
-        } else if (isLeader() && outlasted) {
-            LOG.log(
-                    Level.ERROR,
-                    "registers: two groups of this cluster have met; {0} is dissolved and its state is"
-                            + " lost, because {1} has more voters or is older",
-                    present,
-                    news.generation());
-            var unused = seal(List.of(), "");
-        }
+        LOG.log(
+                Level.ERROR,
+                "registers: two groups of this cluster have met; {0} is dissolved and its state is"
+                        + " lost, because {1} has more voters or is older",
+                generation().orElseThrow(),
+                other);
+        var unused = seal(List.of(), "");
     }
 
     private void serve(String from, Packet.Call call) {
@@ -392,6 +424,7 @@ public final class Consensus {
             others.liveness().heard(from, Intent.GOES, true, now());
         }
         seatIn(call.group(), call.generation())
+                .filter(here -> !(RivalCheck.PROBE.equals(call.operation()) && rival.isAsking(now())))
                 .ifPresentOrElse(
                         here -> propose(here, from, call),
                         () -> send(from, new Packet.Reply(call.id(), new Answer.Refused(Answer.Reason.NO_LEADER))));
@@ -435,6 +468,7 @@ public final class Consensus {
         transfer.closed(peer);
         joining.closed(peer);
         others.isNotFresh(peer);
+        others.survivors().forget(peer);
         others.liveness().closed(peer, now());
         leader = leader.filter(id -> !id.equals(peer));
         seat.ifPresent(here -> here.lost(peer));
@@ -448,9 +482,9 @@ public final class Consensus {
         Timers.Timer unused = environment.timers().within(LOOK_INTERVAL, this::look);
         long now = now();
         others.liveness().heard(self, departure.intent(), true, now);
-        List<String> voters =
-                generation().map(present -> present.members().toList()).orElse(List.of());
-        others.look(voters, now);
+        List<String> voters = voters((present, id) -> true);
+        // The time in which this member stood still says nothing about its leader.
+        leaderNanos += Math.min(others.look(voters, now), now - leaderNanos);
         for (String id : voters) {
             if (!id.equals(self)) {
                 contacts.meet(id);
@@ -473,10 +507,9 @@ public final class Consensus {
         if (leader().isPresent() && seat.isPresent()) {
             leaderNanos = now;
         }
-        QuorumLossPolicy.View view =
-                new QuorumLossPolicy.View(present, generations.hasCommitted(), seat, begunNanos, leaderNanos, now);
-        switch (quorumLoss.decide(view)) {
-            case STAYS -> {}
+        leader = leader.filter(known -> !isLeaderless());
+        switch (quorumLoss.decide(view())) {
+            case STAYS -> seat.filter(here -> quorumLoss.needsOperator(view())).ifPresent(this::callOperator);
             case HAS_NOT_BEGUN -> leaveGroup("it never started");
             case HAS_ENDED -> leaveGroup("its voters are gone");
             case GOES_ON_ALONE ->
@@ -486,6 +519,18 @@ public final class Consensus {
                                 .orElseGet(
                                         () -> generations.start().orElseThrow().registers()),
                         false);
+        }
+    }
+
+    private QuorumLossPolicy.View view() {
+        return new QuorumLossPolicy.View(
+                generation().orElseThrow(), generations.hasCommitted(), seat, begunNanos, leaderNanos, now());
+    }
+
+    private void callOperator(Seat here) {
+        others.survivors().heard(self, here.asLost(), now());
+        if (contacts.format() >= PacketCodec.FIRST_WITH_PROOFS) {
+            contacts.connected().forEach(id -> send(id, here.asLost()));
         }
     }
 
@@ -553,7 +598,8 @@ public final class Consensus {
                     departure.intent(),
                     generations.isVoter() && seat.isEmpty(),
                     generations.start().isPresent(),
-                    others.liveness().countHere());
+                    others.liveness().countHere(),
+                    others.namesakes().listingsOf(present.voters()));
             // Voters tell all others, and those tell the voters that they are here.
             boolean all = seat.isPresent() || !generations.hasCommitted();
             Collection<String> to =

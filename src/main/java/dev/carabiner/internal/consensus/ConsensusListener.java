@@ -14,6 +14,9 @@ public interface ConsensusListener {
 
     default void leads(String member, Generation generation, int term) {}
 
-    /** A member has applied an entry of the log. */
+    /** A member is about to leave its group, in which it has reached this generation. */
+    default void leaves(String member, Generation generation) {}
+
+    /** A member has applied an entry of the log. If this throws, the entry counts as failed. */
     default void applied(String member, Version at, Operation operation, Answer answer) {}
 }

@@ -2,6 +2,7 @@ package dev.carabiner.internal.consensus;
 
 import dev.carabiner.internal.base.binary.Format;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 
 /** What a member knows of the others from its connections. A port. */
@@ -44,6 +45,13 @@ public interface Contacts {
 
     /** Whether a member is at one of these addresses. */
     boolean isFounder(String id);
+
+    /**
+     * Returns the listings of this member and of connected ones, by their ids. A listing is an entry of
+     * {@code cluster.join} that stands for one address, together with the name of the member that a
+     * dial has reached there. Only one member at a time may have it.
+     */
+    Map<String, String> listings();
 
     /** Returns where this member or a connected one runs; empty for any other. */
     Optional<Location> locationOf(String id);

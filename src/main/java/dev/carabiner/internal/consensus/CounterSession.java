@@ -12,13 +12,28 @@ final class CounterSession {
     private final TreeSet<Long> open = new TreeSet<>();
 
     private long lastNumber;
+    private boolean closed;
 
     CounterSession(String self, PendingOperations operations) {
         this.self = self;
         this.operations = operations;
     }
 
+    /** Whether no operation may be sent again. Until then, the group must remember the results. */
+    boolean isIdle() {
+        return open.isEmpty();
+    }
+
+    /** Refuses all further operations, because this member goes. */
+    void close() {
+        closed = true;
+    }
+
     Future<Long> count(String counter, OptionalLong expected, long value) {
+        if (closed) {
+            return Future.failedFuture(new IllegalStateException("counter " + counter
+                    + ": this member is leaving; nothing was changed (expected: a member that stays)"));
+        }
         long number = ++lastNumber;
         open.add(number);
         return operations

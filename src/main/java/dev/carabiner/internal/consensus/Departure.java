@@ -9,6 +9,7 @@ final class Departure {
     private final String self;
     private final GenerationTracker generations;
     private final PendingOperations operations;
+    private final CounterSession counters;
     private final OtherMembers others;
 
     // Owned by the coordination context.
@@ -25,11 +26,13 @@ final class Departure {
             Intent intent,
             GenerationTracker generations,
             PendingOperations operations,
+            CounterSession counters,
             OtherMembers others) {
         this.self = self;
         this.intent = intent;
         this.generations = generations;
         this.operations = operations;
+        this.counters = counters;
         this.others = others;
     }
 
@@ -49,6 +52,7 @@ final class Departure {
     /** Begins to go. Completes when the others no longer need this member. */
     Future<Void> begin() {
         intent = Intent.GOES;
+        counters.close();
         Promise<Void> left = released.orElseGet(Promise::promise);
         released = Optional.of(left);
         return left.future();
@@ -73,10 +77,17 @@ final class Departure {
      * that names this member may be on its way. The log keeps the order: such a seal ends the
      * generation, and the operation behind it is refused. After this operation, the leader names
      * this member no more.
+     *
+     * <p>The operation also drops the results of this member's counts. So it waits for those that are
+     * under way: a count that was sent again behind it would be applied twice.
      */
     void tellLeader() {
         Optional<Generation> present = generations.present();
-        if (present.isEmpty() || tellingLeader || generations.isVoter() || knownIn.equals(present)) {
+        if (present.isEmpty()
+                || tellingLeader
+                || !counters.isIdle()
+                || generations.isVoter()
+                || knownIn.equals(present)) {
             return;
         }
         tellingLeader = true;

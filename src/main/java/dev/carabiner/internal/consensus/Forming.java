@@ -55,6 +55,11 @@ final class Forming {
         return given.isEmpty() && proposal.isEmpty();
     }
 
+    /** Whether this member has promised itself to that one. */
+    boolean isGivenTo(String id) {
+        return given.filter(mine -> mine.to().equals(id)).isPresent();
+    }
+
     /**
      * Does the next step.
      *

@@ -1,8 +1,10 @@
 package dev.carabiner.internal.consensus;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Knows the latest generation that this member has reached, and decides which one it takes part in.
@@ -13,6 +15,8 @@ final class GenerationTracker {
     /** The number of the latest generation that this member has reached, for each group. */
     private final Map<String, Long> reached = new HashMap<>();
 
+    /** The groups that may have served with the help of this member, among those that it has left. */
+    private final Set<String> served = new HashSet<>();
     /** The group that this member left last; empty if there is none. */
     private String left = "";
 
@@ -98,10 +102,33 @@ final class GenerationTracker {
     }
 
     /**
+     * Gives up the seat that a generation has for this member, unless this member is in its group.
+     *
+     * @param evenUntaken whether to do so also if this member could still take the seat
+     * @return what to tell its members; empty if this member has the seat, or may take it
+     */
+    Optional<Packet.Left> renounce(Generation generation, boolean evenUntaken) {
+        String group = generation.group();
+        if ((latest.isPresent() && !isForeign(generation))
+                || !generation.voters().contains(self)) {
+            return Optional.empty();
+        }
+        if (evenUntaken) {
+            reached.merge(group, generation.number(), Math::max);
+        }
+        return reached(group) < generation.number()
+                ? Optional.empty()
+                : Optional.of(new Packet.Left(group, reached(group), served.contains(group)));
+    }
+
+    /**
      * Forgets the present group, to join another one. This member can come back in a
      * later generation.
+     *
+     * @param mayHaveServed whether the group may have served with the help of this member
      */
-    void leave() {
+    void leave(boolean mayHaveServed) {
+        present().filter(present -> mayHaveServed).ifPresent(present -> served.add(present.group()));
         // Only those that had a seat must not have another one in the same generation.
         latest.map(Packet.Start::generation)
                 .filter(present -> !isVoter())

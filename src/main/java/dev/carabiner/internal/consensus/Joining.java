@@ -69,8 +69,9 @@ final class Joining {
                     .isPresent();
             // Others may vote once they know of this group.
             others.liveness().heard(from, unseated ? Intent.STAYS : Intent.WATCHES, !unseated || loading, now);
-            present.filter(known -> known.group().equals(fresh.left()) && known.number() <= fresh.reached())
-                    .ifPresent(known -> others.isElsewhere(from, true));
+            if (contacts.format() < PacketCodec.FIRST_WITH_PROOFS) {
+                others.heardLeft(from, new Packet.Left(fresh.left(), fresh.reached(), true));
+            }
             fresh.others().stream().filter(id -> !id.equals(self)).forEach(contacts::meet);
             others.isFresh(from, fresh.founds() && fresh.founders() == contacts.founders(), now);
         } else if (packet instanceof Packet.Promise promise) {
@@ -89,8 +90,7 @@ final class Joining {
     /** Takes note of a group of others. Returns whether this member can join it now. */
     boolean hears(String from, Packet.News news) {
         Generation there = news.generation();
-        boolean mayComeToNothing = !news.committed() && there.isFirst();
-        if (mayComeToNothing) {
+        if (mayComeToNothing(news)) {
             return false;
         }
         if (news.leader().isEmpty() && others.isLost(there)) {
@@ -110,6 +110,16 @@ final class Joining {
         }
         asked = Optional.of(there);
         return true;
+    }
+
+    private static boolean mayComeToNothing(Packet.News news) {
+        return !news.committed() && news.generation().isFirst();
+    }
+
+    /** Whether these are news of a group that forms without this member, whatever it names. */
+    boolean hasMissed(Packet.News news) {
+        return mayComeToNothing(news)
+                && !forming.isGivenTo(news.generation().voters().get(0));
     }
 
     /**

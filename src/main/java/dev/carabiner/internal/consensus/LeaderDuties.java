@@ -18,7 +18,7 @@ final class LeaderDuties {
 
     private final String self;
     private final VoterPlan plan;
-    private final Contacts contacts;
+
     private final OtherMembers others;
     private final PendingOperations operations;
     private final LivenessCheck livenessCheck;
@@ -28,13 +28,12 @@ final class LeaderDuties {
     LeaderDuties(
             String self,
             VoterPlan plan,
-            Contacts contacts,
             OtherMembers others,
             PendingOperations operations,
             Forming.PacketSender sender) {
         this.self = self;
         this.plan = plan;
-        this.contacts = contacts;
+
         this.others = others;
         this.operations = operations;
         this.livenessCheck = new LivenessCheck(sender);
@@ -70,8 +69,8 @@ final class LeaderDuties {
     }
 
     /** A member lives, as it says. Returns whether {@link #look} can decide now. */
-    boolean answered(String id, long call) {
-        return livenessCheck.answered(id, call);
+    boolean answered(String id, long call, long nowNanos) {
+        return livenessCheck.answered(id, call, nowNanos);
     }
 
     private Set<String> othersHere(List<String> voters) {
@@ -84,7 +83,7 @@ final class LeaderDuties {
         // A member that was suspended may ask once more, unless there are too many like it.
         counting.stream()
                 .filter(member -> !others.liveness().isKnown(member))
-                .filter(member -> counting.size() > MAX_SESSIONS || contacts.hasEnded(member))
+                .filter(member -> counting.size() > MAX_SESSIONS || others.hasEnded(member))
                 .forEach(member -> {
                     var unused = operations.once(new Operation.Forget(member));
                 });

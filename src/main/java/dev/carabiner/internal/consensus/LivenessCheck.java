@@ -44,9 +44,16 @@ final class LivenessCheck {
         return false;
     }
 
-    /** A member has answered. Returns whether it was the last one that was missing. */
-    boolean answered(String id, long call) {
-        return call == number && missing.contains(id) && missing.remove(id) && missing.isEmpty();
+    /**
+     * A member has answered. Returns whether it was the last one that was missing. A late answer does
+     * not count: this member may have stood still, and the other one may have died meanwhile.
+     */
+    boolean answered(String id, long call, long nowNanos) {
+        return call == number
+                && nowNanos - begunNanos < TIMEOUT.toNanos()
+                && missing.contains(id)
+                && missing.remove(id)
+                && missing.isEmpty();
     }
 
     /**

@@ -74,10 +74,12 @@ final class MemberLiveness {
      * moment only.
      *
      * @param voters of the present generation; this member may never have heard some of them
+     * @return for how long this member has stood still; 0 if it has not
      */
-    void look(Collection<String> voters, long nowNanos) {
+    long look(Collection<String> voters, long nowNanos) {
         voters.forEach(id -> members.computeIfAbsent(id, never -> new Entry(nowNanos)));
-        boolean stalled = nowNanos - lookedNanos > STALL_LIMIT.toNanos();
+        long pauseNanos = nowNanos - lookedNanos;
+        boolean stalled = pauseNanos > STALL_LIMIT.toNanos();
         lookedNanos = nowNanos;
         members.values().forEach(entry -> {
             boolean here = nowNanos - entry.heardNanos < SILENCE_TIMEOUT.toNanos();
@@ -91,6 +93,7 @@ final class MemberLiveness {
                 .removeIf(entry -> !entry.getValue().here
                         && !voters.contains(entry.getKey())
                         && nowNanos - entry.getValue().sinceNanos > FORGET_DELAY.toNanos());
+        return stalled ? pauseNanos : 0;
     }
 
     /** Notes where members run, so that it is still known when they are gone. */

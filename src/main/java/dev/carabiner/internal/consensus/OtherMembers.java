@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -28,12 +29,27 @@ final class OtherMembers {
      */
     private final Set<String> elsewhere = new HashSet<>();
 
+    /** What voters have said of the seats that they will never have again. */
+    private final Map<String, Packet.Left> left = new HashMap<>();
+
+    private final Namesakes namesakes;
+    private final Survivors survivors = new Survivors();
+
     /** @param partner whether it may form a group with this member */
     private record Fresh(boolean partner, long heardNanos) {}
 
-    OtherMembers(String self, Contacts contacts) {
+    OtherMembers(String self, Contacts contacts, Forming.PacketSender sender) {
         this.self = self;
         this.contacts = contacts;
+        this.namesakes = new Namesakes(self, sender);
+    }
+
+    Namesakes namesakes() {
+        return namesakes;
+    }
+
+    Survivors survivors() {
+        return survivors;
     }
 
     MemberLiveness liveness() {
@@ -72,9 +88,21 @@ final class OtherMembers {
         boolean unused = other ? elsewhere.add(id) : elsewhere.remove(id);
     }
 
+    /** A member has said that it has given up its seats in a group. */
+    void heardLeft(String id, Packet.Left said) {
+        left.put(id, said);
+    }
+
+    /** Whether a voter has said that it will never have a seat in this generation again. */
+    boolean hasLeft(Generation generation, String id) {
+        Packet.Left said = left.get(id);
+        return said != null && said.group().equals(generation.group()) && said.reached() >= generation.number();
+    }
+
     /** Forgets what was about the group that this member leaves. */
     void leaveGroup() {
         elsewhere.clear();
+        survivors.forget(self);
         liveness.clear();
     }
 
@@ -84,33 +112,53 @@ final class OtherMembers {
         return liveness.candidates(nowNanos, id -> open || contacts.isFounder(id));
     }
 
-    /** @param voters of the present generation */
-    void look(List<String> voters, long nowNanos) {
-        liveness.look(voters, nowNanos);
+    /**
+     * Takes note of how the others stand now.
+     *
+     * @param voters of the present generation
+     * @return for how long this member has stood still; 0 if it has not
+     */
+    long look(List<String> voters, long nowNanos) {
+        long stalledNanos = liveness.look(voters, nowNanos);
         liveness.locate(contacts);
+        namesakes.look(voters, contacts.listings(), nowNanos);
+        survivors.look(nowNanos);
+        left.keySet().retainAll(voters);
         long silence = MemberLiveness.SILENCE_TIMEOUT.toNanos();
         fresh.values().removeIf(each -> nowNanos - each.heardNanos() >= silence);
+        return stalledNanos;
     }
 
-    /**
-     * Whether a voter has lost its seat before the group served, for it still knows of no group.
-     */
+    /** Whether a voter of a first generation has not helped it to serve, and never will. */
     boolean isUnseated(Generation present, String id, long begunNanos) {
+        if (!present.isFirst()) {
+            return false;
+        }
+        if (contacts.format() >= PacketCodec.FIRST_WITH_PROOFS) {
+            return hasLeft(present, id) && !Objects.requireNonNull(left.get(id)).served();
+        }
+        // Members of format 3 do not say whether they have served. Nearly always they have not.
         Fresh said = fresh.get(id);
-        return present.isFirst() && said != null && said.heardNanos() - begunNanos >= SEATING_TIMEOUT.toNanos();
+        return said != null && said.heardNanos() - begunNanos >= SEATING_TIMEOUT.toNanos();
     }
 
+    /** Whether another life has taken the place of this one, at its address or under its listing. */
     boolean isReplaced(String id) {
-        return contacts.isReplaced(id);
+        return namesakes.isReplaced(id) || contacts.isReplaced(id);
     }
 
     boolean hasEnded(String id) {
-        return contacts.hasEnded(id);
+        return namesakes.isReplaced(id) || contacts.hasEnded(id);
     }
 
-    /** Whether a voter can take no part in this group any more, as far as this member knows. */
-    boolean isGone(String id) {
-        return contacts.hasEnded(id) || elsewhere.contains(id);
+    /** Whether it is proven that a voter will never take part in this generation again. */
+    boolean isOut(Generation generation, String id) {
+        return hasLeft(generation, id) || isReplaced(id);
+    }
+
+    /** Whether a voter takes no part in this generation any more, as far as this member knows. */
+    boolean isGone(Generation generation, String id) {
+        return hasLeft(generation, id) || hasEnded(id) || elsewhere.contains(id);
     }
 
     /**
@@ -131,8 +179,8 @@ final class OtherMembers {
                 .count();
     }
 
-    /** Whether so many voters have ended that the others can never commit anything again. */
+    /** Whether so many voters have ended or left that the others can never commit anything again. */
     boolean isLost(Generation generation) {
-        return count(generation, this::hasEnded) >= generation.majority();
+        return count(generation, id -> hasLeft(generation, id) || hasEnded(id)) >= generation.majority();
     }
 }

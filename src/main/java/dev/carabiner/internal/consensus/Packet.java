@@ -2,6 +2,7 @@ package dev.carabiner.internal.consensus;
 
 import io.microraft.model.message.RaftMessage;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** What members tell each other for the registers. */
@@ -20,6 +21,7 @@ sealed interface Packet {
      * @param unseated whether the sender should have a seat in it, and has none
      * @param holds whether it has the registers with which the generation began
      * @param hears how many members it hears, itself included
+     * @param listings of the voters, as far as it knows them: see {@link Namesakes}
      */
     record News(
             Generation generation,
@@ -28,8 +30,29 @@ sealed interface Packet {
             Intent intent,
             boolean unseated,
             boolean holds,
-            int hears)
-            implements Packet {}
+            int hears,
+            Map<String, String> listings)
+            implements Packet {
+        public News {
+            listings = Map.copyOf(listings);
+        }
+    }
+
+    /**
+     * The sender was told of a generation that names it, and will never have a seat in that one again.
+     *
+     * @param reached the latest generation of the group of which this holds
+     * @param served whether it had a seat with whose help the group may have served
+     */
+    record Left(String group, long reached, boolean served) implements Packet {}
+
+    /**
+     * The sender has a seat, and proof that its generation can never commit again. It waits for an
+     * operator.
+     *
+     * @param lastTerm of the last entry of its log
+     */
+    record Lost(String group, long generation, int lastTerm, long lastIndex) implements Packet {}
 
     /** The sender has heard of a generation, and asks for the registers with which it begins. */
     record Ask(String group, long generation) implements Packet {}

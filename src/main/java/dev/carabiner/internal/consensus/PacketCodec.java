@@ -3,10 +3,16 @@ package dev.carabiner.internal.consensus;
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
 import io.vertx.core.buffer.Buffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Writes and reads packets. */
 final class PacketCodec {
+    /** Since this format, there are the kinds from 19 on, and news carry listings. */
+    static final int FIRST_WITH_PROOFS = 4;
+
     private static final int RAFT = 1;
     private static final int SILENCE = 2;
     private static final int NEWS = 3;
@@ -25,6 +31,8 @@ final class PacketCodec {
     private static final int PIECE = 16;
     private static final int MORE = 17;
     private static final int BEGIN_ANEW = 18;
+    private static final int LEFT = 19;
+    private static final int LOST = 20;
 
     private static final int APPLIED = 1;
     private static final int UNKNOWN = 2;
@@ -82,6 +90,11 @@ final class PacketCodec {
             out.tag(TAKEN).text(taken.group());
         } else if (packet instanceof Packet.BeginAnew anew) {
             out.tag(BEGIN_ANEW).text(anew.group());
+        } else if (packet instanceof Packet.Left left) {
+            out.tag(LEFT).text(left.group()).number(left.reached()).flag(left.served());
+        } else if (packet instanceof Packet.Lost lost) {
+            out.tag(LOST).text(lost.group()).number(lost.generation());
+            out.number(lost.lastTerm()).number(lost.lastIndex());
         } else {
             throw new IllegalArgumentException("packet: " + packet + " (expected: one that has a kind)");
         }
@@ -110,6 +123,8 @@ final class PacketCodec {
                     case PIECE -> new Packet.Piece(start(in), in.smallNumber(), in.optional(BinaryReader::number));
                     case MORE -> new Packet.More(generation(in), in.smallNumber());
                     case BEGIN_ANEW -> new Packet.BeginAnew(in.text());
+                    case LEFT -> new Packet.Left(in.text(), in.number(), in.flag());
+                    case LOST -> new Packet.Lost(in.text(), in.number(), in.smallNumber(), in.number());
                     case CALL -> new Packet.Call(in.number(), in.text(), in.number(), OperationCodec.read(in));
                     case REPLY -> new Packet.Reply(in.number(), answer(in));
                     case FRESH ->
@@ -122,7 +137,7 @@ final class PacketCodec {
                     case TAKEN -> new Packet.Taken(in.text());
                     case PING -> new Packet.Ping(in.number());
                     case PONG -> new Packet.Pong(in.number());
-                    default -> throw new IllegalArgumentException("packet of kind " + kind + " (expected: 1 to 18)");
+                    default -> throw new IllegalArgumentException("packet of kind " + kind + " (expected: 1 to 20)");
                 };
         in.end();
         return packet;
@@ -132,11 +147,30 @@ final class PacketCodec {
         write(out, news.generation());
         out.flag(news.committed()).text(news.leader()).tag(news.intent().code());
         out.flag(news.unseated()).flag(news.holds()).number(news.hears());
+        if (out.format() >= FIRST_WITH_PROOFS) {
+            news.generation().voters().forEach(id -> out.text(news.listings().getOrDefault(id, "")));
+        }
     }
 
     private static Packet.News news(BinaryReader in) {
+        Generation generation = generation(in);
         return new Packet.News(
-                generation(in), in.flag(), in.text(), Intent.of(in.tag()), in.flag(), in.flag(), in.smallNumber());
+                generation,
+                in.flag(),
+                in.text(),
+                Intent.of(in.tag()),
+                in.flag(),
+                in.flag(),
+                in.smallNumber(),
+                in.format() >= FIRST_WITH_PROOFS ? listings(in, generation.voters()) : Map.of());
+    }
+
+    /** Reads one text for each voter, which is empty if it has no listing. */
+    private static Map<String, String> listings(BinaryReader in, List<String> voters) {
+        Map<String, String> listings = new HashMap<>();
+        voters.forEach(id -> listings.put(id, in.text()));
+        listings.values().removeIf(String::isEmpty);
+        return listings;
     }
 
     private static void write(BinaryWriter out, Packet.Start start) {

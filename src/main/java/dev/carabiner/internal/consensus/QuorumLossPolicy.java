@@ -77,15 +77,49 @@ final class QuorumLossPolicy {
         Generation present = view.present();
         boolean seated = view.seat().isPresent();
         int rest = present.voters().size() - (seated ? 1 : 0);
-        Predicate<String> isDead = id -> isUnseated(view, id)
+        Predicate<String> isDead = id -> hasAbandoned(view, id)
                 || (plan.strict() ? others.isReplaced(id) : others.hasEnded(id) || isSilent(id, view.nowNanos()));
         if (others.count(present, isDead) == rest
                 && (seated ? !plan.strict() || hasEverything(view) : !plan.strict() && !view.committed())) {
             return Decision.GOES_ON_ALONE;
         }
-        long gone = others.count(present, isDead.or(others::isGone));
+        long gone = others.count(present, isDead.or(id -> others.isGone(present, id)));
         boolean over = gone == rest || (gone >= present.majority() && view.isLeaderless(DEATH_TIMEOUT));
-        return !seated && over ? Decision.HAS_ENDED : Decision.STAYS;
+        return !seated && over && others.survivors().ids().isEmpty() ? Decision.HAS_ENDED : Decision.STAYS;
+    }
+
+    /**
+     * Whether a voter has given up its seat, and has no other group. If it has one, this member should
+     * join that one, and not serve beside it.
+     */
+    private boolean hasAbandoned(View view, String id) {
+        boolean homeless = others.fresh().contains(id) || (!plan.strict() && view.isLeaderless(DEATH_TIMEOUT));
+        return homeless && (others.hasLeft(view.present(), id) || isUnseated(view, id));
+    }
+
+    /** Whether only an operator can help this voter: it keeps registers, and its generation can never commit again. */
+    boolean needsOperator(View view) {
+        return plan.strict()
+                && view.seat().filter(Seat::mayHaveServed).isPresent()
+                && view.isLeaderless(LEADERLESS_TIMEOUT)
+                && isOver(view.present());
+    }
+
+    private boolean isOver(Generation present) {
+        // A refused connection is no proof here: behind a firewall, the others would go on too.
+        return others.count(present, id -> others.isOut(present, id)) >= present.majority();
+    }
+
+    /** Whether this member gives up its group for another one, provided that that one can commit. */
+    boolean givesWayTo(Generation other, View view) {
+        Generation present = view.present();
+        boolean outlasted = other.outlasts(present);
+        if (view.seat().flatMap(Seat::leader).isPresent()) {
+            return outlasted && view.seat().filter(Seat::isLeader).isPresent();
+        }
+        return others.count(present, id -> others.isGone(present, id)) >= present.majority()
+                || (view.isLeaderless(LEADERLESS_TIMEOUT)
+                        && (outlasted || view.seat().isEmpty()));
     }
 
     /** Returns why an operator may not begin anew from the registers of this voter; empty if the operator may. */
@@ -93,12 +127,12 @@ final class QuorumLossPolicy {
         if (status.leader().isPresent()) {
             return Optional.of("the voters have a leader (expected: a cluster that has lost its quorum)");
         }
-        // A refused connection is no proof here: behind a firewall, the others would go on too.
-        if (status.generation()
-                .filter(present -> others.count(present, others::isReplaced) >= present.majority())
-                .isEmpty()) {
+        if (!voter.equals(self) && status.survivors().contains(voter)) {
+            return Optional.empty();
+        }
+        if (status.generation().filter(this::isOver).isEmpty()) {
             return Optional.of("the missing voters may still be running (expected: proof that a majority of the voters"
-                    + " is gone; restart those members at their addresses)");
+                    + " is gone; start those members again, at their addresses or under their names in cluster.join)");
         }
         return status.present().contains(voter)
                 ? Optional.empty()
@@ -120,14 +154,14 @@ final class QuorumLossPolicy {
     private boolean hasEverything(View view) {
         Generation present = view.present();
         return present.members().filter(id -> !isUnseated(view, id)).count() <= present.majority()
-                && view.seat().stream().flatMap(Seat::successors).allMatch(this::cameToNothing);
+                && view.seat().stream().flatMap(Seat::successors).allMatch(voters -> cameToNothing(present, voters));
     }
 
     /** That its other voters have ended is not enough: a majority of them may have found successors before. */
-    private boolean cameToNothing(List<String> voters) {
+    private boolean cameToNothing(Generation present, List<String> voters) {
         List<String> rest = voters.stream()
                 .filter(id -> !id.equals(self) && !Generation.isVacant(id))
                 .toList();
-        return rest.size() <= voters.size() / 2 && rest.stream().allMatch(others::isReplaced);
+        return rest.size() <= voters.size() / 2 && rest.stream().allMatch(id -> others.isOut(present, id));
     }
 }

@@ -146,6 +146,18 @@ final class RaftMessages {
         return builder(append).setLogEntries(fitting).build();
     }
 
+    /** Returns the refusal as an answer to the append that begins at this index. */
+    static RaftMessage expecting(AppendEntriesFailureResponse refusal, long nextIndex) {
+        return MODEL.createAppendEntriesFailureResponseBuilder()
+                .setGroupId(refusal.getGroupId())
+                .setSender(refusal.getSender())
+                .setTerm(refusal.getTerm())
+                .setExpectedNextIndex(nextIndex)
+                .setQuerySequenceNumber(refusal.getQuerySequenceNumber())
+                .setFlowControlSequenceNumber(refusal.getFlowControlSequenceNumber())
+                .build();
+    }
+
     /** Returns the request with this commit index. */
     static RaftMessage committing(AppendEntriesRequest append, long index) {
         return index == append.getCommitIndex()

@@ -61,15 +61,14 @@ final class RegisterStateMachine implements StateMachine {
         if (failure.isPresent()) {
             return new Answer.Unknown();
         }
-        Answer answer;
         try {
-            answer = answer(at, operation);
+            Answer answer = answer(at, operation);
+            log.applied(at, (Operation) entry, answer);
+            return answer;
         } catch (RuntimeException | Error thrown) { // Such as an OutOfMemoryError.
             fail(thrown);
             return new Answer.Unknown();
         }
-        log.applied(at, (Operation) entry, answer);
-        return answer;
     }
 
     private Answer answer(Version at, Operation operation) {

@@ -2,6 +2,7 @@ package dev.carabiner.internal.consensus;
 
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
+import io.microraft.model.message.AppendEntriesFailureResponse;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.RaftMessage;
 import java.time.Duration;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  *       the same, or else the next heartbeat.
  * </ul>
  *
+ * <p>A new leader has to find where the log of a follower ends. MicroRaft steps back by one entry
+ * for each round trip. This class doubles the step each time.
+ *
  * <p>Raft bears messages that are late or lost, and a leader may send any part of its log. But the
  * entries must be those of the leader: the seat calls {@link #end} before another leader can change
  * its log.
@@ -33,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 final class Replication {
     static final Duration CATCH_UP_DELAY = Duration.ofMillis(5);
 
-    /** How many entries may wait. The next leader needs a round trip for each that a follower lacks. */
+    /** How many entries may wait. */
     static final int HELD_LIMIT = 32;
 
     private static final int APPEND_BYTES_LIMIT = 512 << 10;
@@ -69,6 +73,9 @@ final class Replication {
         private long appendedNanos;
         private long sentIndex;
         private long matchIndex;
+        /** How far before {@link #append} the leader looks for the end of this follower's log. */
+        private long stepBack;
+
         private long roundTripNanos;
 
         /** When the oldest append without an answer left. */
@@ -80,6 +87,11 @@ final class Replication {
         Follower(String id, AppendEntriesRequest append) {
             this.id = id;
             this.append = append;
+        }
+
+        /** Returns the entry that the leader hopes to find in its log, as long as none has matched. */
+        long soughtIndex() {
+            return Math.max(0, append.getPreviousLogIndex() - stepBack);
         }
 
         /** Returns how long its last answer took, or the next one, if that takes longer already. */
@@ -112,6 +124,9 @@ final class Replication {
         follower.held = !append.getLogEntries().isEmpty() && follower.matchIndex >= Seat.OPENING;
         if (follower.held) {
             flushSoon();
+        } else if (follower.matchIndex == 0 && follower.stepBack > 0) {
+            // With one entry, because MicroRaft ignores a match at index 0.
+            post(follower, RaftMessages.cut(RaftMessages.rest(append, log, follower.soughtIndex()), 1));
         } else {
             post(follower, append);
         }
@@ -136,6 +151,19 @@ final class Replication {
             awaitedIndex = index;
         }
         flushSoon();
+    }
+
+    /** Notes that a follower lacks the entry before an append. Returns the refusal for MicroRaft. */
+    RaftMessage refused(String from, AppendEntriesFailureResponse refusal) {
+        Follower follower = followers.get(from);
+        if (follower == null
+                || follower.matchIndex > 0
+                || refusal.getExpectedNextIndex() != follower.soughtIndex() + 1) {
+            return refusal;
+        }
+        follower.stepBack = Math.min(2 * follower.stepBack + 1, log.lastIndex());
+        // MicroRaft sends the next append only if the refusal fits the one that it has sent itself.
+        return RaftMessages.expecting(refusal, follower.append.getPreviousLogIndex() + 1);
     }
 
     /** Notes that a follower has all entries up to an index. */

@@ -57,12 +57,6 @@ final class Seat {
     private static final Duration LEADER_TIMEOUT = TIMEOUT.multipliedBy(2);
 
     private static final Duration ELECTION_DELAY = Duration.ofMillis(150);
-    /**
-     * How many appends a follower may refuse before it gets all registers anew: it finds its place
-     * one by one.
-     */
-    private static final int REFUSAL_LIMIT = 50;
-
     /** How many bytes of operations may be under way. */
     private static final long MAX_PENDING_BYTES = 32 << 20;
     /**
@@ -83,7 +77,6 @@ final class Seat {
     private final SeatLog log;
     private final Replication replication;
     private final Map<String, Long> silentNanos = new HashMap<>();
-    private final Map<String, Integer> refusals = new HashMap<>();
 
     private long leaderHeardNanos;
     private long leavesFirstUntilNanos;
@@ -290,12 +283,13 @@ final class Seat {
                 heard();
             }
             node.handle(RaftMessages.committing(append, committed(append)));
+        } else if (message instanceof AppendEntriesFailureResponse refusal) {
+            node.handle(replication.refused(from, refusal));
         } else {
             if (message instanceof AppendEntriesSuccessResponse appended) {
                 replication.matched(from, appended.getLastLogIndex());
             }
             node.handle(message);
-            count(from, message);
         }
     }
 
@@ -325,16 +319,6 @@ final class Seat {
                 || message instanceof AppendEntriesFailureResponse
                 || message instanceof VoteResponse
                 || message instanceof PreVoteResponse;
-    }
-
-    private void count(String from, RaftMessage message) {
-        if (message instanceof AppendEntriesSuccessResponse) {
-            refusals.remove(from);
-        } else if (message instanceof AppendEntriesFailureResponse
-                && isLeader()
-                && refusals.merge(from, 1, Integer::sum) == REFUSAL_LIMIT) {
-            callbacks.full();
-        }
     }
 
     private void heard() {
@@ -474,6 +458,11 @@ final class Seat {
     /** Whether the group may have begun to serve with the help of this seat. */
     boolean mayHaveServed() {
         return !generation.isFirst() || log.lastIndex() >= OPENING;
+    }
+
+    /** Returns what this seat tells others if its generation can never commit again. */
+    Packet.Lost asLost() {
+        return new Packet.Lost(generation.group(), generation.number(), log.termAt(log.lastIndex()), log.lastIndex());
     }
 
     /** Returns the registers with all entries that may be committed. */

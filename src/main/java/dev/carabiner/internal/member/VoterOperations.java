@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Shows and recovers the group of voters, by the names that the ring has for them. */
 record VoterOperations(ClusterMember cluster, SharedRing ring, long startedSeconds) implements ClusterOperations {
@@ -40,9 +41,12 @@ record VoterOperations(ClusterMember cluster, SharedRing ring, long startedSecon
         String expected = voters.isEmpty()
                 ? "a voter; this member knows none, so send the request to the voter itself"
                 : "one of the voters " + voters.stream().map(name).sorted().collect(Collectors.joining(", "));
-        return voters.stream()
-                .filter(id -> name.apply(id).equals(args.member()))
-                .findAny()
+        Stream<String> surviving = cluster.raftStatus().survivors().stream()
+                .filter(survivor -> survivor.name().equals(args.member()))
+                .map(RaftStatus.Survivor::id);
+        return Stream.concat(
+                        surviving, voters.stream().filter(id -> name.apply(id).equals(args.member())))
+                .findFirst()
                 .map(cluster.registers()::beginAnew)
                 .orElseGet(() -> Future.failedFuture(new OperationFailure(
                         ErrorCode.NOT_FOUND, "member: " + args.member() + " (expected: " + expected + ")")));

@@ -263,6 +263,11 @@ public final class Mesh {
         return seeds.found();
     }
 
+    /** Returns the given address at which each member was found last, unless its host name stands for several. */
+    public Map<String, Endpoint> listed() {
+        return seeds.listed();
+    }
+
     /** Looks for members at these addresses too, and no longer at those of the call before. */
     public void seek(Collection<Endpoint> places) {
         seeds.learn(places, ticker.nanoTime());

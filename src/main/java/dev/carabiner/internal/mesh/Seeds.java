@@ -61,6 +61,9 @@ final class Seeds {
         /** The life that answered last, by address. */
         private final Map<String, String> lives = new HashMap<>();
 
+        /** How many addresses the host name had at the last look. */
+        private int addresses;
+
         private boolean dialling;
         /** Whether a dial has ended with an outcome that counts. */
         private boolean dialled;
@@ -122,6 +125,15 @@ final class Seeds {
                 .toList();
     }
 
+    /** Returns the given address at which each life answered last, unless its host name stands for several. */
+    Map<String, Endpoint> listed() {
+        Map<String, Endpoint> listed = new HashMap<>();
+        places.stream()
+                .filter(place -> place.isNamed() && place.addresses == 1)
+                .forEach(place -> place.lives.values().forEach(life -> listed.putIfAbsent(life, place.seed.address())));
+        return listed;
+    }
+
     /**
      * Whether each address was dialled, with or without success, and each member that answered is
      * connected. Two members that dial each other at one moment can both refuse the connection of
@@ -172,6 +184,7 @@ final class Seeds {
         place.dialling = true;
         resolver.resolve(place.seed.address().host())
                 .compose(hosts -> {
+                    place.addresses = hosts.size();
                     place.lives.keySet().retainAll(hosts);
                     return Future.join(
                             hosts.stream().map(host -> ask(place, host)).toList());

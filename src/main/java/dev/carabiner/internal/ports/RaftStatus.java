@@ -13,9 +13,17 @@ import java.util.Optional;
  * @param survives how many of them may end at once without the loss of a lease
  * @param explanation one line for people: what is missing, and what can be done
  * @param group the group of registers; empty before it has formed
+ * @param survivors the voters that wait for {@code --begin-anew}, first the one to name; empty in any
+ *     other state
  */
 public record RaftStatus(
-        State state, int members, int required, int survives, String explanation, Optional<Group> group) {
+        State state,
+        int members,
+        int required,
+        int survives,
+        String explanation,
+        Optional<Group> group,
+        List<Survivor> survivors) {
     /** Ordered from good to bad, except {@code forming}. */
     public enum State {
         /** The members have not found each other yet; nothing can be read or written. */
@@ -59,6 +67,13 @@ public record RaftStatus(
             List<String> voters,
             List<String> missing,
             Optional<String> leader) {}
+
+    /**
+     * A voter that keeps the registers of a group that can never commit again.
+     *
+     * @param id of the member
+     */
+    public record Survivor(String id, String name) {}
 
     /** Whether so many are missing that nothing can be read or written. */
     public boolean isLost() {

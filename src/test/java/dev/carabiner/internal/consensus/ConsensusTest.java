@@ -9,6 +9,7 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -39,7 +40,7 @@ class ConsensusTest {
             true);
 
     private void hears(String from, boolean committed) {
-        Packet.News news = new Packet.News(GENERATION, committed, "a", Intent.STAYS, false, true, 0);
+        Packet.News news = new Packet.News(GENERATION, committed, "a", Intent.STAYS, false, true, 0, Map.of());
         member.receive(from, PacketCodec.encode(news, Format.NEWEST));
         time.pass(Duration.ofMillis(300));
     }
@@ -83,7 +84,7 @@ class ConsensusTest {
 
     @Test
     void staying_membersThatHaveOnlyJustConnected_mayNeedTheRegisters() {
-        OtherMembers others = new OtherMembers("d", contacts);
+        OtherMembers others = new OtherMembers("d", contacts, (to, packet) -> {});
 
         others.liveness().heard("a", Intent.GOES, true, time.nanoTime());
         others.liveness().heard("b", Intent.STAYS, true, time.nanoTime());

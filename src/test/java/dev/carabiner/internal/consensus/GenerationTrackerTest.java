@@ -51,7 +51,7 @@ class GenerationTrackerTest {
     void begins_afterTheGroupWasLeft_onlyALaterGeneration() {
         assertThat(generations.begins(start(3, "a", "b", "c"))).isTrue();
 
-        generations.leave();
+        generations.leave(true);
 
         assertThat(generations.start()).isEmpty();
         assertThat(generations.begins(start(3, "a", "b", "c"))).isFalse();

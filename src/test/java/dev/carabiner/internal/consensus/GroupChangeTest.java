@@ -7,6 +7,7 @@ import dev.carabiner.internal.base.binary.Format;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -177,8 +178,8 @@ class GroupChangeTest {
     void newGroup_doesNotEndOnTheWordOfAMemberThatStillBelievesInTheOldOne() {
         ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
         cluster.write("a", number(5));
-        Packet.News stale =
-                new Packet.News(cluster.leader().generation().orElseThrow(), true, "a", Intent.STAYS, false, false, 0);
+        Packet.News stale = new Packet.News(
+                cluster.leader().generation().orElseThrow(), true, "a", Intent.STAYS, false, false, 0, Map.of());
         cluster.end("b", "c");
         cluster.start("d");
         cluster.pass(LONG);

@@ -26,7 +26,14 @@ class JoiningTest {
     };
 
     private Joining joining(VoterPlan plan) {
-        return new Joining("a", plan, contacts, new OtherMembers("a", contacts), time, (to, packet) -> {}, formed::add);
+        return new Joining(
+                "a",
+                plan,
+                contacts,
+                new OtherMembers("a", contacts, (to, packet) -> {}),
+                time,
+                (to, packet) -> {},
+                formed::add);
     }
 
     @Test

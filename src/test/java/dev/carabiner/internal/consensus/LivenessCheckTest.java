@@ -19,24 +19,24 @@ class LivenessCheckTest {
 
         assertThat(livenessCheck.isComplete(members, 0)).isFalse();
         assertThat(asked).containsExactlyInAnyOrder("b Ping[number=1]", "c Ping[number=1]");
-        assertThat(livenessCheck.answered("b", 1)).isFalse();
-        assertThat(livenessCheck.answered("c", 0)).isFalse();
-        assertThat(livenessCheck.answered("c", 1)).isTrue();
+        assertThat(livenessCheck.answered("b", 1, 0)).isFalse();
+        assertThat(livenessCheck.answered("c", 0, 0)).isFalse();
+        assertThat(livenessCheck.answered("c", 1, 0)).isTrue();
         assertThat(livenessCheck.isComplete(members, 0)).isTrue();
         assertThat(livenessCheck.isComplete(members, 0)).isFalse();
-        assertThat(livenessCheck.answered("b", 1)).isFalse();
+        assertThat(livenessCheck.answered("b", 1, 0)).isFalse();
     }
 
     @Test
     void call_thatLastsTooLong_namesTheSilentMembers() {
         long late = LivenessCheck.TIMEOUT.toNanos();
         assertThat(livenessCheck.isComplete(Set.of("b", "c"), 0)).isFalse();
-        assertThat(livenessCheck.answered("b", 1)).isFalse();
+        assertThat(livenessCheck.answered("b", 1, 0)).isFalse();
 
         assertThat(livenessCheck.expire(late - 1)).isEmpty();
         assertThat(livenessCheck.expire(late)).containsExactly("c");
         assertThat(livenessCheck.expire(late)).isEmpty();
-        assertThat(livenessCheck.answered("c", 1)).isFalse();
+        assertThat(livenessCheck.answered("c", 1, 0)).isFalse();
     }
 
     @Test

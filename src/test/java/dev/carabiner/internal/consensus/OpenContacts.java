@@ -1,6 +1,7 @@
 package dev.carabiner.internal.consensus;
 
 import dev.carabiner.internal.base.binary.Format;
+import java.util.Map;
 import java.util.Optional;
 
 /** Contacts that have found all others. Each may form a group, and none has ended. */
@@ -41,6 +42,11 @@ public interface OpenContacts extends Contacts {
     @Override
     default boolean isFounder(String id) {
         return true;
+    }
+
+    @Override
+    default Map<String, String> listings() {
+        return Map.of();
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.carabiner.internal.base.binary.Garbled;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -28,7 +29,7 @@ class PacketCodecTest {
 
     private static final List<Packet> PACKETS = List.of(
             new Packet.Silence("g", 1),
-            new Packet.News(GENERATION, true, "b", Intent.LEAVES, true, false, 0),
+            new Packet.News(GENERATION, true, "b", Intent.LEAVES, true, false, 0, Map.of()),
             new Packet.Piece(new Packet.Start(GENERATION, "a", registers()), 2, Optional.of(77L)),
             new Packet.More(GENERATION, 3),
             new Packet.BeginAnew("1/a"),

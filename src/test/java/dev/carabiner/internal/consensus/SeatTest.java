@@ -28,7 +28,6 @@ class SeatTest {
     private final List<Long> applied = new ArrayList<>();
     private final Map<Long, Answer> answered = new HashMap<>();
     private final Seat seat = seat(GENERATION, false);
-    private boolean askedForSeal;
 
     private Seat seat(Generation generation, boolean parked) {
         ConsensusListener listener = new ConsensusListener() {
@@ -66,9 +65,7 @@ class SeatTest {
             public void sealed(Operation.Seal seal, Registers registers) {}
 
             @Override
-            public void full() {
-                askedForSeal = true;
-            }
+            public void full() {}
         };
         return new Seat(
                 generation,
@@ -337,29 +334,6 @@ class SeatTest {
         withoutB.receive("b", append(1, 0, 0, 3, 3));
 
         assertThat(applied).isEmpty();
-    }
-
-    @Test
-    void follower_thatRefusesManyAppends_endsTheGeneration() {
-        seat.start("");
-        seat.receive("b", append(1, 0, 0, 100, 100));
-        time.pass(Duration.ofSeconds(2));
-        isElected(2);
-
-        for (int next = 101; next > 51; next--) {
-            assertThat(askedForSeal).isFalse();
-            seat.receive(
-                    "c",
-                    RaftMessages.MODEL
-                            .createAppendEntriesFailureResponseBuilder()
-                            .setGroupId("0/g/1")
-                            .setSender(new Voter("c"))
-                            .setTerm(2)
-                            .setExpectedNextIndex(next)
-                            .build());
-        }
-
-        assertThat(askedForSeal).isTrue();
     }
 
     @Test

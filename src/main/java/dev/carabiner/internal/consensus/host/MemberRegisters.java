@@ -59,8 +59,7 @@ public final class MemberRegisters implements LiveMembers {
     private final Promise<Void> ready = Promise.promise();
     private final Part part;
 
-    private volatile ConsensusStatus status = ConsensusStatus.UNKNOWN;
-    private volatile JoinList joinList;
+    private volatile RaftStatus report;
 
     private volatile Set<String> alive;
     private volatile boolean leads;
@@ -75,10 +74,13 @@ public final class MemberRegisters implements LiveMembers {
         private final ContextTimers timers = new ContextTimers(mesh.context());
         private final RaftStatusLog statusLog = new RaftStatusLog();
         private @Nullable Consensus consensus;
+        private ConsensusStatus status = ConsensusStatus.UNKNOWN;
+        private JoinList joinList;
         private boolean asks;
         private boolean closed;
 
-        Part(VoterPlan plan) {
+        Part(VoterPlan plan, JoinList joinList) {
+            this.joinList = joinList;
             this.plan = plan;
             this.bus = new RegisterBus(mesh);
             this.ended = new EndedLives(mesh, this::look);
@@ -119,14 +121,12 @@ public final class MemberRegisters implements LiveMembers {
             }
             ConsensusStatus now = consensus().status();
             boolean newLeader = !now.leader().equals(status.leader());
-            boolean changed = !now.equals(status);
-            status = now;
-            if (mayForm()) {
-                boolean named = founders() == 0 || isFounder(self.toString());
-                joinList = named ? JoinList.SUFFICIENT : JoinList.WITHOUT_THIS_MEMBER;
-            }
-            if (changed) {
-                statusLog.look(status());
+            JoinList listed = mayForm() ? judgeJoinList() : joinList;
+            if (!now.equals(status) || listed != joinList) {
+                status = now;
+                joinList = listed;
+                report = report();
+                statusLog.look(report);
             }
             if (now.leader().isPresent() && !asks && !ready.future().isComplete()) {
                 asks = true;
@@ -142,6 +142,16 @@ public final class MemberRegisters implements LiveMembers {
             if (newLeader || led != leads || !alive.equals(before)) {
                 listeners.forEach(Runnable::run);
             }
+        }
+
+        private JoinList judgeJoinList() {
+            return founders() == 0 || isFounder(self.toString()) ? JoinList.SUFFICIENT : JoinList.WITHOUT_THIS_MEMBER;
+        }
+
+        RaftStatus report() {
+            return RaftReport.of(status, plan, joinList, life -> locationOf(life)
+                    .map(Location::name)
+                    .orElse(life));
         }
 
         private Set<String> alive() {
@@ -225,6 +235,17 @@ public final class MemberRegisters implements LiveMembers {
         }
 
         @Override
+        public Map<String, String> listings() {
+            Map<String, String> listings = new HashMap<>();
+            mesh.listed().forEach((id, entry) -> (id.equals(self.id())
+                            ? Optional.of(self)
+                            : mesh.addressOf(id).map(address -> new Life(id, address)))
+                    .map(Life::toString)
+                    .ifPresent(life -> locationOf(life).ifPresent(at -> listings.put(life, entry + " " + at.name()))));
+            return listings;
+        }
+
+        @Override
         public int founders() {
             List<Set<String>> found = mesh.found();
             boolean oneEach = found.stream().allMatch(at -> at.size() <= 1);
@@ -250,8 +271,8 @@ public final class MemberRegisters implements LiveMembers {
         this.self = new Life(memberId, mesh.address().toString());
         this.location = new Location(name, self.host(), options.zone().orElse(""));
         this.alive = Set.of(memberId);
-        this.joinList = JoinList.of(settings, loopback);
-        this.part = new Part(new VoterPlan(settings.voters(), settings.isStrict()));
+        this.part = new Part(new VoterPlan(settings.voters(), settings.isStrict()), JoinList.of(settings, loopback));
+        this.report = part.report();
     }
 
     /**
@@ -329,7 +350,7 @@ public final class MemberRegisters implements LiveMembers {
 
     /** Returns how the registers stood a moment ago. */
     public RaftStatus status() {
-        return RaftReport.of(status, part.plan, joinList);
+        return report;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.consensus.host;
 
+import dev.carabiner.internal.base.text.ShellWords;
 import dev.carabiner.internal.consensus.ConsensusStatus;
 import dev.carabiner.internal.consensus.Generation;
 import dev.carabiner.internal.consensus.VoterPlan;
@@ -8,6 +9,8 @@ import dev.carabiner.internal.ports.RaftStatus.State;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Tells people how the registers stand. */
 final class RaftReport {
@@ -15,34 +18,56 @@ final class RaftReport {
     private final Generation generation;
     private final ConsensusStatus status;
     private final List<String> missing;
+    private final List<RaftStatus.Survivor> survivors;
 
-    private RaftReport(VoterPlan plan, Generation generation, ConsensusStatus status) {
+    private RaftReport(
+            VoterPlan plan, Generation generation, ConsensusStatus status, List<RaftStatus.Survivor> survivors) {
         this.plan = plan;
         this.generation = generation;
         this.status = status;
-        this.missing = generation
-                .members()
-                .filter(voter -> !status.present().contains(voter))
-                .map(voter -> Life.of(voter).address())
-                .sorted()
+        this.survivors = survivors;
+        this.missing =
+                addresses(generation.members().filter(voter -> !status.present().contains(voter)));
+    }
+
+    /** Describes the state, with the members by the names that {@code names} has for their lives. */
+    static RaftStatus of(ConsensusStatus status, VoterPlan plan, JoinList joinList, UnaryOperator<String> names) {
+        List<RaftStatus.Survivor> survivors = status.survivors().stream()
+                .map(voter -> new RaftStatus.Survivor(id(voter), names.apply(voter)))
                 .toList();
+        if (status.generation().isPresent()) {
+            return new RaftReport(plan, status.generation().get(), status, survivors).status();
+        }
+        return new RaftStatus(
+                survivors.isEmpty() ? State.FORMING : State.LOST,
+                survivors.size(),
+                plan.seats(),
+                0,
+                survivors.isEmpty() ? forming(status, plan, joinList, names) : waiting(survivors.get(0)),
+                Optional.empty(),
+                survivors);
     }
 
-    static RaftStatus of(ConsensusStatus status, VoterPlan plan, JoinList joinList) {
-        return status.generation()
-                .map(generation -> new RaftReport(plan, generation, status).status())
-                .orElseGet(() -> new RaftStatus(
-                        State.FORMING, 0, plan.seats(), 0, forming(status, plan, joinList), Optional.empty()));
+    private static List<String> addresses(Stream<String> voters) {
+        return voters.map(voter -> Life.of(voter).address()).sorted().toList();
     }
 
-    private static String forming(ConsensusStatus status, VoterPlan plan, JoinList joinList) {
+    private static String waiting(RaftStatus.Survivor survivor) {
+        return "waiting for an operator: most voters have lost their state, so nothing is granted, renewed or"
+                + " released. The voter " + survivor.name() + " still has the leases and counters, except perhaps"
+                + " for their latest changes. To go on with them, run: carabiner cluster --begin-anew "
+                + ShellWords.quote(survivor.name());
+    }
+
+    private static String forming(
+            ConsensusStatus status, VoterPlan plan, JoinList joinList, UnaryOperator<String> names) {
         if (!plan.strict()) {
             return "looking for other members";
         }
         if (status.lastVoter().isPresent()) {
-            return "waiting for an operator: the cluster has lost its quorum, and the voter at "
-                    + Life.of(status.lastVoter().get()).address()
-                    + " survives; run carabiner cluster against it for instructions";
+            return "the cluster has lost its quorum, and the voter "
+                    + names.apply(status.lastVoter().get())
+                    + " survives; carabiner cluster at that member says what it waits for";
         }
         if (joinList == JoinList.TOO_SHORT) {
             return "waiting for a cluster to join; to form one, list " + plan.seats() + " members in cluster.join,"
@@ -70,7 +95,8 @@ final class RaftReport {
                         Instant.ofEpochMilli(generation.bornMillis()),
                         generation.members().map(RaftReport::id).toList(),
                         missing,
-                        status.leader().map(RaftReport::id))));
+                        status.leader().map(RaftReport::id))),
+                survivors);
     }
 
     private int survivable(int present) {
@@ -79,6 +105,9 @@ final class RaftReport {
     }
 
     private State state() {
+        if (!survivors.isEmpty()) {
+            return State.LOST;
+        }
         if (plan.strict() && generation.voters().size() < plan.seats()) {
             return State.PARKED;
         }
@@ -102,12 +131,21 @@ final class RaftReport {
                         + " are present. Leases are kept";
             case SILENT -> "no leader at the moment, " + here + ": an election is in progress";
             case LOST ->
-                "no quorum, " + here + ": nothing is granted, renewed or released. If the missing voters are still"
-                        + " running, reconnect them and service resumes by itself. If they have died, restart"
-                        + " them and run carabiner cluster --begin-anew with a surviving voter: leases and"
-                        + " counters are kept, except for their latest changes. If no voter survives, stop"
-                        + " all members, then start them again";
+                survivors.isEmpty() ? "no quorum, " + here + ": " + withoutQuorum() : waiting(survivors.get(0));
         };
+    }
+
+    private String withoutQuorum() {
+        List<String> awaited = addresses(generation
+                .members()
+                .filter(voter ->
+                        !status.present().contains(voter) && !status.out().contains(voter)));
+        String step = awaited.isEmpty()
+                ? "The missing voters have lost their state; the next step follows in a moment"
+                : "Waiting for " + String.join(", ", awaited) + ". If a member still runs there, reconnect it, and"
+                        + " service resumes by itself. If not, start it again, at that address or under its name in"
+                        + " cluster.join; this message then names the next step";
+        return "nothing is granted, renewed or released. " + step;
     }
 
     private String whole(int present) {

@@ -4,17 +4,21 @@ import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.RaftStatus.State;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.List;
 
 /** Logs when the members that keep the registers become too few, and when they are enough again. */
 final class RaftStatusLog {
     private static final Logger LOG = System.getLogger(RaftStatusLog.class.getName());
 
     private State last = State.FORMING;
+    private List<RaftStatus.Survivor> survivors = List.of();
 
     void look(RaftStatus status) {
         State now = status.state();
         // An election is no news.
-        if (now == last || now == State.SILENT) {
+        boolean nextStep = !status.survivors().isEmpty() && survivors.isEmpty();
+        survivors = status.survivors();
+        if ((now == last && !nextStep) || now == State.SILENT) {
             return;
         }
         // Whether a member waits for its group is told by the member.

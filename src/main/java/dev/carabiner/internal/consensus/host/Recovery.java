@@ -10,9 +10,10 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Has a voter begin anew, and waits until this member is in the new group. Used on the coordination context. */
-record Recovery(Consensus consensus, Timers timers, String lostGroup, Promise<String> outcome) {
+record Recovery(Consensus consensus, Timers timers, Promise<String> outcome) {
     private static final Duration LOOK_INTERVAL = Duration.ofMillis(100);
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
@@ -21,14 +22,13 @@ record Recovery(Consensus consensus, Timers timers, String lostGroup, Promise<St
 
     /** Returns the id of the new group. */
     static Future<String> run(Consensus consensus, Timers timers, String memberId) {
-        Optional<Generation> lost = consensus.generation();
-        String voter = lost.stream()
-                .flatMap(Generation::members)
+        String voter = Stream.concat(
+                        consensus.status().survivors().stream(),
+                        consensus.generation().stream().flatMap(Generation::members))
                 .filter(life -> Life.of(life).id().equals(memberId))
                 .findAny()
                 .orElse(memberId);
-        Recovery recovery =
-                new Recovery(consensus, timers, lost.map(Generation::group).orElse(""), Promise.promise());
+        Recovery recovery = new Recovery(consensus, timers, Promise.promise());
         recovery.ask(voter, PROOF_TIMEOUT);
         return recovery.outcome.future();
     }
@@ -45,12 +45,14 @@ record Recovery(Consensus consensus, Timers timers, String lostGroup, Promise<St
     }
 
     private void look(Duration left) {
-        Optional<String> group = consensus.generation().map(Generation::group).filter(id -> !id.equals(lostGroup));
+        Optional<String> group =
+                consensus.leader().flatMap(led -> consensus.generation()).map(Generation::group);
         if (group.isPresent()) {
             outcome.complete(group.get());
         } else if (left.isNegative()) {
-            outcome.fail(LockFailures.unavailable(
-                    "no new group within " + TIMEOUT.toSeconds() + " s; send the request directly to that member"));
+            outcome.fail(
+                    LockFailures.unavailable("the voter was asked, but this member has not joined a new group within "
+                            + TIMEOUT.toSeconds() + " s; see what carabiner cluster says now"));
         } else {
             var unused = timers.after(LOOK_INTERVAL, () -> look(left.minus(LOOK_INTERVAL)));
         }

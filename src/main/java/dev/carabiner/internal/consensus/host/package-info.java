@@ -1,9 +1,9 @@
 /**
  * The registers of the cluster, as this member reaches them.
  *
- * <p>May use {@code dev.carabiner}, {@code config}, {@code ports}, {@code consensus}, {@code mesh},
- * {@code lock.rules}, {@code protocol}, {@code lock.messages}, {@code vertx},
- * and Vert.x.
+ * <p>May use {@code dev.carabiner}, {@code config}, {@code ports}, {@code base.text},
+ * {@code consensus}, {@code mesh}, {@code lock.rules}, {@code protocol}, {@code lock.messages},
+ * {@code vertx}, and Vert.x.
  *
  * <p>Entry classes: {@link MemberRegisters} runs the part of this member in the consensus, over the
  * mesh. {@link VertxRegisters} opens the registers through Vert.x SharedData, where applications
@@ -15,7 +15,7 @@
  *   <li>All work of the consensus happens on the coordination context; callers are answered
  *       on theirs.
  *   <li>A life counts as ended only if its address refuses connections, or another life answers
- *       there. Silence proves nothing.
+ *       there or under its name at its entry of {@code cluster.join}. Silence proves nothing.
  * </ul>
  *
  * <p>Glossary: a <b>life</b> is one start of a member. In the consensus it is known by its id and

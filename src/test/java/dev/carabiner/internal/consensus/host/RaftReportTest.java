@@ -11,6 +11,7 @@ import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.RaftStatus.State;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,13 +23,26 @@ class RaftReportTest {
     private static final String B = "b@10.0.0.2:5901";
     private static final String C = "c@10.0.0.3:5901";
 
+    private static final UnaryOperator<String> NAMES =
+            life -> "member-" + Life.of(life).id();
+
     private static RaftStatus status(VoterPlan plan, List<String> voters, String leader, String... present) {
         Generation generation = new Generation("1000/" + A, 1, voters);
         Optional<String> known = Optional.of(leader).filter(id -> !id.isEmpty());
         return RaftReport.of(
-                new ConsensusStatus(Optional.of(generation), known, List.of(present), 1, 3, 0, Optional.empty()),
+                new ConsensusStatus(
+                        Optional.of(generation),
+                        known,
+                        List.of(present),
+                        List.of(),
+                        1,
+                        3,
+                        0,
+                        Optional.empty(),
+                        List.of()),
                 plan,
-                JoinList.SUFFICIENT);
+                JoinList.SUFFICIENT,
+                NAMES);
     }
 
     @Test
@@ -69,12 +83,21 @@ class RaftReportTest {
     void forming_forAMemberThatIsNotNamed_saysSo() {
         assertThat(RaftReport.of(
                                 new ConsensusStatus(
-                                        Optional.empty(), Optional.empty(), List.of(), 2, 3, 0, Optional.empty()),
+                                        Optional.empty(),
+                                        Optional.empty(),
+                                        List.of(),
+                                        List.of(),
+                                        2,
+                                        3,
+                                        0,
+                                        Optional.empty(),
+                                        List.of()),
                                 STRICT,
-                                JoinList.SUFFICIENT)
+                                JoinList.SUFFICIENT,
+                                NAMES)
                         .explanation())
                 .isEqualTo("waiting for 3 members, 2 here");
-        assertThat(RaftReport.of(ConsensusStatus.UNKNOWN, STRICT, JoinList.WITHOUT_THIS_MEMBER)
+        assertThat(RaftReport.of(ConsensusStatus.UNKNOWN, STRICT, JoinList.WITHOUT_THIS_MEMBER, NAMES)
                         .explanation())
                 .contains("cluster.join");
     }
@@ -92,7 +115,8 @@ class RaftReportTest {
         CarabinerOptions options =
                 CarabinerOptions.defaults().with("cluster.raft", raft).with("cluster.join", join);
 
-        RaftStatus status = RaftReport.of(ConsensusStatus.UNKNOWN, STRICT, JoinList.of(options.cluster(), loopback));
+        RaftStatus status =
+                RaftReport.of(ConsensusStatus.UNKNOWN, STRICT, JoinList.of(options.cluster(), loopback), NAMES);
 
         assertThat(status.explanation().contains("--form"))
                 .as(status.explanation())

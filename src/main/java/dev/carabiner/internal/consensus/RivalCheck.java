@@ -1,0 +1,52 @@
+package dev.carabiner.internal.consensus;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Has another group commit an entry, before this member gives up its own group for it. What that
+ * group says of itself proves nothing: a leader that wakes from a pause still leads by its clock,
+ * although its group may have ended long ago.
+ */
+final class RivalCheck {
+    /** An answer that takes longer is no proof any more. This member may have stood still meanwhile. */
+    static final Duration TIMEOUT = Duration.ofSeconds(1);
+    /** Changes nothing, for no member has this id. Every release applies it, also in a parked group. */
+    static final Operation PROBE = new Operation.Forget("");
+
+    private final Forming.PacketSender sender;
+    private Optional<Question> open = Optional.empty();
+    /** Counts downwards, because {@link PendingOperations} has the positive numbers. */
+    private long lastCall;
+
+    private record Question(String leader, Generation generation, long askedNanos) {}
+
+    RivalCheck(Forming.PacketSender sender) {
+        this.sender = sender;
+    }
+
+    /** Asks the leader of another group for a commit, unless a question is open. */
+    void ask(String leader, Generation generation, long nowNanos) {
+        if (!isAsking(nowNanos)) {
+            open = Optional.of(new Question(leader, generation, nowNanos));
+            sender.send(leader, new Packet.Call(--lastCall, generation.group(), generation.number(), PROBE));
+        }
+    }
+
+    /** Whether this member may give way at any moment. It then proves nothing to others, or both could. */
+    boolean isAsking(long nowNanos) {
+        return open.filter(question -> nowNanos - question.askedNanos() < TIMEOUT.toNanos())
+                .isPresent();
+    }
+
+    /** Takes any reply. Returns the generation that has just committed; empty if the reply proves nothing. */
+    Optional<Generation> answered(String from, Packet.Reply reply, long nowNanos) {
+        if (reply.id() != lastCall || !isAsking(nowNanos)) {
+            return Optional.empty();
+        }
+        Optional<Question> asked = open.filter(question -> question.leader().equals(from));
+        open = Optional.empty();
+        return asked.filter(question -> reply.answer() instanceof Answer.Applied)
+                .map(Question::generation);
+    }
+}
