@@ -41,6 +41,7 @@ public final class Consensus {
     private final TokenFloor floor;
     private final Departure departure;
     private final RivalCheck rival = new RivalCheck(this::send);
+    private final ForwardedCalls forwarded = new ForwardedCalls(this::send);
 
     private Optional<Seat> seat = Optional.empty();
     private Optional<String> leader = Optional.empty();
@@ -330,15 +331,7 @@ public final class Consensus {
     private void hear(String from, Packet.News news) {
         Generation there = news.generation();
         long now = now();
-        others.isNotFresh(from);
-        others.isElsewhere(from, generations.isForeign(there));
-        // A member of another group does not vote in this one.
-        Intent intends = generations.isForeign(there) ? Intent.WATCHES : news.intent();
-        others.liveness().heard(from, intends, !(news.unseated() && generations.isPresent(there)), now);
-        others.namesakes().hears(news, now);
-        if (!news.leader().isEmpty()) {
-            others.survivors().forget(from);
-        }
+        others.hears(from, news, generations, now);
         if (contacts.format() >= PacketCodec.FIRST_WITH_PROOFS) {
             generations
                     .renounce(there, generations.isForeign(there) || joining.hasMissed(news))
@@ -423,27 +416,8 @@ public final class Consensus {
         if (call.operation() instanceof Operation.Forget gone && gone.member().equals(from)) {
             others.liveness().heard(from, Intent.GOES, true, now());
         }
-        seatIn(call.group(), call.generation())
-                .filter(here -> !(RivalCheck.PROBE.equals(call.operation()) && rival.isAsking(now())))
-                .ifPresentOrElse(
-                        here -> propose(here, from, call),
-                        () -> send(from, new Packet.Reply(call.id(), new Answer.Refused(Answer.Reason.NO_LEADER))));
-    }
-
-    private void propose(Seat here, String from, Packet.Call call) {
-        Operation operation = requested(here.generation(), from, call);
-        here.propose(operation, answer -> {
-            if (!here.isKnownToRequester(operation, answer)) {
-                send(from, new Packet.Reply(call.id(), answer));
-            }
-        });
-    }
-
-    private static Operation requested(Generation generation, String from, Packet.Call call) {
-        int place = generation.voters().indexOf(from);
-        return place < 0 || call.operation().isInternal()
-                ? call.operation()
-                : new Operation.Requested(place, call.id(), call.operation());
+        boolean refused = rival.refuses(call, now());
+        forwarded.serve(from, call, seatIn(call.group(), call.generation()).filter(here -> !refused));
     }
 
     /** Sends an operation to the leader. Returns where it went; empty if no leader is known. */
@@ -467,9 +441,7 @@ public final class Consensus {
     private void closed(String peer) {
         transfer.closed(peer);
         joining.closed(peer);
-        others.isNotFresh(peer);
-        others.survivors().forget(peer);
-        others.liveness().closed(peer, now());
+        others.closed(peer, now());
         leader = leader.filter(id -> !id.equals(peer));
         seat.ifPresent(here -> here.lost(peer));
         operations.closed(peer);
@@ -509,7 +481,9 @@ public final class Consensus {
         }
         leader = leader.filter(known -> !isLeaderless());
         switch (quorumLoss.decide(view())) {
-            case STAYS -> seat.filter(here -> quorumLoss.needsOperator(view())).ifPresent(this::callOperator);
+            case STAYS ->
+                seat.filter(here -> quorumLoss.needsOperator(view()))
+                        .ifPresent(here -> others.survivors().announce(here.asLost(), now));
             case HAS_NOT_BEGUN -> leaveGroup("it never started");
             case HAS_ENDED -> leaveGroup("its voters are gone");
             case GOES_ON_ALONE ->
@@ -525,13 +499,6 @@ public final class Consensus {
     private QuorumLossPolicy.View view() {
         return new QuorumLossPolicy.View(
                 generation().orElseThrow(), generations.hasCommitted(), seat, begunNanos, leaderNanos, now());
-    }
-
-    private void callOperator(Seat here) {
-        others.survivors().heard(self, here.asLost(), now());
-        if (contacts.format() >= PacketCodec.FIRST_WITH_PROOFS) {
-            contacts.connected().forEach(id -> send(id, here.asLost()));
-        }
     }
 
     /** Whether a generation has too few voters to serve. */

@@ -33,7 +33,7 @@ final class OtherMembers {
     private final Map<String, Packet.Left> left = new HashMap<>();
 
     private final Namesakes namesakes;
-    private final Survivors survivors = new Survivors();
+    private final Survivors survivors;
 
     /** @param partner whether it may form a group with this member */
     private record Fresh(boolean partner, long heardNanos) {}
@@ -42,6 +42,7 @@ final class OtherMembers {
         this.self = self;
         this.contacts = contacts;
         this.namesakes = new Namesakes(self, sender);
+        this.survivors = new Survivors(self, contacts, sender);
     }
 
     Namesakes namesakes() {
@@ -65,9 +66,29 @@ final class OtherMembers {
         fresh.put(id, new Fresh(partner, nowNanos));
     }
 
-    /** A member has a group, or its connection has closed. */
-    void isNotFresh(String id) {
+    /**
+     * A member has said which group it has.
+     *
+     * @param own what this member has reached
+     */
+    void hears(String id, Packet.News news, GenerationTracker own, long nowNanos) {
+        boolean foreign = own.isForeign(news.generation());
         fresh.remove(id);
+        boolean unused = foreign ? elsewhere.add(id) : elsewhere.remove(id);
+        // A member of another group does not vote in this one.
+        Intent intent = foreign ? Intent.WATCHES : news.intent();
+        liveness.heard(id, intent, !(news.unseated() && own.isPresent(news.generation())), nowNanos);
+        namesakes.hears(news, nowNanos);
+        if (!news.leader().isEmpty()) {
+            survivors.forget(id);
+        }
+    }
+
+    /** The connection to a member has closed. */
+    void closed(String id, long nowNanos) {
+        fresh.remove(id);
+        survivors.forget(id);
+        liveness.closed(id, nowNanos);
     }
 
     /** Returns the members that know of no group. */
@@ -81,11 +102,6 @@ final class OtherMembers {
                 .filter(each -> each.getValue().partner())
                 .map(Map.Entry::getKey)
                 .toList();
-    }
-
-    /** A member belongs to another group, or to the present one. */
-    void isElsewhere(String id, boolean other) {
-        boolean unused = other ? elsewhere.add(id) : elsewhere.remove(id);
     }
 
     /** A member has said that it has given up its seats in a group. */

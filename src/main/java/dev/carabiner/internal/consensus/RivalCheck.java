@@ -10,9 +10,9 @@ import java.util.Optional;
  */
 final class RivalCheck {
     /** An answer that takes longer is no proof any more. This member may have stood still meanwhile. */
-    static final Duration TIMEOUT = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
     /** Changes nothing, for no member has this id. Every release applies it, also in a parked group. */
-    static final Operation PROBE = new Operation.Forget("");
+    private static final Operation PROBE = new Operation.Forget("");
 
     private final Forming.PacketSender sender;
     private Optional<Question> open = Optional.empty();
@@ -33,8 +33,12 @@ final class RivalCheck {
         }
     }
 
-    /** Whether this member may give way at any moment. It then proves nothing to others, or both could. */
-    boolean isAsking(long nowNanos) {
+    /** Whether this call asks for a proof while this member may give way itself. Else both groups could end. */
+    boolean refuses(Packet.Call call, long nowNanos) {
+        return PROBE.equals(call.operation()) && isAsking(nowNanos);
+    }
+
+    private boolean isAsking(long nowNanos) {
         return open.filter(question -> nowNanos - question.askedNanos() < TIMEOUT.toNanos())
                 .isPresent();
     }

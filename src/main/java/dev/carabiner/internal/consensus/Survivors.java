@@ -16,9 +16,26 @@ final class Survivors {
             .thenComparingInt(Packet.Lost::lastTerm)
             .thenComparingLong(Packet.Lost::lastIndex);
 
+    private final String self;
+    private final Contacts contacts;
+    private final Forming.PacketSender sender;
     private final Map<String, Heard> survivors = new HashMap<>();
 
     private record Heard(Packet.Lost lost, long nanos) {}
+
+    Survivors(String self, Contacts contacts, Forming.PacketSender sender) {
+        this.self = self;
+        this.contacts = contacts;
+        this.sender = sender;
+    }
+
+    /** Tells all members that this one is a survivor. Call this for as long as it is. */
+    void announce(Packet.Lost lost, long nowNanos) {
+        heard(self, lost, nowNanos);
+        if (contacts.format() >= PacketCodec.FIRST_WITH_PROOFS) {
+            contacts.connected().forEach(id -> sender.send(id, lost));
+        }
+    }
 
     void heard(String id, Packet.Lost lost, long nowNanos) {
         survivors.put(id, new Heard(lost, nowNanos));

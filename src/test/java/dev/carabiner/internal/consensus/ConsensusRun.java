@@ -2,14 +2,15 @@ package dev.carabiner.internal.consensus;
 
 import java.util.function.LongFunction;
 
-/** Runs the simulation of the consensus for a hunt of mutants, which cannot name its classes. */
+/** Runs the simulations of the consensus for a hunt of mutants, which cannot name its classes. */
 public final class ConsensusRun implements LongFunction<String>, Runnable {
     /** Returns what the run with this seed violated; empty if it violated nothing. */
     @Override
     public String apply(long seed) {
         try {
             ConsensusSimulation.Tally unused = new ConsensusSimulation(seed).run();
-            return "";
+            return new GroupSimulation(seed)
+                    .run().violations().stream().findFirst().orElse("");
         } catch (AssertionError | RuntimeException violation) {
             return "Consensus: " + violation;
         }

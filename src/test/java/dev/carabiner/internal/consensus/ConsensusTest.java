@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -65,6 +66,36 @@ class ConsensusTest {
 
         answers(new Answer.Applied(new Version(1, 7), new Version(1, 7), Optional.empty()));
         assertThat(left.succeeded()).isTrue();
+    }
+
+    @Test
+    void leave_whileACountMayBeSentAgain_keepsItsResultUntilThen() {
+        hears("a", true);
+        Future<Long> counted = member.count("c", OptionalLong.empty(), 1);
+        member.receive(
+                "a", PacketCodec.encode(new Packet.Reply(calls.get(0).id(), new Answer.Unknown()), Format.NEWEST));
+
+        Future<Void> left = member.leave();
+        hears("a", true);
+
+        assertThat(calls).extracting(Packet.Call::operation).hasSize(2).allMatch(Operation.Count.class::isInstance);
+        assertThat(member.count("c", OptionalLong.empty(), 1).cause()).hasMessageContaining("nothing was changed");
+        Answer one = new Answer.Applied(new Version(1, 7), Version.NONE, Optional.of(ConsensusTestCluster.number(1)));
+        member.receive("a", PacketCodec.encode(new Packet.Reply(calls.get(1).id(), one), Format.NEWEST));
+        hears("a", true);
+        answers(one);
+        assertThat(counted.result()).isEqualTo(1);
+        assertThat(left.succeeded()).isTrue();
+    }
+
+    @Test
+    void leader_ofWhichNoVoterSpeaksAnyMore_isForgotten() {
+        hears("b", true);
+        assertThat(member.leader()).contains("a");
+
+        time.pass(QuorumLossPolicy.LEADERLESS_TIMEOUT);
+
+        assertThat(member.leader()).isEmpty();
     }
 
     /**

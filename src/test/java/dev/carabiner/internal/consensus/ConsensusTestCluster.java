@@ -2,12 +2,14 @@ package dev.carabiner.internal.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.ports.ManualTime;
 import dev.carabiner.internal.ports.ScriptedBus;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -50,6 +52,11 @@ final class ConsensusTestCluster {
     /** Whether members form a group without an operator. */
     boolean mayForm = true;
 
+    /** The newest format that all members know. */
+    int format = Format.NEWEST;
+    /** The listing of each member that has one. */
+    final Map<String, String> listings = new HashMap<>();
+
     /** Each register is one number, its newest token. Clocks play no part. */
     private final class NumberTokens implements Tokens {
         private final String id;
@@ -91,6 +98,18 @@ final class ConsensusTestCluster {
     void start(String id) {
         ScriptedBus bus = new ScriptedBus((to, message) -> transmit(id, to, message.copy()));
         OpenContacts contacts = new OpenContacts() {
+            @Override
+            public int format() {
+                return format;
+            }
+
+            @Override
+            public Map<String, String> listings() {
+                Map<String, String> known = new HashMap<>(listings);
+                known.keySet().removeIf(other -> dead.contains(other) || (!other.equals(id) && cut.test(id, other)));
+                return known;
+            }
+
             @Override
             public boolean mayForm() {
                 return mayForm;
@@ -177,7 +196,28 @@ final class ConsensusTestCluster {
     }
 
     Consensus leader() {
-        return members.values().stream().filter(Consensus::isLeader).findAny().orElseThrow();
+        return member(leaderId());
+    }
+
+    String leaderId() {
+        return members.keySet().stream()
+                .filter(id -> !dead.contains(id) && member(id).isLeader())
+                .findAny()
+                .orElseThrow();
+    }
+
+    Optional<String> group(String id) {
+        return member(id).generation().map(Generation::group);
+    }
+
+    /** Lets a voter fail to apply an entry, so that it gives up its seat and lives on. */
+    void failApply(String id) {
+        outOfMemory = id;
+        var unused = leader().call(new Operation.Raise(1));
+        for (int millis = 0; millis < 1_000 && !outOfMemory.isEmpty(); millis++) {
+            time.passMillis(1);
+        }
+        assertThat(member(id).generation()).isEmpty();
     }
 
     List<String> voters() {

@@ -30,20 +30,16 @@ class GroupChangeTest {
     @Test
     void groups_thatMeet_goOnInTheOlderOne_aboveTheTokensOfBoth() {
         ConsensusTestCluster cluster = twoGroups();
-        Optional<String> older = group(cluster, "a");
+        Optional<String> older = cluster.group("a");
 
         cluster.cut = (from, to) -> false;
-        for (int millis = 0; millis < 5_000 && !group(cluster, "b").equals(older); millis++) {
+        for (int millis = 0; millis < 5_000 && !cluster.group("b").equals(older); millis++) {
             cluster.pass(Duration.ofMillis(1));
         }
 
-        assertThat(group(cluster, "b")).isEqualTo(older);
+        assertThat(cluster.group("b")).isEqualTo(older);
         assertThat(cluster.read("b")).as("the first thing that b sees there").contains(number(901));
         assertThat(cluster.read("a")).contains(number(901));
-    }
-
-    private static Optional<String> group(ConsensusTestCluster cluster, String id) {
-        return cluster.member(id).generation().map(Generation::group);
     }
 
     @Test
@@ -60,7 +56,7 @@ class GroupChangeTest {
     @Test
     void lastVoter_thatMayLackCommits_waitsForAnOperator() {
         ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
-        Optional<String> before = group(cluster, "c");
+        Optional<String> before = cluster.group("c");
 
         cluster.end("a", "b");
         cluster.pass(LONG);
@@ -71,13 +67,13 @@ class GroupChangeTest {
         cluster.start("f");
         cluster.pass(LONG);
 
-        assertThat(group(cluster, "c")).isEqualTo(before);
+        assertThat(cluster.group("c")).isEqualTo(before);
     }
 
     @Test
     void beginAnew_withoutProofThatAMajorityHasEnded_isRefused() {
         ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
-        Optional<String> before = group(cluster, "c");
+        Optional<String> before = cluster.group("c");
         assertThat(cluster.member("c").beginAnew("c").orElseThrow()).contains("have a leader");
 
         cluster.end("a");
@@ -86,7 +82,7 @@ class GroupChangeTest {
         cluster.pass(LONG);
 
         assertThat(cluster.member("c").beginAnew("c").orElseThrow()).contains("may still be running");
-        assertThat(group(cluster, "c")).isEqualTo(before);
+        assertThat(cluster.group("c")).isEqualTo(before);
     }
 
     @Test
@@ -102,7 +98,7 @@ class GroupChangeTest {
         assertThat(cluster.member("d").beginAnew("e")).isEmpty();
         cluster.pass(LONG);
 
-        assertThat(group(cluster, "d").orElseThrow()).endsWith("/e");
+        assertThat(cluster.group("d").orElseThrow()).endsWith("/e");
         assertThat(cluster.read("f")).contains(number(6));
     }
 
@@ -132,7 +128,7 @@ class GroupChangeTest {
         cluster.cut = (from, to) -> fresh.contains(from) != fresh.contains(to);
         fresh.forEach(cluster::start);
         cluster.pass(LONG);
-        assertThat(fresh).allSatisfy(id -> assertThat(group(cluster, id)).isEmpty());
+        assertThat(fresh).allSatisfy(id -> assertThat(cluster.group(id)).isEmpty());
 
         cluster.cut = (from, to) -> false;
         cluster.pass(LONG);
@@ -156,7 +152,7 @@ class GroupChangeTest {
         cluster.cut = (from, to) -> false;
         cluster.pass(LONG);
 
-        assertThat(groups).containsOnly(group(cluster, "d").orElseThrow());
+        assertThat(groups).containsOnly(cluster.group("d").orElseThrow());
     }
 
     @Test

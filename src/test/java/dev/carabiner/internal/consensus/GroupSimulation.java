@@ -231,7 +231,7 @@ final class GroupSimulation {
     private void leaveAFollowerBehind(Member leader) {
         any(followersOf(leader)).ifPresent(behind -> {
             history.reach("followers far behind");
-            pause(behind, LONGEST_PAUSE);
+            network.cutOneWay(leader.id, behind.id);
             for (int turn = 0; turn < 10; turn++) {
                 leader.context.run(() -> IntStream.range(0, LAG / 10).forEach(read -> {
                     var unused = leader.consensus.call(new Operation.Read("other"));

@@ -40,6 +40,15 @@ class LivenessCheckTest {
     }
 
     @Test
+    void answer_thatIsReadAfterAPause_doesNotCount() {
+        long late = LivenessCheck.TIMEOUT.toNanos();
+        assertThat(livenessCheck.isComplete(Set.of("b"), 0)).isFalse();
+
+        assertThat(livenessCheck.answered("b", 1, late)).isFalse();
+        assertThat(livenessCheck.expire(late)).containsExactly("b");
+    }
+
+    @Test
     void call_ofNoOtherMember_isComplete() {
         assertThat(livenessCheck.isComplete(Set.of(), 0)).isTrue();
     }

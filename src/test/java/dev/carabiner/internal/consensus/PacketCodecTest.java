@@ -33,6 +33,10 @@ class PacketCodecTest {
             new Packet.Piece(new Packet.Start(GENERATION, "a", registers()), 2, Optional.of(77L)),
             new Packet.More(GENERATION, 3),
             new Packet.BeginAnew("1/a"),
+            new Packet.Left("1/a", 7, true),
+            new Packet.Lost("1/a", 7, 3, 900),
+            new Packet.Ping(-5),
+            new Packet.Call(-1, "g", 3, new Operation.Forget("")),
             new Packet.Call(9, "g", 3, new Operation.Raise(1L << 50)),
             new Packet.Ask("g", 2),
             new Packet.Fresh(true, 5, List.of("b", "c"), "1/a", 7),
@@ -87,6 +91,15 @@ class PacketCodecTest {
                         .isEqualTo(packet);
             }
         }
+    }
+
+    @Test
+    void news_haveTheListingsOfTheVoters_exceptForOlderMembers() {
+        Packet.News news = new Packet.News(GENERATION, true, "b", Intent.STAYS, false, true, 3, Map.of("b", "h:1 b"));
+
+        assertThat(PacketCodec.decode("a", PacketCodec.encode(news, 4))).isEqualTo(news);
+        assertThat(((Packet.News) PacketCodec.decode("a", PacketCodec.encode(news, 3))).listings())
+                .isEmpty();
     }
 
     @Test

@@ -223,15 +223,10 @@ final class ConsensusMutants {
                     failing("internal.consensus.SeatTest#append_ofAMemberThatDoesNotVote_isIgnored"),
                     edit(SEAT, "|| !generation.voters().contains(from)", "")),
             Mutant.of(
-                    "a follower far behind is searched for entry by entry",
-                    "After many refusals, a new generation hands it the registers.",
-                    failing("internal.consensus.SeatTest#follower_thatRefusesManyAppends_endsTheGeneration"),
-                    edit(SEAT, "== REFUSAL_LIMIT", "== 0")),
-            Mutant.of(
                     "as many members as seats form a group",
                     "It takes so many that no majority of an older group can be among the rest.",
                     failing(
-                            "internal.consensus.FormingSimulationTest#restart_ofThreeOfFiveBehindAPartition_formsNoSecondGroup"),
+                            "internal.consensus.GroupSimulationTest#restart_ofThreeOfFiveBehindAPartition_formsNoSecondGroup"),
                     edit("internal.consensus.VoterPlan", "Math.max(seats, founders - majority() + 1)", "seats")),
             Mutant.of(
                     "most of the next voters are new",

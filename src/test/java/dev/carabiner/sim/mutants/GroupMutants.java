@@ -28,7 +28,7 @@ final class GroupMutants {
                     "The younger one does.",
                     failing(
                             "internal.consensus.GroupChangeTest#groups_thatMeet_goOnInTheOlderOne_aboveTheTokensOfBoth"),
-                    edit("internal.consensus.Consensus", "isLeader() && outlasted", "isLeader() && !outlasted")),
+                    edit("internal.consensus.QuorumLossPolicy", "return outlasted &&", "return !outlasted &&")),
             Mutant.of(
                     "a member goes on alone with the old tokens",
                     "The others may have issued more.",
@@ -45,7 +45,7 @@ final class GroupMutants {
                     failing("internal.consensus.GroupChangeTest#beginAnew_withoutProofThatAMajorityHasEnded_isRefused"),
                     edit(
                             "internal.consensus.QuorumLossPolicy",
-                            "others.count(present, others::isReplaced)",
+                            "others.count(present, id -> others.isOut(present, id))",
                             "others.count(present, others::hasEnded)")),
             Mutant.of(
                     "a member forms alone before it has heard the others",
@@ -90,12 +90,6 @@ final class GroupMutants {
                     "They wait for an operator.",
                     failing("internal.consensus.GroupChangeTest#lastVoter_thatMayLackCommits_waitsForAnOperator"),
                     edit("internal.consensus.Joining", "plan.strict() && there.voters().contains(from)", "false")),
-            Mutant.of(
-                    "a group ends on hearsay",
-                    "Only its leader proves that the other group lives.",
-                    failing(
-                            "internal.consensus.GroupChangeTest#newGroup_doesNotEndOnTheWordOfAMemberThatStillBelievesInTheOldOne"),
-                    edit("internal.consensus.Consensus", "!news.leader().equals(from)", "false")),
             Mutant.of(
                     "a voter goes on alone behind a seal that did not need it",
                     "The others may have gone on.",

@@ -17,7 +17,8 @@ final class Mutants {
                         HolderMutants.ALL,
                         MemberMutants.ALL,
                         ConsensusMutants.ALL,
-                        GroupMutants.ALL)
+                        GroupMutants.ALL,
+                        ProofMutants.ALL)
                 .flatMap(List::stream)
                 .toList();
     }

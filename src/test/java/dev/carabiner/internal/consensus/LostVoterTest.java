@@ -1,0 +1,176 @@
+package dev.carabiner.internal.consensus;
+
+import static dev.carabiner.internal.consensus.ConsensusTestCluster.number;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.internal.base.binary.Format;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Tests how a group goes on whose voters fall behind, give up their seats, or come back as new lives. */
+class LostVoterTest {
+    private static final Duration LONG = Duration.ofSeconds(15);
+
+    private static List<String> followers(ConsensusTestCluster cluster) {
+        return cluster.voters().stream()
+                .filter(id -> !id.equals(cluster.leaderId()) && !Generation.isVacant(id))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {Format.OLDEST, Format.NEWEST})
+    void generationOfTwo_ofWhichOneGivesUpItsSeat_goesOnByItself(int format) {
+        ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
+        cluster.format = format;
+        var unused = cluster.member("c").leave();
+        cluster.pass(LONG);
+        cluster.end("c");
+        cluster.write("a", number(5));
+
+        cluster.failApply(followers(cluster).get(0));
+        cluster.pass(Duration.ofSeconds(5));
+
+        assertThat(cluster.read("a")).contains(number(6));
+        assertThat(cluster.read("b")).contains(number(6));
+    }
+
+    @Test
+    void follower_thatLags90000Entries_servesWithinTwoSecondsOfTheLeadersDeath() {
+        ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
+        String behind = followers(cluster).get(0);
+        cluster.write(behind, number(5));
+        cluster.cut = (from, to) -> from.equals(behind) || to.equals(behind);
+        for (int turn = 0; turn < 90; turn++) {
+            IntStream.range(0, 1_000).forEach(read -> {
+                var unused = cluster.leader().call(new Operation.Read("other"));
+            });
+            cluster.pass(Duration.ofMillis(10));
+        }
+        cluster.end(cluster.leaderId());
+        cluster.cut = (from, to) -> false;
+
+        // A read gives up after two seconds.
+        assertThat(cluster.read(behind)).contains(number(5));
+    }
+
+    @Test
+    void lastVoter_ofAFirstGenerationWhoseOtherFollowerHasFailed_waitsForAnOperator() {
+        ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
+        String leader = cluster.leaderId();
+        String behind = followers(cluster).get(0);
+        String failing = followers(cluster).get(1);
+        Optional<String> before = cluster.group(behind);
+        cluster.cut = (from, to) -> from.equals(leader) && to.equals(behind);
+        cluster.write(leader, number(5));
+        cluster.failApply(failing);
+        cluster.end(leader);
+        cluster.pass(LONG);
+
+        assertThat(cluster.group(behind)).as("without the acknowledged write").isEqualTo(before);
+        assertThat(cluster.member(behind).status().present()).containsExactly(behind);
+        assertThat(cluster.member(failing).status().survivors()).containsExactly(behind);
+    }
+
+    /** Returns a cluster of which {@code a} and {@code b} have died, and whose addresses stay silent. */
+    private static ConsensusTestCluster withTwoSilentVoters() {
+        ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
+        cluster.listings.putAll(Map.of("a", "first", "b", "second", "c", "third"));
+        cluster.write("c", number(5));
+        cluster.pass(LONG);
+        cluster.kill("a");
+        cluster.kill("b");
+        return cluster;
+    }
+
+    private static void start(ConsensusTestCluster cluster, String id, String listing) {
+        cluster.listings.put(id, listing);
+        cluster.start(id);
+        cluster.pass(LONG);
+    }
+
+    @Test
+    void beginAnew_afterVotersCameBackAtOtherAddresses_worksThroughOneOfThem() {
+        ConsensusTestCluster cluster = withTwoSilentVoters();
+        start(cluster, "d", "first");
+        assertThat(cluster.member("c").status().out()).containsExactly("a");
+        assertThat(cluster.member("d").status().survivors()).isEmpty();
+        start(cluster, "e", "second");
+
+        assertThat(List.of("c", "d", "e"))
+                .allSatisfy(id ->
+                        assertThat(cluster.member(id).status().survivors()).containsExactly("c"));
+        assertThat(cluster.member("e").beginAnew("c")).isEmpty();
+        cluster.pass(LONG);
+
+        assertThat(cluster.read("d")).contains(number(6));
+        assertThat(cluster.member("d").status().survivors()).isEmpty();
+    }
+
+    @Test
+    void beginAnew_besideNewMembersWithOtherListings_isRefused() {
+        ConsensusTestCluster cluster = withTwoSilentVoters();
+        start(cluster, "d", "first");
+        start(cluster, "e", "fourth");
+
+        assertThat(cluster.member("c").beginAnew("c").orElseThrow()).contains("may still be running");
+    }
+
+    @Test
+    void namesake_thatAnswersAPingFromBeforeTheVoterWasKnown_provesNothing() {
+        Namesakes namesakes = new Namesakes("self", (to, packet) -> {});
+        Map<String, String> listed = Map.of("second life", "first");
+        namesakes.hears(news("first life"), 0);
+        namesakes.look(List.of("first life"), listed, 0);
+        namesakes.hears(news("third life"), 0);
+
+        namesakes.answered("second life", -1);
+
+        assertThat(namesakes.isReplaced("first life")).isTrue();
+        assertThat(namesakes.isReplaced("third life")).isFalse();
+    }
+
+    private static Packet.News news(String voter) {
+        Generation generation = new Generation("0/g", 1, List.of(voter));
+        return new Packet.News(generation, true, "", Intent.STAYS, false, true, 1, Map.of(voter, "first"));
+    }
+
+    @Test
+    void survivors_ofFiveVoters_areLedByTheOneWithTheLongerLog() {
+        ConsensusTestCluster cluster =
+                new ConsensusTestCluster(new VoterPlan(5, true), LogLimits.DEFAULT, "a", "b", "c", "d", "e");
+        String leader = cluster.leaderId();
+        List<String> followers = followers(cluster).stream().sorted().toList();
+        cluster.cut = (from, to) -> to.equals(followers.get(2));
+        cluster.write(leader, number(5));
+        cluster.pass(Duration.ofMillis(10));
+        cluster.end(leader, followers.get(0), followers.get(1));
+        cluster.cut = (from, to) -> false;
+        cluster.start("f");
+        cluster.pass(LONG);
+
+        assertThat(cluster.member("f").status().survivors()).containsExactly(followers.get(3), followers.get(2));
+    }
+
+    @Test
+    void olderMembers_getNoPacketThatTheyCannotRead() {
+        ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
+        cluster.format = 3;
+        String leader = cluster.leaderId();
+        List<String> followers = followers(cluster);
+        var unused = cluster.leader().seal(cluster.voters(), leader);
+        cluster.write(leader, number(5));
+        cluster.arrived = packet -> assertThat(packet).isNotInstanceOfAny(Packet.Left.class, Packet.Lost.class);
+
+        cluster.failApply(followers.get(0));
+        cluster.end(leader);
+        cluster.pass(LONG);
+
+        assertThat(cluster.member(followers.get(1)).status().survivors()).containsExactly(followers.get(1));
+    }
+}

@@ -1,0 +1,92 @@
+package dev.carabiner.internal.consensus;
+
+import static dev.carabiner.internal.consensus.ConsensusTestCluster.number;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.internal.base.binary.Format;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Tests that no member gives up its group for one that only says that it lives. */
+class RivalGroupTest {
+    private static final Duration LONG = Duration.ofSeconds(15);
+    private static final Generation RIVAL = new Generation("0/x", 1, List.of("x", "y", "z"));
+    private static final Answer COMMITTED = new Answer.Applied(new Version(1, 9), Version.NONE, Optional.empty());
+
+    private final List<Packet.Call> asked = new ArrayList<>();
+    private final RivalCheck check = new RivalCheck((to, packet) -> asked.add((Packet.Call) packet));
+
+    private static void hear(Consensus member, String from, Generation generation, String leader) {
+        Packet.News news = new Packet.News(generation, true, leader, Intent.STAYS, false, true, 2, Map.of());
+        member.receive(from, PacketCodec.encode(news, Format.NEWEST));
+    }
+
+    @Test
+    void leader_thatWakesFromAPause_doesNotDissolveTheGroupThatReplacedItsOwn() {
+        ConsensusTestCluster cluster = new ConsensusTestCluster(new VoterPlan(3, false), LogLimits.DEFAULT, "a", "b");
+        String sleeper = cluster.leaderId();
+        String other = sleeper.equals("a") ? "b" : "a";
+        Generation old = cluster.leader().generation().orElseThrow();
+        cluster.kill(sleeper);
+        cluster.pass(LONG);
+        cluster.write(other, number(7));
+
+        hear(cluster.member(other), sleeper, old, sleeper);
+        cluster.pass(LONG);
+
+        assertThat(cluster.read(other)).contains(number(7));
+    }
+
+    @Test
+    void lastVoter_thatHearsOfAGroupWithoutALeader_keepsItsRegisters() {
+        ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
+        cluster.write("c", number(5));
+        cluster.end("a", "b");
+        cluster.start("d");
+        cluster.pass(LONG);
+
+        hear(cluster.member("c"), "d", RIVAL, "");
+        cluster.pass(LONG);
+
+        assertThat(cluster.member("c").beginAnew("c")).isEmpty();
+        cluster.pass(LONG);
+        assertThat(cluster.read("d")).contains(number(6));
+    }
+
+    @Test
+    void reply_toTheQuestion_isProofOnce() {
+        check.ask("x", RIVAL, 0);
+        Packet.Reply reply = new Packet.Reply(asked.get(0).id(), COMMITTED);
+
+        assertThat(check.answered("x", new Packet.Reply(1, COMMITTED), 0)).isEmpty();
+        assertThat(check.answered("x", reply, 0)).contains(RIVAL);
+        assertThat(check.answered("x", reply, 0)).isEmpty();
+    }
+
+    @Test
+    void reply_thatRefusesOrIsLate_isNoProof() {
+        long late = Duration.ofSeconds(1).toNanos();
+        check.ask("x", RIVAL, 0);
+        assertThat(check.answered("x", new Packet.Reply(asked.get(0).id(), new Answer.Unknown()), 0))
+                .isEmpty();
+
+        check.ask("x", RIVAL, 0);
+        assertThat(check.answered("x", new Packet.Reply(asked.get(1).id(), COMMITTED), late))
+                .isEmpty();
+    }
+
+    @Test
+    void member_thatWaitsForAProof_givesNone() {
+        check.ask("x", RIVAL, 0);
+        Packet.Call question = asked.get(0);
+
+        assertThat(check.refuses(question, 0)).isTrue();
+        assertThat(check.refuses(new Packet.Call(1, "0/a", 1, new Operation.Read("r")), 0))
+                .isFalse();
+        assertThat(check.refuses(question, Duration.ofSeconds(1).toNanos())).isFalse();
+    }
+}

@@ -1,0 +1,93 @@
+package dev.carabiner.sim.mutants;
+
+import static dev.carabiner.sim.mutants.Mutant.edit;
+import static dev.carabiner.sim.mutants.Mutant.failing;
+
+import java.util.List;
+
+/**
+ * Mutants that take the word of another member for a proof, or leave a cluster stuck. Those without
+ * a unit test are for the group simulation.
+ */
+final class ProofMutants {
+    private static final String CONSENSUS = "internal.consensus.Consensus";
+    private static final String OTHERS = "internal.consensus.OtherMembers";
+    private static final String RIVAL = "internal.consensus.RivalCheck";
+    private static final String LOST = "internal.consensus.LostVoterTest#";
+
+    static final List<Mutant> ALL = List.of(
+            Mutant.of(
+                    "a group ends on the word of another leader",
+                    "That leader has to commit an entry first.",
+                    edit(CONSENSUS, "rival.ask(from, news.generation(), now());", "giveWay(news.generation());")),
+            Mutant.of(
+                    "a voter that has given up its seat still counts",
+                    "The others go on without it, or call for an operator.",
+                    edit(OTHERS, "left.put(id, said);", "")),
+            Mutant.of(
+                    "a follower far behind is searched for entry by entry",
+                    "The leader doubles its step.",
+                    edit(
+                            "internal.consensus.Replication",
+                            "Math.min(2 * follower.stepBack + 1, log.lastIndex())",
+                            "0")),
+            Mutant.of(
+                    "a voter that has served is taken for one that never did",
+                    "It may have had a write that the last voter lacks.",
+                    edit("internal.consensus.GenerationTracker", "served.contains(group)", "false")),
+            Mutant.of(
+                    "a voter ends only at its address",
+                    "A new life under its listing is a proof too.",
+                    edit(OTHERS, "namesakes.look(voters, contacts.listings(), nowNanos);", "")),
+            Mutant.of(
+                    "only voters that were met have a listing",
+                    "News carry the listings.",
+                    edit(OTHERS, "namesakes.hears(news, nowNanos);", "")),
+            Mutant.of(
+                    "only the survivor knows that it is one",
+                    "All members name it.",
+                    failing(LOST + "beginAnew_afterVotersCameBackAtOtherAddresses_worksThroughOneOfThem"),
+                    edit("internal.consensus.Survivors", "sender.send(id, lost)", "{}")),
+            Mutant.of(
+                    "any survivor is named",
+                    "The one with the longest log has lost the fewest commits.",
+                    failing(LOST + "survivors_ofFiveVoters_areLedByTheOneWithTheLongerLog"),
+                    edit("internal.consensus.Survivors", "PROGRESS.reversed()", "PROGRESS")),
+            Mutant.of(
+                    "any answer of a namesake is a proof",
+                    "It may be from an earlier life.",
+                    failing(LOST + "namesake_thatAnswersAPingFromBeforeTheVoterWasKnown_provesNothing"),
+                    edit("internal.consensus.Namesakes", "&& ping < life.pingBefore", "")),
+            Mutant.of(
+                    "older members get new packets",
+                    "They cannot read them.",
+                    failing(LOST + "olderMembers_getNoPacketThatTheyCannotRead"),
+                    edit(CONSENSUS, "contacts.format() >= PacketCodec.FIRST_WITH_PROOFS", "true")),
+            Mutant.of(
+                    "a late proof counts",
+                    "The member may have stood still.",
+                    failing("internal.consensus.RivalGroupTest#reply_thatRefusesOrIsLate_isNoProof"),
+                    edit(RIVAL, "|| !isAsking(nowNanos)", "")),
+            Mutant.of(
+                    "two groups give way to each other",
+                    "A member that waits for a proof gives none.",
+                    failing("internal.consensus.RivalGroupTest#member_thatWaitsForAProof_givesNone"),
+                    edit(RIVAL, "PROBE.equals(call.operation()) &&", "false &&")),
+            Mutant.of(
+                    "a late pong counts",
+                    "The member may have died while the leader stood still.",
+                    failing("internal.consensus.LivenessCheckTest#answer_thatIsReadAfterAPause_doesNotCount"),
+                    edit("internal.consensus.LivenessCheck", "&& nowNanos - begunNanos < TIMEOUT.toNanos()", "")),
+            Mutant.of(
+                    "a member without a seat believes in its leader for ever",
+                    "It would report a cluster that serves.",
+                    failing("internal.consensus.ConsensusTest#leader_ofWhichNoVoterSpeaksAnyMore_isForgotten"),
+                    edit(CONSENSUS, "leader = leader.filter(known -> !isLeaderless());", "")),
+            Mutant.of(
+                    "a member is forgotten while it counts",
+                    "A count that is sent again would be applied twice.",
+                    failing("internal.consensus.ConsensusTest#leave_whileACountMayBeSentAgain_keepsItsResultUntilThen"),
+                    edit("internal.consensus.Departure", "|| !counters.isIdle()", "")));
+
+    private ProofMutants() {}
+}
