@@ -31,6 +31,10 @@
  *   <li>A member leaves a group that can never go on, and goes on alone only where the plan allows
  *       it or an operator asks for it ({@link QuorumLossPolicy}). It takes the height of its tokens
  *       along ({@link TokenFloor}).
+ *   <li>A member acts on proof, not on what another one believes. It gives up its group only for one
+ *       that has just committed ({@link RivalCheck}). A voter is out only if it has said so for good
+ *       ({@link Packet.Left}), or a later life of it answers ({@link Namesakes}). If a majority is out,
+ *       all members name the same voter to the operator ({@link Survivors}).
  * </ul>
  *
  * <p>Two things are left out on purpose. An entry concerns one register: an append already carries
@@ -55,9 +59,15 @@
  *       members that may form a group are known. It takes so many fresh members to form one that no
  *       majority of another group can be among the rest. Members without these addresses wait for
  *       an operator ({@link Contacts#mayForm}).
+ *   <li>A group dissolves only for one that has committed after they met.
+ *   <li>Once all members run and are connected, a group serves, or all name one voter for
+ *       {@code --begin-anew}. That takes a proof for each missing voter, so a voter that
+ *       {@code cluster.join} does not list must come back at its address.
  *   <li>An operation is applied at most once. An outcome that is not known is never taken for
  *       a failure.
  *   <li>A message reaches only the seat for which it was meant.
+ *   <li>A new kind of packet is sent when all connected members know its format. A new kind of entry
+ *       has to wait until the ring has that format, because a voter that is away reads it later.
  * </ul>
  *
  * <h2>What was checked in MicroRaft</h2>
@@ -88,6 +98,8 @@
  *   <li>An even group of four or more commits with half of its voters. A {@link Generation} is odd.
  *   <li>It may fail an entry with "not leader" when it cuts its log, although another node can still
  *       commit that entry. {@link Seat} takes each failure of an appended entry as unknown.
+ *   <li>It looks for the end of a follower's log one entry at a time. {@link Replication} takes
+ *       longer steps.
  *   <li>A granted vote does not restart the election timer, and a late pre-vote counts in a later
  *       round. Each can cost an election, but no safety.
  * </ul>
