@@ -321,6 +321,7 @@ public final class Consensus {
         seat = Optional.empty();
         leader = Optional.empty();
         others.leaveGroup();
+        rival.end();
         generations.leave(served);
         // Last, for it reads all values, and this member may be leaving for lack of memory.
         left.ifPresent(last -> floor.left(

@@ -49,8 +49,13 @@ final class RivalCheck {
             return Optional.empty();
         }
         Optional<Question> asked = open.filter(question -> question.leader().equals(from));
-        open = Optional.empty();
+        end();
         return asked.filter(question -> reply.answer() instanceof Answer.Applied)
                 .map(Question::generation);
+    }
+
+    /** Drops the question, because it was asked for a group that this member has left. */
+    void end() {
+        open = Optional.empty();
     }
 }

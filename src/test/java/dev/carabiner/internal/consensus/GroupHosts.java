@@ -46,6 +46,9 @@ final class GroupHosts {
     private final SimNetwork network;
     private final SimEngine engine;
     private final LogLimits logLimits;
+    /** How many of the hosts may vote. */
+    private final int voting;
+
     private final GroupHistory history;
     private final Map<String, Member> lives = new HashMap<>();
     private final List<Member> living = new ArrayList<>();
@@ -57,6 +60,8 @@ final class GroupHosts {
         this.network = network;
         this.engine = new SimEngine(scheduler, network);
         this.logLimits = logLimits;
+        boolean enoughListed = setup.founders() > 0 || !setup.plan().strict();
+        this.voting = enoughListed && scheduler.chance(0.25) ? setup.listed() : setup.hosts();
         this.history = new GroupHistory(setup, scheduler, this);
     }
 
@@ -149,7 +154,7 @@ final class GroupHosts {
             Random random = new Random(scheduler.random().nextLong());
             ConsensusEnvironment environment =
                     new ConsensusEnvironment(context, context, random, logLimits, history, CLOCK_FLOORS, () -> timeout);
-            this.consensus = new Consensus(id, this, this, environment, setup.plan(), true);
+            this.consensus = new Consensus(id, this, this, environment, setup.plan(), host < voting);
         }
 
         private void work() {

@@ -43,7 +43,11 @@ final class GroupSimulation {
     /** Longer than the longest time-out of the consensus, and a forming after it. */
     private static final Duration HEALING_TIMEOUT = Duration.ofSeconds(20);
 
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(20);
+    /** Enough for another group to begin. */
+    private static final Duration LONG_PAUSE = Duration.ofSeconds(20);
+    /** Enough for members to forget each other, which takes longest. */
+    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(100);
+
     private static final int LAG = 1_500;
     /** One round trip for each entry of the lag takes longer than the healing may. */
     private static final Weather FAR = new Weather(0, 0, Duration.ofMillis(10), Duration.ofMillis(20));
@@ -58,6 +62,8 @@ final class GroupSimulation {
     private final boolean moves;
     /** Whether the run ends with a follower that is far behind, on a slow network. */
     private final boolean lags;
+
+    private final Duration longPause;
 
     /**
      * The size of a cluster.
@@ -95,6 +101,7 @@ final class GroupSimulation {
         this.network = new SimNetwork(scheduler);
         this.moves = random.nextInt(3) == 0;
         this.lags = random.nextInt(12) == 0;
+        this.longPause = random.nextInt(12) == 0 ? LONGEST_PAUSE : LONG_PAUSE;
         this.hosts = new GroupHosts(setup, scheduler, network, new LogLimits(lags ? 2 * LAG : 100, 1 << 20, 500));
         this.history = hosts.history();
     }
@@ -113,7 +120,7 @@ final class GroupSimulation {
             scheduler.runFor(scheduler.between(Duration.ZERO, gap));
             strike();
         }
-        scheduler.runFor(scheduler.between(Duration.ZERO, random.nextBoolean() ? gap : LONGEST_PAUSE));
+        scheduler.runFor(scheduler.between(Duration.ZERO, random.nextBoolean() ? gap : longPause));
         if (lags) {
             leader().ifPresent(this::leaveAFollowerBehind);
         }
@@ -142,7 +149,7 @@ final class GroupSimulation {
             case 2 -> all.stream().filter(Member::isCutOff).forEach(this::restart);
             case 3, 4 -> hosts.partition(some);
             case 5 -> some.forEach(member -> pause(member, Duration.ofSeconds(3)));
-            case 6 -> one.ifPresent(member -> pause(member, LONGEST_PAUSE));
+            case 6 -> one.ifPresent(member -> pause(member, longPause));
             case 7 -> leader().ifPresent(this::replaceTheGroupOf);
             case 8 -> one.ifPresent(member -> member.failing = true);
             case 9 -> leader().ifPresent(this::loseAWriteOf);
@@ -207,7 +214,7 @@ final class GroupSimulation {
 
     /** Lets a leader sleep while its followers restart, so that another group may begin. */
     private void replaceTheGroupOf(Member leader) {
-        pause(leader, LONGEST_PAUSE);
+        pause(leader, longPause);
         if (setup.plan().strict()) {
             followersOf(leader).stream().limit(setup.plan().majority()).forEach(this::restart);
             scheduler.runFor(Duration.ofSeconds(5));
@@ -288,9 +295,15 @@ final class GroupSimulation {
             if (history.hasQuorum()) {
                 history.violate("Stuck", "all members ask for an operator, though a quorum runs");
             }
-            beginAnew(any(hosts.living()).orElseThrow(), survivor)
+            Member through = any(hosts.living()).orElseThrow();
+            beginAnew(through, survivor)
                     .ifPresent(refusal -> history.violate("Stuck", "--begin-anew is refused: " + refusal));
             long anewNanos = scheduler.nowNanos();
+            // The request may be lost with a connection, so the member repeats it.
+            for (int again = 0; again < 20 && through.consensus.leader().isEmpty(); again++) {
+                scheduler.runFor(Duration.ofMillis(100));
+                Optional<String> unused = beginAnew(through, survivor);
+            }
             boolean unused = await("service after --begin-anew", () -> serves(anewNanos));
         });
     }

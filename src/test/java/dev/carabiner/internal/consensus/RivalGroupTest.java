@@ -67,6 +67,16 @@ class RivalGroupTest {
         assertThat(check.answered("x", reply, 0)).isEmpty();
     }
 
+    /** Seed 5572 of the group simulation: the member had gone on alone meanwhile. */
+    @Test
+    void reply_toAQuestionOfAnEarlierGroup_isNoProof() {
+        check.ask("x", RIVAL, 0);
+        check.end();
+
+        assertThat(check.answered("x", new Packet.Reply(asked.get(0).id(), COMMITTED), 0))
+                .isEmpty();
+    }
+
     @Test
     void reply_thatRefusesOrIsLate_isNoProof() {
         long late = Duration.ofSeconds(1).toNanos();
