@@ -88,7 +88,7 @@ public final class Consensus {
 
     /** Returns one register. */
     public Register register(String name) {
-        return new VersionedRegister(name, operations, this::asLeader);
+        return new VersionedRegister(name, operations, this::asLeader, environment.tokens());
     }
 
     /**

@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The values of all registers, at one place of the history. */
 final class Registers {
-    /** The register with the last floor to which the others were raised. */
-    private static final String FLOOR = "floor";
-
     private static final GrowingBytes NOTHING = GrowingBytes.of(Buffer.buffer());
 
     private final Map<String, Entry> entries = new HashMap<>();
@@ -107,11 +104,11 @@ final class Registers {
 
     /** Writes each register that could issue a token at or below the floor. */
     void raise(Version at, Tokens tokens, long floor, boolean incomplete) {
-        Entry last = entries.get(FLOOR);
+        Entry last = entries.get(Tokens.FLOOR);
         if (!incomplete && last != null && last.value().toBuffer().getLong(0) >= floor) {
             return; // Each member of a group that has ended asks, and reading all values takes long.
         }
-        entries.put(FLOOR, new Entry(at, GrowingBytes.of(Buffer.buffer().appendLong(floor))));
+        entries.put(Tokens.FLOOR, new Entry(at, GrowingBytes.of(Buffer.buffer().appendLong(floor))));
         entries.replaceAll((name, entry) -> tokens.raise(name, entry.value().toBuffer(), floor, incomplete)
                 .map(value -> new Entry(at, GrowingBytes.of(value)))
                 .orElse(entry));

@@ -9,6 +9,9 @@ import java.util.Optional;
  * All voters must get the same results, so these depend on nothing but the arguments.
  */
 public interface Tokens {
+    /** The register with the last floor to which the others were raised, as a {@code long}. */
+    String FLOOR = "floor";
+
     /** For registers without tokens. */
     Tokens NONE = new Tokens() {
         @Override
@@ -21,6 +24,11 @@ public interface Tokens {
             return Optional.empty();
         }
     };
+
+    /** Whether the values of this register issue tokens. */
+    default boolean areIn(String register) {
+        return false;
+    }
 
     /** Returns a floor above all tokens that a group with about these values can have issued by now. */
     long floorAbove(Map<String, Buffer> registers, long wallMillis);

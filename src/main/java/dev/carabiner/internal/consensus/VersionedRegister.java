@@ -12,22 +12,31 @@ import org.jspecify.annotations.Nullable;
  * A register whose users name the expected value, while the group compares versions. It remembers
  * the version of the value that it saw last. Where another one is expected, it reads first. A value
  * that this register has seen, or was given to extend, is not sent again.
+ *
+ * <p>A {@link Operation.Raise} reaches only the registers that exist. One that is created later may
+ * be below the floor, and its creator may die at once. So a member reads the floor before it first
+ * replaces a value with tokens. If the value is too low, the member raises it, and the caller's
+ * write fails. The value exists by then, so a later {@code Raise} reaches it.
  */
 final class VersionedRegister implements Register {
     private final String name;
     private final PendingOperations operations;
     private final Function<Operation, Future<Answer>> asLeader;
+    private final Tokens tokens;
 
     private Optional<Seen> seen = Optional.empty();
 
-    private record Seen(Version version, @Nullable Buffer value) {}
+    /** @param aboveFloor whether the value is known to issue only tokens above the floor */
+    private record Seen(Version version, @Nullable Buffer value, boolean aboveFloor) {}
 
     /**
      * Creates a register.
      *
      * @param asLeader carries out an operation only if this member leads
      */
-    VersionedRegister(String name, PendingOperations operations, Function<Operation, Future<Answer>> asLeader) {
+    VersionedRegister(
+            String name, PendingOperations operations, Function<Operation, Future<Answer>> asLeader, Tokens tokens) {
+        this.tokens = tokens;
         this.asLeader = asLeader;
         this.name = name;
         this.operations = operations;
@@ -45,7 +54,7 @@ final class VersionedRegister implements Register {
             if (answer instanceof Answer.Applied applied) {
                 Seen now = before.filter(last -> last.version().equals(applied.version()))
                         .orElseGet(() ->
-                                new Seen(applied.version(), applied.value().orElse(null)));
+                                new Seen(applied.version(), applied.value().orElse(null), false));
                 seen = Optional.of(now);
                 return Future.succeededFuture(now);
             }
@@ -76,7 +85,7 @@ final class VersionedRegister implements Register {
     private Future<Boolean> change(
             @Nullable Buffer expected, Buffer next, Function<Version, Future<Answer>> operation) {
         return seen.filter(known -> Objects.equals(known.value(), expected))
-                .map(known -> write(operation.apply(known.version()), next)
+                .map(known -> replace(known, next, operation)
                         // The same value may have been written again, under another version.
                         .compose(written ->
                                 written ? Future.succeededFuture(true) : lookAndChange(expected, next, operation)))
@@ -85,19 +94,37 @@ final class VersionedRegister implements Register {
 
     private Future<Boolean> lookAndChange(
             @Nullable Buffer expected, Buffer next, Function<Version, Future<Answer>> operation) {
-        return look().compose(now -> Objects.equals(now.value(), expected)
-                ? write(operation.apply(now.version()), next)
-                : Future.succeededFuture(false));
+        return look().compose(now ->
+                Objects.equals(now.value(), expected) ? replace(now, next, operation) : Future.succeededFuture(false));
     }
 
-    private Future<Boolean> write(Future<Answer> sent, Buffer next) {
+    private Future<Boolean> replace(Seen known, Buffer next, Function<Version, Future<Answer>> operation) {
+        Buffer value = known.value();
+        if (value == null || known.aboveFloor() || !tokens.areIn(name)) {
+            return write(operation.apply(known.version()), next, value != null);
+        }
+        return floor().compose(floor -> floor.flatMap(least -> tokens.raise(name, value, least, false))
+                .map(raised -> write(operations.begin(new Operation.Write(name, known.version(), raised)), raised, true)
+                        .map(false))
+                .orElseGet(() -> write(operation.apply(known.version()), next, true)));
+    }
+
+    private Future<Optional<Long>> floor() {
+        return operations
+                .begin(new Operation.Read(Tokens.FLOOR))
+                .compose(answer -> answer instanceof Answer.Applied applied
+                        ? Future.succeededFuture(applied.value().map(floor -> floor.getLong(0)))
+                        : Future.failedFuture(unavailable(answer)));
+    }
+
+    private Future<Boolean> write(Future<Answer> sent, Buffer next, boolean aboveFloor) {
         return sent.compose(answer -> {
             if (!(answer instanceof Answer.Applied applied)) {
                 seen = Optional.empty();
                 return Future.failedFuture(unavailable(answer));
             }
             boolean written = applied.version().equals(applied.at());
-            seen = written ? Optional.of(new Seen(applied.at(), next)) : Optional.empty();
+            seen = written ? Optional.of(new Seen(applied.at(), next, aboveFloor)) : Optional.empty();
             return Future.succeededFuture(written);
         });
     }

@@ -11,6 +11,7 @@ final class Mutants {
         return Stream.of(
                         CommitMutants.ALL,
                         OwnerMutants.ALL,
+                        FloorMutants.ALL,
                         RuleMutants.ALL,
                         EndingMutants.ALL,
                         CoordinatorMutants.ALL,

@@ -7,6 +7,7 @@ import dev.carabiner.internal.lock.rules.ShardState;
 import io.vertx.core.buffer.Buffer;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The tokens of the shards. Raising them changes the value of a shard. So the next commit of its
@@ -14,10 +15,20 @@ import java.util.Optional;
  */
 final class ShardTokens implements Tokens {
     @Override
+    public boolean areIn(String register) {
+        return register.startsWith(VertxRegisters.SHARD);
+    }
+
+    @Override
     public long floorAbove(Map<String, Buffer> registers, long wallMillis) {
-        return registers.entrySet().stream()
+        Stream<FencingToken> last = registers.entrySet().stream()
                 .flatMap(register -> shard(register.getKey(), register.getValue()).stream())
-                .mapToLong(shard -> shard.lastToken().nextBase().value())
+                .map(ShardState::lastToken);
+        // A shard that these values lack, or that is still too low, goes on from the floor.
+        Stream<FencingToken> floor =
+                Stream.ofNullable(registers.get(FLOOR)).flatMap(value -> FencingToken.parse(value.getLong(0)).stream());
+        return Stream.concat(last, floor)
+                .mapToLong(token -> token.nextBase().value())
                 .reduce(FencingToken.baseAt(wallMillis).value(), Math::max);
     }
 
@@ -29,11 +40,9 @@ final class ShardTokens implements Tokens {
                         shard.raisedTo(new FencingToken(floor), incomplete), ShardStateCodec.formatOf(value)));
     }
 
-    private static Optional<ShardState> shard(String register, Buffer value) {
+    private Optional<ShardState> shard(String register, Buffer value) {
         try {
-            return register.startsWith(VertxRegisters.SHARD)
-                    ? Optional.of(ShardStateCodec.decode(value))
-                    : Optional.empty();
+            return areIn(register) ? Optional.of(ShardStateCodec.decode(value)) : Optional.empty();
         } catch (IllegalArgumentException | IllegalStateException unreadable) {
             return Optional.empty(); // No member claims such a shard, so it issues no token.
         }
