@@ -12,6 +12,7 @@ final class Mutants {
                         CommitMutants.ALL,
                         OwnerMutants.ALL,
                         FloorMutants.ALL,
+                        GraceMutants.ALL,
                         RuleMutants.ALL,
                         EndingMutants.ALL,
                         CoordinatorMutants.ALL,

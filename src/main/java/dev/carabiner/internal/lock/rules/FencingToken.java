@@ -46,8 +46,15 @@ public record FencingToken(long value) implements Comparable<FencingToken> {
         return new FencingToken(Math.min(MAX, ((value >> SECOND_BITS) + 1) << SECOND_BITS));
     }
 
+    /** The token after this one. It is never a base, for that would start a grace at the next claim. */
     FencingToken next() {
-        return new FencingToken(value + 1);
+        FencingToken next = new FencingToken(value + 1);
+        return next.isBase() ? next.next() : next;
+    }
+
+    /** The last token of a shard that goes on from another base. That neither starts nor ends a grace. */
+    FencingToken movedTo(FencingToken base) {
+        return isBase() ? base : base.next();
     }
 
     FencingToken atLeast(FencingToken other) {

@@ -169,6 +169,9 @@ public final class LockRules {
             LockView view = batch.view(command.lock());
             boolean current = view.holders().stream()
                     .anyMatch(holder -> holder.lease().token().equals(command.token()));
+            if (current && batch.soft.isInGrace()) {
+                return Optional.of(Refusing.inGrace());
+            }
             return Optional.of(new LockReply.Checked(current, view.newestToken()));
         }
 

@@ -37,7 +37,7 @@ public final class Ownership {
             return new ShardState(1, Optional.of(owner), "", base, Map.of(), Map.of());
         }
         ShardState last = found.get();
-        FencingToken token = raised ? last.lastToken().atLeast(base) : last.lastToken();
+        FencingToken token = raised ? last.lastToken().atLeast(last.lastToken().movedTo(base)) : last.lastToken();
         // Drop the remaining times with this very commit: the next owner to claim must not use them
         // a second time.
         return new ShardState(last.epoch() + 1, Optional.of(owner), "", token, last.leases(), Map.of());
@@ -66,11 +66,16 @@ public final class Ownership {
             Now now) {
         SoftState soft = new SoftState(claimed.epoch(), memory);
         Map<LeaseKey, Long> remaining = found.map(ShardState::remainingMillis).orElse(Map.of());
+        Duration graceLeft = graceLeft(found, transfer, grace);
         for (List<HeldLease> held : claimed.leases().values()) {
             for (HeldLease lease : held) {
                 // Never end a lease early: use the time left if the former owner recorded it, else
                 // a full time to live.
                 long termMillis = remaining.getOrDefault(lease.key(), lease.ttlMillis());
+                if (!graceLeft.isZero()) {
+                    // The holder cannot renew during the grace, so its time starts after it.
+                    termMillis = graceLeft.toMillis() + lease.ttlMillis();
+                }
                 LeaseTimer timer = soft.addTimer(lease);
                 soft.arm(timer, termMillis, now.nanos());
                 // If its coordinator never delivered the lease, only this lets it end
@@ -80,9 +85,8 @@ public final class Ownership {
             }
         }
         transfer.ifPresent(moved -> install(soft, moved, now));
-        long graceNanos = graceLeft(found, transfer, grace).toNanos();
-        if (graceNanos > 0) {
-            soft.startGrace(now.nanos() + graceNanos);
+        if (!graceLeft.isZero()) {
+            soft.startGrace(now.nanos() + graceLeft.toNanos());
         }
         if (transfer.isEmpty()) {
             soft.startReclaimPeriod(coordinators, now.nanos() + LockLimits.RECLAIM_PERIOD.toNanos());

@@ -32,6 +32,13 @@ final class Refusing {
                 : lost(request.key(), ended.end());
     }
 
+    /** Refuses to say that a lease is held, while that is not certain. */
+    static LockReply.Refused inGrace() {
+        return refusal(
+                Refusal.UNAVAILABLE,
+                "the cluster has begun anew, and confirms no lease until locks.coldStartGrace has passed; try again");
+    }
+
     static LockReply.Refused tooMany(String what, long limit) {
         return refusal(Refusal.TOO_MANY, what + " (expected: at most " + limit + ")");
     }

@@ -6,6 +6,9 @@ import java.util.Optional;
 /**
  * Extends leases: renewed by the holder, acquired again, or confirmed by the coordinator. Also
  * keeps track of which invocation may still undo a grant.
+ *
+ * <p>No lease is extended during the grace. The register may lack its last commits then: a lease in
+ * it may have ended, and the holder of the next one may still be working.
  */
 final class Renewals {
     private final Batch batch;
@@ -30,6 +33,9 @@ final class Renewals {
         }
         if (!found.get().isMeantBy(command.token())) {
             return Refusing.replaced(found.get(), command.token());
+        }
+        if (soft.isInGrace()) {
+            return Refusing.inGrace();
         }
         HeldLease lease = batch.undoableBy(found.get(), List.of());
         LeaseTimer timer = timerOf(lease);
@@ -59,6 +65,9 @@ final class Renewals {
         if (!found.get().token().equals(command.token())) {
             return Refusing.replaced(found.get(), Optional.of(command.token()));
         }
+        if (soft.isInGrace()) {
+            return Refusing.inGrace();
+        }
         HeldLease lease = askedFor(found.get(), command.invocationId());
         LeaseTimer timer = timerOf(lease);
         timer.unconfirmed = false;
@@ -74,6 +83,9 @@ final class Renewals {
      * the repeat.
      */
     LockReply repeat(HeldLease held, LockCommand.Acquire command) {
+        if (soft.isInGrace()) {
+            return Refusing.inGrace();
+        }
         HeldLease lease = askedFor(held, command.invocationId());
         renewed(lease, command.origin());
         batch.mustStand(lease);

@@ -58,10 +58,11 @@ public record ShardState(
      * Returns this state with tokens that go on above a base.
      *
      * @param incomplete whether leases may be missing. The shard then looks like a new one, and its
-     *     next owner grants nothing during the grace. A grace that is running stays in any case
+     *     next owner grants and renews nothing during the grace. A grace that is running stays in
+     *     any case
      */
     public ShardState raisedTo(FencingToken base, boolean incomplete) {
-        FencingToken last = incomplete || lastToken.isBase() ? base : base.next();
+        FencingToken last = incomplete ? base : lastToken.movedTo(base);
         // A claim may be missing too, after which leases were renewed beyond their remaining times.
         return new ShardState(epoch, owner, "floor:" + base, last, leases, incomplete ? Map.of() : remainingMillis);
     }

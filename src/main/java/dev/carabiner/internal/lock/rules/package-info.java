@@ -64,7 +64,7 @@
  *   <li><b>tombstone</b>: what the owner remembers of a lease or wait that has ended.
  *   <li><b>reclaim period</b>: the time in which a new owner grants nothing, so that coordinators
  *       can reclaim the waits that the former owner knew. <b>grace</b>: the time in which a
- *       register that was created anew grants nothing.
+ *       register that was created anew, or may lack commits, grants and confirms no lease.
  * </ul>
  *
  * <p>Sources: leases are Gray and Cheriton, "Leases: an efficient fault-tolerant mechanism for

@@ -398,7 +398,8 @@ final class OwnershipTest {
         Now later = new Now(0, ShardBench.WALL + 10_000);
         assertThat(Ownership.claim(Optional.of(bench.state()), "m2", true, later)
                         .lastToken())
-                .isEqualTo(FencingToken.baseAt(ShardBench.WALL + 10_000));
+                .as("but not to the base itself, which would start a grace at the next claim")
+                .isEqualTo(FencingToken.baseAt(ShardBench.WALL + 10_000).next());
         Now past = new Now(0, 0);
         assertThat(Ownership.claim(Optional.of(bench.state()), "m2", true, past).lastToken())
                 .isEqualTo(bench.token(1));

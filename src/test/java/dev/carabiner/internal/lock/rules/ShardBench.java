@@ -57,6 +57,15 @@ final class ShardBench {
         return claim(Optional.of(state), Optional.empty(), owner, coordinators);
     }
 
+    /** The cluster begins anew with this state, which may lack commits, and another member claims the shard. */
+    ShardBench beginAnew(Duration grace) {
+        Optional<ShardState> found =
+                Optional.of(state.raisedTo(state.lastToken().nextBase(), true));
+        ShardState claimed = Ownership.claim(found, "m2", false, now()).withCommitId("m2:1");
+        SoftState begun = Ownership.begin(found, claimed, Optional.empty(), Set.of(), grace, memory(), now());
+        return new ShardBench(limits, claimed, begun, nanos);
+    }
+
     /** The results of an orderly handover: the state in the register, and the message. */
     record Handover(ShardState state, SoftTransfer transfer) {}
 

@@ -1,0 +1,56 @@
+package dev.carabiner.sim.mutants;
+
+import static dev.carabiner.sim.mutants.Mutant.edit;
+import static dev.carabiner.sim.mutants.Mutant.failing;
+
+import java.util.List;
+
+/** Mutants of what becomes of the leases in a shard that may lack commits. */
+final class GraceMutants {
+    private static final String RENEWALS = "internal.lock.rules.Renewals";
+    private static final String OWNERSHIP = "internal.lock.rules.Ownership";
+    private static final String TEST = "internal.lock.rules.LockRulesGraceTest#";
+    private static final String REFUSAL = "if (soft.isInGrace()) { return Refusing.inGrace(); } ";
+
+    static final List<Mutant> ALL = List.of(
+            Mutant.of(
+                    "grace: a lease is renewed",
+                    "A lease that may have ended is not confirmed during the grace.",
+                    failing(TEST + "renew_isConfirmedOnlyAfterTheGrace"),
+                    edit(
+                            RENEWALS,
+                            REFUSAL + "HeldLease lease = batch.undoableBy(",
+                            "HeldLease lease = batch.undoableBy(")),
+            Mutant.of(
+                    "grace: a grant is confirmed",
+                    "A lease that may have ended is not confirmed during the grace.",
+                    failing(TEST + "confirm_isConfirmedOnlyAfterTheGrace"),
+                    edit(RENEWALS, REFUSAL + "HeldLease lease = askedFor(found", "HeldLease lease = askedFor(found")),
+            Mutant.of(
+                    "grace: an acquire is repeated",
+                    "A lease that may have ended is not confirmed during the grace.",
+                    failing(TEST + "repeatedAcquire_isConfirmedOnlyAfterTheGrace"),
+                    edit(RENEWALS, REFUSAL + "HeldLease lease = askedFor(held", "HeldLease lease = askedFor(held")),
+            Mutant.of(
+                    "grace: a token is current",
+                    "A lease that may have ended is not confirmed during the grace.",
+                    failing(TEST + "check_isConfirmedOnlyAfterTheGrace"),
+                    edit("internal.lock.rules.LockRules", "current && batch.soft.isInGrace()", "false")),
+            Mutant.of(
+                    "grace: a lease expires in it",
+                    "A holder has a whole time to live in which it can renew.",
+                    failing(TEST + "lease_lastsOneTtlBeyondTheGrace"),
+                    edit(OWNERSHIP, "graceLeft.toMillis() + lease.ttlMillis()", "lease.ttlMillis()")),
+            Mutant.of(
+                    "grace: a grant starts it",
+                    "A shard that has all its commits refuses no renewal.",
+                    failing(TEST + "nextToken_isNeverABase"),
+                    edit("internal.lock.rules.FencingToken", "next.isBase() ? next.next() : next", "next")),
+            Mutant.of(
+                    "grace: a claim starts it",
+                    "A shard that has all its commits refuses no renewal.",
+                    failing("internal.lock.rules.OwnershipTest#claim_registerThatMayRollBack_raisesTokensToTheBase"),
+                    edit(OWNERSHIP, "last.lastToken().movedTo(base)", "base")));
+
+    private GraceMutants() {}
+}
