@@ -4,12 +4,14 @@ import dev.carabiner.internal.consensus.Answer;
 import dev.carabiner.internal.consensus.Consensus;
 import dev.carabiner.internal.consensus.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.ConsensusListener;
+import dev.carabiner.internal.consensus.ForeignFloor;
 import dev.carabiner.internal.consensus.Generation;
 import dev.carabiner.internal.consensus.LogLimits;
 import dev.carabiner.internal.consensus.OpenContacts;
 import dev.carabiner.internal.consensus.Operation;
 import dev.carabiner.internal.consensus.Version;
 import dev.carabiner.internal.consensus.VoterPlan;
+import dev.carabiner.internal.mesh.StallTimeout;
 import dev.carabiner.internal.ports.LiveMembers;
 import dev.carabiner.internal.ports.MemberBus;
 import dev.carabiner.internal.ports.Register;
@@ -25,19 +27,20 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Keeps registers by consensus among the simulated members, with the code of production. Moves the
- * leader from time to time.
+ * leader from time to time. Three hosts or more are a strict cluster; two have the defaults.
  */
 public final class SimGroup {
-    private static final VoterPlan PLAN = new VoterPlan(3, true);
+    private static final int VOTERS = 3;
 
     /** So small that logs end, and registers are handed over in pieces. */
     private static final LogLimits LOG_LIMITS = new LogLimits(300, 64 << 10, 100);
@@ -51,12 +54,34 @@ public final class SimGroup {
     private final SimNetwork network;
     private final int hosts;
     private final Map<String, Seat> members = new LinkedHashMap<>();
-    private final Map<String, SimRegister> registers = new HashMap<>();
-    private final Set<Version> applied = new HashSet<>();
-    private boolean spare;
+    private final VoterPlan plan;
+    private final Events events;
+    private final SimGroupValues values;
+    private final Set<String> failing = new HashSet<>();
+    private final Set<String> moved = new HashSet<>();
+    private OptionalLong firstFloor = OptionalLong.empty();
+    private boolean majorityLost;
+    private boolean survivorLags;
     private long lastDeath = -1;
     private long lastLed;
-    private Consumer<Boolean> parkedListener = parked -> {};
+
+    /** Hears what happens to the group. */
+    public interface Events {
+        /** A generation has got its first leader; {@code parked} if it has too few voters to serve. */
+        void led(boolean parked);
+
+        /** The group has applied a token floor. */
+        void raised(long floor);
+
+        /** A member has begun a new group with its registers; {@code told} if an operator wanted it. */
+        void goneOnAlone(boolean told);
+
+        /** The group that begins now lacks commits of a shard. */
+        void commitsLost();
+
+        /** Counts an event that shows that the run was worth something. */
+        void reached(String what);
+    }
 
     /** One member's part. */
     private final class Seat implements MemberBus, OpenContacts {
@@ -67,7 +92,11 @@ public final class SimGroup {
         /** When this member has heard each other one last. */
         private final Map<String, Long> heardNanos = new HashMap<>();
 
+        private final StallTimeout stalls;
+        private Duration timeout = StallTimeout.SHORTEST;
+
         Seat(String id, SimContext context) {
+            this.stalls = new StallTimeout(context.nanoTime());
             this.id = id;
             this.context = context;
             this.consensus = new Consensus(
@@ -75,9 +104,44 @@ public final class SimGroup {
                     this,
                     this,
                     new ConsensusEnvironment(
-                            context, context, new Random(scheduler.random().nextLong()), LOG_LIMITS, new History()),
-                    PLAN,
+                            context,
+                            context,
+                            new Random(scheduler.random().nextLong()),
+                            LOG_LIMITS,
+                            new History(),
+                            values,
+                            () -> timeout),
+                    plan,
                     true);
+            context.run(this::beat);
+        }
+
+        /** As on the mesh, the time-out follows the stalls of this member and of all connected ones. */
+        private void beat() {
+            var unused = context.after(StallTimeout.HEARTBEAT_INTERVAL, this::beat);
+            stalls.beat(context.nanoTime());
+            long nanos =
+                    reachable().mapToLong(seat -> seat.stalls.nanos()).max().orElseThrow();
+            if (nanos > timeout.toNanos()) {
+                events.reached("a longer time-out after a stall");
+            }
+            timeout = Duration.ofNanos(nanos);
+        }
+
+        /** This member, and the others that a dial reaches. */
+        private Stream<Seat> reachable() {
+            return members.values().stream()
+                    .filter(seat -> seat == this || (!seat.context.isPaused() && network.connects(id, seat.id)));
+        }
+
+        @Override
+        public Map<String, String> listings() {
+            return reachable().collect(Collectors.toMap(seat -> seat.id, seat -> host(seat.id)));
+        }
+
+        @Override
+        public boolean isReplaced(String other) {
+            return hasEnded(other) && reachable().anyMatch(seat -> host(seat.id).equals(host(other)));
         }
 
         @Override
@@ -89,7 +153,7 @@ public final class SimGroup {
 
         @Override
         public int founders() {
-            return hosts;
+            return plan.strict() ? hosts : 0;
         }
 
         @Override
@@ -99,7 +163,7 @@ public final class SimGroup {
 
         @Override
         public boolean hasEnded(String other) {
-            return !members.containsKey(other) && network.connects(id, other);
+            return !members.containsKey(other) && !moved.contains(other) && network.connects(id, other);
         }
 
         @Override
@@ -117,30 +181,31 @@ public final class SimGroup {
         }
     }
 
-    /** Tells the registers what was written, as soon as one member applies it. */
     private final class History implements ConsensusListener {
         @Override
         public void applied(String member, Version at, Operation operation, Answer answer) {
-            if (!applied.add(at)
-                    || !(answer instanceof Answer.Applied done)
-                    || !done.version().equals(at)) {
-                return;
+            values.applied(at, operation.plain(), answer);
+            if (failing.remove(member) && spares()) {
+                scheduler.note(member + " fails to apply " + at);
+                events.reached("a failed apply");
+                throw new OutOfMemoryError("simulated");
             }
-            if (operation instanceof Operation.Write write) {
-                register(write.register()).written(write.next());
-            } else if (operation instanceof Operation.Extend extend) {
-                SimRegister register = register(extend.register());
-                register.written(Objects.requireNonNull(register.value()).copy().appendBuffer(extend.more()));
-            }
-        }
-
-        private SimRegister register(String key) {
-            return Optional.ofNullable(registers.get(key)).orElseThrow();
         }
 
         @Override
         public void begins(String member, Generation generation, Object state) {
             scheduler.detail(() -> member + " begins " + generation + " " + generation.voters());
+            if (values.begins(generation, survivorLags)) {
+                scheduler.note(member + " goes on alone");
+                majorityLost = false;
+                survivorLags = false;
+            }
+        }
+
+        @Override
+        public void leaves(String member, Generation generation) {
+            scheduler.note(member + " leaves " + generation);
+            values.leaves();
         }
 
         @Override
@@ -148,30 +213,80 @@ public final class SimGroup {
             scheduler.detail(() -> member + " leads " + generation + " in term " + term);
             if (generation.number() > lastLed) {
                 lastLed = generation.number();
-                parkedListener.accept(generation.voters().size() < PLAN.seats());
+                events.led(plan.strict() && generation.voters().size() < plan.seats());
             }
+            firstFloor.ifPresent(floor -> raise(member, floor));
+            firstFloor = OptionalLong.empty();
         }
     }
 
-    SimGroup(SimScheduler scheduler, SimNetwork network, int hosts) {
+    SimGroup(SimScheduler scheduler, SimNetwork network, int hosts, Events events) {
         this.hosts = hosts;
+        this.plan = new VoterPlan(VOTERS, hosts >= VOTERS);
         this.scheduler = scheduler;
         this.network = network;
+        this.events = events;
+        this.values = new SimGroupValues(events);
         scheduler.world().runAfter(GOVERN, this::govern);
     }
 
     void add(String key, SimRegister register) {
-        registers.put(key, register);
+        values.add(key, register);
     }
 
-    /** Tells {@code listener} of each generation that gets a leader whether it has too few voters to serve. */
-    public void onLed(Consumer<Boolean> listener) {
-        parkedListener = listener;
+    /** Has a member bring a token floor into the group. */
+    public void raise(String id, long floor) {
+        Seat seat = seat(id);
+        seat.context.run(() -> ForeignFloor.raise(seat.consensus, floor));
+    }
+
+    /** Has the first leader bring a token floor into the group, before any shard exists. */
+    public void raiseAtFirst(long floor) {
+        firstFloor = OptionalLong.of(floor);
+    }
+
+    /** Lets a member fail to apply its next entry, if the group can spare its seat then. */
+    public void failNextApply(String id) {
+        failing.add(id);
+    }
+
+    /** Returns the leader; empty unless exactly one member believes that it leads. */
+    public Optional<String> leader() {
+        List<String> leaders = members.values().stream()
+                .filter(seat -> seat.consensus.isLeader())
+                .map(seat -> seat.id)
+                .toList();
+        return leaders.size() == 1 ? Optional.of(leaders.get(0)) : Optional.empty();
+    }
+
+    /** Returns the voters of the latest generation. */
+    public List<String> voters() {
+        return latest().stream().flatMap(Generation::members).toList();
+    }
+
+    /**
+     * Announces that all voters but one will die. An operator then begins anew as soon as a member
+     * names the survivor, and no other member may die until then.
+     *
+     * @param lags whether the survivor may lack commits
+     */
+    public void losesMajority(boolean lags) {
+        majorityLost = true;
+        survivorLags = lags;
+    }
+
+    /** Lets the address of this life go silent for good at its end, because the next life gets another one. */
+    public void moves(String id) {
+        moved.add(id);
     }
 
     /** Adds a member. The first ones form the group. */
     void join(String id, SimContext context) {
         members.put(id, new Seat(id, context));
+    }
+
+    private static String host(String id) {
+        return id.split("#", -1)[0];
     }
 
     private Seat seat(String id) {
@@ -203,18 +318,19 @@ public final class SimGroup {
     }
 
     /**
-     * Whether this member may die now. A group survives the loss of one voter of three, and the
+     * Whether a member may die now. A group survives the loss of one voter of three, and the
      * next one only when the first was replaced.
      */
-    boolean spares(String id) {
-        spare |= isWhole();
-        boolean may = spare;
-        spare = false;
+    public boolean spares() {
+        boolean may = !majorityLost && isWhole();
         if (may) {
-            scheduler.detail(() -> id + " may die");
             lastDeath = reached().mapToLong(Generation::number).max().orElse(0);
         }
         return may;
+    }
+
+    private Optional<Generation> latest() {
+        return reached().max(Comparator.comparingLong(Generation::number));
     }
 
     private Stream<Generation> reached() {
@@ -230,9 +346,8 @@ public final class SimGroup {
         return all.size() == members.size()
                 && all.stream().distinct().count() == 1
                 && all.get(0).number() > lastDeath
-                && all.get(0).voters().size() == PLAN.seats()
-                && members.keySet().containsAll(all.get(0).voters())
-                && applied.contains(new Version(all.get(0).number(), 1));
+                && all.get(0).members().filter(members::containsKey).count() == Math.min(hosts, VOTERS)
+                && values.hasCommitted(all.get(0));
     }
 
     /**
@@ -241,9 +356,7 @@ public final class SimGroup {
      * therefore say not to start any then, and the simulation has them wait.
      */
     private boolean isSoleKeeperAwayFrom(String id) {
-        return reached()
-                .max(Comparator.comparingLong(Generation::number))
-                .filter(last -> last.voters().size() == 1)
+        return latest().filter(last -> last.voters().size() == 1)
                 .map(last -> members.get(last.voters().get(0)))
                 .filter(keeper -> !keeper.id.equals(id) && !hasJustHeard(id, keeper.id))
                 .isPresent();
@@ -262,6 +375,19 @@ public final class SimGroup {
                 .filter(seat -> !seat.context.isPaused() && seat.consensus.isLeader())
                 .findFirst()
                 .ifPresent(this::govern);
+        if (majorityLost) {
+            operate(List.copyOf(members.values()).get(scheduler.random().nextInt(members.size())));
+        }
+    }
+
+    /** An operator asks one member how the cluster stands, and follows its advice. */
+    private void operate(Seat asked) {
+        asked.context.run(
+                () -> asked.consensus.status().survivors().stream().findFirst().ifPresent(survivor -> {
+                    Optional<String> refusal = asked.consensus.beginAnew(survivor);
+                    scheduler.note(
+                            "--begin-anew " + survivor + " through " + asked.id + ": " + refusal.orElse("asked"));
+                }));
     }
 
     /** Now and then lets another voter lead, which also makes the log short again. */

@@ -54,16 +54,21 @@ public final class SimMembers {
      *
      * @param hosts how many {@code cluster.join} names: all, as the guarantees ask
      */
-    public SimGroup keepRegisters(int hosts) {
-        SimGroup here = new SimGroup(scheduler, network, hosts);
+    public SimGroup keepRegisters(int hosts, SimGroup.Events events) {
+        SimGroup here = new SimGroup(scheduler, network, hosts, events);
         register.keptBy(here);
         group = Optional.of(here);
         return here;
     }
 
-    /** Whether the registers survive the death of this member now. */
-    public boolean spares(SimMember member) {
-        return group.map(here -> here.spares(member.id())).orElse(true);
+    /** The group that keeps the registers, after {@link #keepRegisters}. */
+    public SimGroup group() {
+        return group.orElseThrow();
+    }
+
+    /** Whether the registers survive the death of a member now. */
+    public boolean sparesOne() {
+        return group.map(SimGroup::spares).orElse(true);
     }
 
     /**

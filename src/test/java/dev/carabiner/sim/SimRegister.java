@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * applied a minute after its caller gave up.
  */
 public final class SimRegister {
+    /** The writer of a value whose tokens were raised to a floor. */
+    public static final String FLOOR = "the floor";
+
     private final SimScheduler scheduler;
     private final SimNetwork network;
     private final String key;
@@ -35,7 +38,9 @@ public final class SimRegister {
     private long leaderWrites;
     private Optional<SimGroup> group = Optional.empty();
     /** Who asked for each value that is on its way to the group, and when. */
-    private final Map<Buffer, Write> asked = new HashMap<>();
+    private final Map<Buffer, Asked> asked = new HashMap<>();
+
+    private record Asked(@Nullable Buffer expected, String writer, Duration since) {}
 
     /**
      * A value that was written.
@@ -125,11 +130,28 @@ public final class SimRegister {
         next.add(key, this);
     }
 
+    /** The group may raise the tokens of a value. */
+    void raising(Buffer before, Buffer after) {
+        asked.put(after.copy(), new Asked(before, FLOOR, scheduler.elapsed()));
+    }
+
+    /**
+     * A new group begins with this value. Returns whether that has all commits. It may have one
+     * write more, which was in the log and not yet committed.
+     */
+    boolean catchesUpWith(@Nullable Buffer found) {
+        Asked open = asked.get(found);
+        if (found != null && open != null && Objects.equals(open.expected(), value)) {
+            written(found);
+        }
+        return Objects.equals(found, value);
+    }
+
     /** The group has written a value. */
     void written(Buffer next) {
         value = next;
-        Write write = Objects.requireNonNull(asked.remove(next), "a value that was never written");
-        writes.add(new Write(scheduler.elapsed(), write.writer(), next, write.asked(), life));
+        Asked write = Objects.requireNonNull(asked.remove(next), "a value that was never written");
+        writes.add(new Write(scheduler.elapsed(), write.writer(), next, write.since(), life));
         scheduler.note(key + ": write " + writes.size() + " by " + write.writer());
     }
 
@@ -260,7 +282,7 @@ public final class SimRegister {
         private void note(@Nullable Buffer expected, Buffer next) {
             calls++;
             Duration since = attempts.since(expected);
-            asked.put(next.copy(), new Write(since, id, next, since, life));
+            asked.put(next.copy(), new Asked(expected, id, since));
         }
     }
 

@@ -4,6 +4,7 @@ import dev.carabiner.internal.lock.messages.ShardStateCodec;
 import dev.carabiner.internal.lock.rules.LeaseId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.operations.SimulationProfile.Fault;
 import dev.carabiner.sim.SimRegister;
 import dev.carabiner.sim.SimScheduler;
@@ -16,6 +17,7 @@ import dev.carabiner.sim.locks.EndedCheck;
 import dev.carabiner.sim.locks.ExclusionCheck;
 import dev.carabiner.sim.locks.ExpiryCheck;
 import dev.carabiner.sim.locks.GhostCheck;
+import dev.carabiner.sim.locks.GraceCheck;
 import dev.carabiner.sim.locks.GrantedAsAskedCheck;
 import dev.carabiner.sim.locks.IdleLockCheck;
 import dev.carabiner.sim.locks.LateEndCheck;
@@ -269,6 +271,7 @@ final class LockSimulation {
         checks.add(new WorkCheck(profile.coldStartGrace(), profile.promisesExclusion()));
         checks.add(new EarlyEndCheck(profile.shutdownsOnly()));
         checks.add(new LateEndCheck());
+        checks.add(new GraceCheck(profile.coldStartGrace()));
         for (LockCheck check : checks) {
             check.violation(history).ifPresent(what -> violations.put(check.invariant(), what));
         }
@@ -281,7 +284,7 @@ final class LockSimulation {
         return summary(history);
     }
 
-    private static Summary summary(LockHistory history) {
+    private Summary summary(LockHistory history) {
         long grants = history.calls().stream()
                 .filter(call -> call.kind == Call.Kind.ACQUIRE && call.heard(Outcome.OK))
                 .count();
@@ -290,6 +293,12 @@ final class LockSimulation {
                 .sum();
         Map<String, Integer> reached = new HashMap<>(history.reached());
         reached.put("several breaks in one batch", history.batchesOfBreaks());
+        reached.put("a leader's write", (int)
+                (profile.consensus() ? cluster.members().register().leaderWrites() : 0));
+        reached.put("a lease not confirmed in the grace", (int) history.said().stream()
+                .filter(said -> said.reply() instanceof LockReply.Refused refused
+                        && refused.message().contains("coldStartGrace"))
+                .count());
         return new Summary(grants, history.calls().size(), claims, Map.copyOf(reached));
     }
 }

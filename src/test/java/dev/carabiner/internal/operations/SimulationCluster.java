@@ -5,6 +5,7 @@ import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.Shards;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
+import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.LeaseId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LockLimits;
@@ -67,10 +68,19 @@ final class SimulationCluster {
         }
         if (profile.consensus()) {
             history.reached("registers that members keep");
-            SimGroup group = members.keepRegisters(profile.members());
-            group.onLed(history::parked);
+            SimGroup group = members.keepRegisters(profile.members(), history);
+            if (profile.has(Fault.FLOOR)) {
+                group.raiseAtFirst(anyFloor());
+            }
             registers.forEach(register -> register.keptBy(group));
         }
+    }
+
+    /** Draws the token floor of another group, whose clock was up to an hour ahead. */
+    long anyFloor() {
+        Duration ahead = scheduler().between(Duration.ZERO, Duration.ofHours(1));
+        return FencingToken.baseAt(scheduler().world().wallMillis() + ahead.toMillis())
+                .value();
     }
 
     static int shardOf(LeaseKey key) {
@@ -133,7 +143,7 @@ final class SimulationCluster {
                 .get(shard)
                 .port(member.id(), context));
         LockSettings settings = new LockSettings(
-                SHARDS, true, profile.coldStartGrace(), limits, limits.waitersPerLock(), Long.MAX_VALUE);
+                SHARDS, profile.isStrict(), profile.coldStartGrace(), limits, limits.waitersPerLock(), Long.MAX_VALUE);
         LockMember locks = new LockMember(ports, member.membership(), settings);
         bus.listen(member.id(), locks::onMessage);
         ports.bus().onClosed(peer -> history.reached("a closed connection"));

@@ -94,8 +94,23 @@ record SimulationProfile(
         /** Clients close a socket and speak for its lease over the next one at once. */
         RECONNECTS,
         /** Members remember only a few ended leases, so clients can soon use a lease id again. */
-        SHORT_MEMORY
+        SHORT_MEMORY,
+        /** Voters fail to apply an entry, and give up their seats. */
+        FAILED_APPLY,
+        /** Leaders are paused for longer than every time-out. */
+        SLEEP,
+        /** Members bring the token floors of other groups, the first one before any shard exists. */
+        FLOOR,
+        /** The cluster has two members and the defaults: each goes on alone when the other one fails. */
+        PAIR,
+        /** All voters but the leader die, and return, also at new addresses. An operator begins anew. */
+        LOST_MAJORITY,
+        /** The voter that survives a lost majority is a follower that has missed the last commits. */
+        LOST_COMMITS
     }
+
+    /** These need the real consensus. */
+    private static final Set<Fault> OF_GROUPS = EnumSet.range(Fault.FAILED_APPLY, Fault.LOST_COMMITS);
 
     /**
      * Each of these aims a run at one kind of coincidence that is rare otherwise. A run has at most
@@ -117,6 +132,9 @@ record SimulationProfile(
             Optional.ofNullable(System.getProperty("carabiner.fault")).map(Fault::valueOf);
 
     private static final boolean CONSENSUS_ONLY = Boolean.getBoolean("carabiner.consensus");
+
+    /** Longer than every lease. */
+    private static final Duration LONG_GRACE = Duration.ofSeconds(11);
 
     static final Duration ANSWER_LIMIT = Duration.ofSeconds(2);
     private static final Duration PROMPT_ANSWER_LIMIT = Duration.ofMillis(900);
@@ -142,7 +160,7 @@ record SimulationProfile(
     private static SimulationProfile of(Random random) {
         Set<Fault> faults = EnumSet.noneOf(Fault.class);
         for (Fault fault : Fault.values()) {
-            if (THEMES.contains(fault)) {
+            if (THEMES.contains(fault) || OF_GROUPS.contains(fault)) {
                 continue;
             }
             boolean rare = fault == Fault.RESTART || fault == Fault.LOSS;
@@ -160,7 +178,7 @@ record SimulationProfile(
             faults.remove(Fault.WALL_CLOCK);
         }
         double drift = random.nextInt(8) == 0 ? 0.2 : 0.01;
-        Duration grace = random.nextInt(3) == 0 ? Duration.ofSeconds(2) : Duration.ofSeconds(11);
+        Duration grace = random.nextInt(3) == 0 ? Duration.ofSeconds(2) : LONG_GRACE;
         int members = 3 + random.nextInt(3);
         int clients = 3 + random.nextInt(6);
         boolean connections = random.nextInt(3) != 0;
@@ -173,7 +191,36 @@ record SimulationProfile(
         SimulationProfile aimed =
                 random.nextInt(2) == 0 ? any.aimed(THEMES.get(random.nextInt(THEMES.size())), random) : any;
         boolean consensus = random.nextInt(3) > 0;
-        return (random.nextInt(24) == 0 ? any.withShutdownsOnly() : aimed).keptByMembers(consensus);
+        SimulationProfile kept = (random.nextInt(24) == 0 ? any.withShutdownsOnly() : aimed).keptByMembers(consensus);
+        return kept.consensus && !kept.shutdownsOnly() ? kept.withFaultsOfGroups(random) : kept;
+    }
+
+    private SimulationProfile withFaultsOfGroups(Random random) {
+        Set<Fault> all = EnumSet.copyOf(faults);
+        int kind = random.nextInt(8);
+        if (kind < 3) {
+            // With a cut or a second failure, two groups could serve, or an empty one could form.
+            all.removeIf(fault -> !CLIENTS_ONLY.contains(fault) && fault != Fault.CRASH && fault != Fault.CLOSING);
+        }
+        for (Fault fault : List.of(Fault.FAILED_APPLY, Fault.FLOOR)) {
+            if (random.nextInt(3) == 0) {
+                all.add(fault);
+            }
+        }
+        Duration grace = coldStartGrace;
+        switch (kind) {
+            case 0 -> all.addAll(EnumSet.of(Fault.PAIR, Fault.SLEEP, Fault.PAUSE));
+            case 1 -> all.addAll(EnumSet.of(Fault.LOST_MAJORITY, Fault.CRASH));
+            case 2 -> {
+                all.addAll(EnumSet.of(Fault.LOST_MAJORITY, Fault.LOST_COMMITS, Fault.CRASH));
+                // Lost tokens are covered only by the wall clock, and lost leases only by the grace.
+                all.removeAll(EnumSet.of(Fault.WALL_CLOCK, Fault.FLOOR));
+                grace = LONG_GRACE;
+            }
+            case 3 -> all.addAll(EnumSet.of(Fault.SLEEP, Fault.PAUSE));
+            default -> {}
+        }
+        return new SimulationProfile(all, drift, grace, all.contains(Fault.PAIR) ? 2 : members, clients, true, true);
     }
 
     /** This profile with no fault of members but graceful shutdowns, which must cost no lease. */
@@ -233,7 +280,11 @@ record SimulationProfile(
         if (seed % 2 == 0) {
             faults.add(Fault.CRASH);
         }
-        return new SimulationProfile(faults, 0.01, Duration.ofSeconds(11), 3, 6, seed % 3 != 0, false);
+        return new SimulationProfile(faults, 0.01, LONG_GRACE, 3, 6, seed % 3 != 0, false);
+    }
+
+    boolean isStrict() {
+        return !has(Fault.PAIR);
     }
 
     boolean hasNone(Fault... any) {
@@ -273,7 +324,7 @@ record SimulationProfile(
      * that is lost.
      */
     boolean registersWork() {
-        return hasNone(Fault.REGISTER, Fault.OUTAGE)
+        return hasNone(Fault.REGISTER, Fault.OUTAGE, Fault.FAILED_APPLY)
                 && (!consensus || hasNone(Fault.BUS, Fault.ONE_WAY, Fault.CRASH, Fault.CLOSING, Fault.HALF_OPEN));
     }
 
@@ -293,7 +344,7 @@ record SimulationProfile(
      * before it has ended.
      */
     boolean promisesExclusion() {
-        return drift <= 0.01 && (!has(Fault.LOSS) || coldStartGrace.compareTo(Duration.ofSeconds(11)) >= 0);
+        return drift <= 0.01 && (!has(Fault.LOSS) || coldStartGrace.compareTo(LONG_GRACE) >= 0);
     }
 
     Faults registerFaults(Random random) {

@@ -5,6 +5,7 @@ import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.Push;
 import dev.carabiner.internal.operations.SimulationProfile.Fault;
+import dev.carabiner.sim.SimGroup;
 import dev.carabiner.sim.SimNetwork.Weather;
 import dev.carabiner.sim.SimRegister;
 import dev.carabiner.sim.SimScheduler;
@@ -103,6 +104,10 @@ final class SimulationStorm {
             case OUTAGE -> outage();
             case CRASH -> cluster.anyRunning().ifPresent(this::crash);
             case PAUSE -> cluster.anyRunning().ifPresent(this::pause);
+            case SLEEP -> group().leader().flatMap(this::running).ifPresent(this::sleep);
+            case FAILED_APPLY -> cluster.anyRunning().ifPresent(node -> group().failNextApply(node.id()));
+            case FLOOR -> cluster.anyRunning().ifPresent(node -> group().raise(node.id(), cluster.anyFloor()));
+            case LOST_MAJORITY -> group().leader().ifPresent(this::loseMajority);
             case PARTITION -> partition();
             case MISJUDGE ->
                 two((observer, subject) -> {
@@ -117,7 +122,7 @@ final class SimulationStorm {
                 cluster.anyRunning().ifPresent(node -> node.context()
                         .shiftWallClock(scheduler.between(Duration.ofHours(-1), Duration.ofHours(1))));
             case FICKLE_CLIENTS, SLOW_SOCKETS, IDS_AGAIN, SOCKETS_CHANGE, DEATH_AT_GRANT, CLOCK_BACK -> {}
-            case CROSSED_GRANTS, CROWD, RECONNECTS, SHORT_MEMORY -> {}
+            case CROSSED_GRANTS, CROWD, RECONNECTS, SHORT_MEMORY, PAIR, LOST_COMMITS -> {}
             case CLIENTS -> {
                 strike(clients.get(random.nextInt(clients.size())));
                 if (random.nextInt(4) == 0) {
@@ -174,9 +179,50 @@ final class SimulationStorm {
 
     private void crash(SimulationNode node) {
         boolean last = profile.consensus() && cluster.running().size() < 2;
-        if (last || !cluster.members().spares(node.member())) {
+        if (last || !cluster.members().sparesOne()) {
             return; // The registers would be gone, for the others are about to leave.
         }
+        killAndRestart(node);
+    }
+
+    private SimGroup group() {
+        return cluster.members().group();
+    }
+
+    private Optional<SimulationNode> running(String id) {
+        return cluster.running().stream().filter(node -> node.id().equals(id)).findFirst();
+    }
+
+    private void loseMajority(String leader) {
+        if (!cluster.members().sparesOne()) {
+            return;
+        }
+        boolean lags = profile.has(Fault.LOST_COMMITS);
+        group().losesMajority(lags);
+        List<String> followers =
+                group().voters().stream().filter(id -> !id.equals(leader)).toList();
+        String survivor = lags ? followers.get(random.nextInt(followers.size())) : leader;
+        if (lags) {
+            // Shorter than it takes to replace a voter.
+            group().voters().stream()
+                    .filter(id -> !id.equals(survivor))
+                    .forEach(id -> cluster.members().network().cutOneWay(id, survivor));
+            scheduler.runFor(scheduler.between(Duration.ZERO, Duration.ofSeconds(2)));
+        }
+        boolean moves = random.nextBoolean();
+        cluster.history().reached(moves ? "a majority back at new addresses" : "a majority back at its addresses");
+        for (String id : group().voters()) {
+            if (!id.equals(survivor)) {
+                if (moves) {
+                    group().moves(id);
+                }
+                running(id).ifPresent(this::killAndRestart);
+            }
+        }
+        cluster.members().engine().heal();
+    }
+
+    private void killAndRestart(SimulationNode node) {
         kill(node);
         Duration most = Duration.ofSeconds(random.nextInt(3) == 0 ? 10 : 1);
         scheduler.world().runAfter(scheduler.between(Duration.ZERO, most), () -> startIfMissing(name(node)));
@@ -204,7 +250,7 @@ final class SimulationStorm {
     }
 
     private void pause(SimulationNode node) {
-        if (node.context().isPaused()) {
+        if (!mayPause(node)) {
             return;
         }
         cluster.members().pause(node.member());
@@ -213,6 +259,21 @@ final class SimulationStorm {
                 ? scheduler.between(Duration.ZERO, Duration.ofMillis(400))
                 : scheduler.between(Duration.ZERO, most);
         scheduler.world().runAfter(length, () -> resume(node));
+    }
+
+    private void sleep(SimulationNode leader) {
+        if (mayPause(leader)) {
+            cluster.history().reached("a leader asleep beyond every time-out");
+            cluster.members().pause(leader.member());
+            Duration length = scheduler.between(Duration.ofSeconds(11), Duration.ofSeconds(20));
+            scheduler.world().runAfter(length, () -> resume(leader));
+        }
+    }
+
+    /** Outside strict mode a pause may count as a death, and two of them in a row make two groups. */
+    private boolean mayPause(SimulationNode node) {
+        return !node.context().isPaused()
+                && (profile.isStrict() || cluster.members().sparesOne());
     }
 
     private void resume(SimulationNode node) {

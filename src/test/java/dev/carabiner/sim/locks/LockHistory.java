@@ -11,6 +11,7 @@ import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.Push;
 import dev.carabiner.sim.SimBus;
+import dev.carabiner.sim.SimGroup;
 import dev.carabiner.sim.SimRegister;
 import dev.carabiner.sim.SimScheduler;
 import io.vertx.core.buffer.Buffer;
@@ -37,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * Records all that happened in a run, as seen from outside. Times are true times, in nanoseconds
  * since the beginning.
  */
-public final class LockHistory implements SimBus.Tap {
+public final class LockHistory implements SimBus.Tap, SimGroup.Events {
     private final SimScheduler scheduler;
     private final ToIntFunction<LeaseKey> shardOf;
     private final double drift;
@@ -58,6 +59,8 @@ public final class LockHistory implements SimBus.Tap {
     private final Set<Told> told = new HashSet<>();
     private final List<Long> losses = new ArrayList<>();
     private final NavigableMap<Long, Boolean> parkedSince = new TreeMap<>();
+    private final NavigableMap<Long, Long> floors = new TreeMap<>();
+    private final List<Long> begunAnew = new ArrayList<>();
     private final List<List<Stand>> stands = new ArrayList<>();
     private @Nullable List<Asked> breaks;
 
@@ -124,7 +127,7 @@ public final class LockHistory implements SimBus.Tap {
         return demands.stream().flatMap(demand -> demand.works.stream()).toList();
     }
 
-    /** Counts an event that shows that the run was worth something. */
+    @Override
     public void reached(String what) {
         reached.merge(what, 1, Integer::sum);
     }
@@ -181,9 +184,40 @@ public final class LockHistory implements SimBus.Tap {
         losses.add(scheduler.nowNanos());
     }
 
-    /** Notes whether the registers have too few voters to serve, from now on. */
-    public void parked(boolean parked) {
+    @Override
+    public void led(boolean parked) {
         parkedSince.put(scheduler.nowNanos(), parked);
+    }
+
+    @Override
+    public void raised(long floor) {
+        reached("a token floor");
+        floors.merge(scheduler.nowNanos(), Math.max(floor, floorBefore(Long.MAX_VALUE)), Math::max);
+    }
+
+    /** The highest token floor that was applied before then. */
+    long floorBefore(long nanos) {
+        Map.Entry<Long, Long> last = floors.lowerEntry(nanos);
+        return last == null ? 0 : last.getValue();
+    }
+
+    @Override
+    public void goneOnAlone(boolean told) {
+        reached(told ? "a group begun anew" : "a member gone on alone");
+        if (told) {
+            begunAnew.add(scheduler.nowNanos());
+        }
+    }
+
+    /** When an operator had a voter begin anew. */
+    List<Long> begunAnew() {
+        return begunAnew;
+    }
+
+    @Override
+    public void commitsLost() {
+        reached("a group begun anew without the last commits");
+        lost();
     }
 
     /** The length of this span, without the times at which the registers had too few voters. */
@@ -281,6 +315,9 @@ public final class LockHistory implements SimBus.Tap {
         for (int shard = 0; shard < registers.size(); shard++) {
             List<Stand> values = new ArrayList<>();
             values.add(nothing(shard, 0, 0));
+            for (int loss = 0; loss < losses.size(); loss++) {
+                values.add(nothing(shard, loss + 1, losses.get(loss)));
+            }
             for (SimRegister.Write write : registers.get(shard).writes()) {
                 values.add(new Stand(
                         shard,
@@ -289,9 +326,6 @@ public final class LockHistory implements SimBus.Tap {
                         write.asked().toNanos(),
                         write.writer(),
                         Optional.of(ShardStateCodec.decode(write.value()))));
-            }
-            for (int loss = 0; loss < losses.size(); loss++) {
-                values.add(nothing(shard, loss + 1, losses.get(loss)));
             }
             values.sort(Comparator.comparingLong(Stand::atNanos).thenComparingInt(Stand::life));
             stands.add(values);
@@ -354,7 +388,8 @@ public final class LockHistory implements SimBus.Tap {
     /** The values that the register of that lock held at any moment of this span. */
     List<Stand> stands(LeaseKey key, long fromNanos, long untilNanos) {
         List<Stand> all = stands.get(shardOf.applyAsInt(key));
-        int first = lastAtOrBefore(all, fromNanos);
+        // A single voter commits in no time, so a value may be replaced at the very start of the span.
+        int first = lastAtOrBefore(all, fromNanos - 1);
         int last = lastAtOrBefore(all, untilNanos);
         return all.subList(first, last + 1);
     }

@@ -4,6 +4,7 @@ import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.ShardState;
+import dev.carabiner.sim.SimRegister;
 import java.util.List;
 import java.util.Optional;
 
@@ -43,6 +44,11 @@ public record Stand(int shard, int life, long atNanos, long formedNanos, String 
 
     public long lastToken() {
         return state.map(now -> now.lastToken().value()).orElse(0L);
+    }
+
+    /** Whether a token floor made this value, and no owner. It grants nothing, but may bring back lost leases. */
+    boolean isRaised() {
+        return writer.equals(SimRegister.FLOOR);
     }
 
     /** The leases that this value has and {@code before} had not. */

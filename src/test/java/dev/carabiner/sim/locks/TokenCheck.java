@@ -12,13 +12,13 @@ import java.util.Optional;
 
 /**
  * The tokens of a lock rise with its grants, both in the registers and in the order in which
- * clients hear of them, whatever was lost in between.
+ * clients hear of them, whatever was lost in between. No grant is at or below a token floor.
  */
 public final class TokenCheck implements LockCheck {
     @Override
     public Optional<String> violation(LockHistory history) {
         for (List<Stand> stands : history.stands()) {
-            Optional<String> violation = inRegister(stands);
+            Optional<String> violation = inRegister(history, stands);
             if (violation.isPresent()) {
                 return violation;
             }
@@ -26,7 +26,7 @@ public final class TokenCheck implements LockCheck {
         return asHeard(history.calls());
     }
 
-    private static Optional<String> inRegister(List<Stand> stands) {
+    private static Optional<String> inRegister(LockHistory history, List<Stand> stands) {
         Map<LockName, Long> newest = new HashMap<>();
         long last = 0;
         for (int i = 1; i < stands.size(); i++) {
@@ -38,8 +38,15 @@ public final class TokenCheck implements LockCheck {
                 return Optional.of("the last token falls from " + last + " to " + stand.lastToken() + " in " + stand);
             }
             last = stand.lastToken();
+            if (stand.isRaised()) {
+                continue;
+            }
             for (HeldLease lease : stand.grantedSince(stands.get(i - 1))) {
                 long token = lease.token().value();
+                if (token <= history.floorBefore(stand.atNanos())) {
+                    return Optional.of(lease.key() + " is granted token " + token + " below the floor "
+                            + history.floorBefore(stand.atNanos()) + " in " + stand);
+                }
                 Long before = newest.put(lease.key().lock(), token);
                 if (before != null && before >= token) {
                     return Optional.of(

@@ -116,7 +116,7 @@ public final class TruthCheck implements LockCheck {
             long burned = after.lastToken()
                     - before.lastToken()
                     - after.grantedSince(before).size();
-            if (before.life() == after.life() && before.state().isPresent() && burned > 0) {
+            if (before.life() == after.life() && before.state().isPresent() && !after.isRaised() && burned > 0) {
                 return true;
             }
         }

@@ -1,0 +1,142 @@
+package dev.carabiner.sim;
+
+import dev.carabiner.internal.consensus.Answer;
+import dev.carabiner.internal.consensus.Generation;
+import dev.carabiner.internal.consensus.Operation;
+import dev.carabiner.internal.consensus.Tokens;
+import dev.carabiner.internal.consensus.Version;
+import dev.carabiner.internal.consensus.host.ProductionTokens;
+import io.vertx.core.buffer.Buffer;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Tells the {@link SimRegister}s what a {@link SimGroup} holds, as soon as one member applies it, and
+ * follows a member that goes on alone into its new group. A raise passes every value to the tokens,
+ * so this class stands before those of production, and sees the values there.
+ */
+final class SimGroupValues implements Tokens {
+    private final Tokens tokens = ProductionTokens.create();
+    private final SimGroup.Events events;
+    private final Map<String, SimRegister> registers = new TreeMap<>();
+    private final Map<Long, String> groupByGeneration = new HashMap<>();
+    private final Set<String> replacedGroups = new HashSet<>();
+    private final Set<Version> applied = new HashSet<>();
+
+    /** What the raise under way has done to each register. */
+    private final Map<String, Raised> raised = new HashMap<>();
+
+    private record Raised(Buffer before, Optional<Buffer> after, boolean incomplete) {}
+
+    SimGroupValues(SimGroup.Events events) {
+        this.events = events;
+    }
+
+    void add(String key, SimRegister register) {
+        registers.put(key, register);
+    }
+
+    private SimRegister register(String key) {
+        return Objects.requireNonNull(registers.get(key));
+    }
+
+    @Override
+    public boolean areIn(String register) {
+        return tokens.areIn(register);
+    }
+
+    @Override
+    public long floorAbove(Map<String, Buffer> values, long wallMillis) {
+        return tokens.floorAbove(values, wallMillis);
+    }
+
+    @Override
+    public Optional<Buffer> raise(String key, Buffer value, long floor, boolean incomplete) {
+        Optional<Buffer> after = tokens.raise(key, value, floor, incomplete);
+        after.ifPresent(next -> register(key).raising(value, next));
+        raised.put(key, new Raised(value.copy(), after, incomplete));
+        return after;
+    }
+
+    boolean hasCommitted(Generation generation) {
+        return applied.contains(new Version(generation.number(), 1));
+    }
+
+    void applied(Version at, Operation operation, Answer answer) {
+        if (applied.add(at)
+                && answer instanceof Answer.Applied done
+                && !replacedGroups.contains(groupByGeneration.get(at.generation()))) {
+            boolean written = done.version().equals(at);
+            if (written && operation instanceof Operation.Write write) {
+                register(write.register()).written(write.next());
+            } else if (written && operation instanceof Operation.Extend extend) {
+                SimRegister register = register(extend.register());
+                register.written(Objects.requireNonNull(register.value()).copy().appendBuffer(extend.more()));
+            } else if (operation instanceof Operation.Raise raise) {
+                writeRaised();
+                events.raised(raise.floor());
+            }
+        }
+        raised.clear();
+    }
+
+    private void writeRaised() {
+        // Without the floor among them, the values are those of a member that raises a single shard.
+        if (raised.containsKey(FLOOR)) {
+            registers.forEach((key, register) ->
+                    Optional.ofNullable(raised.get(key)).flatMap(Raised::after).ifPresent(register::written));
+        }
+    }
+
+    void leaves() {
+        raised.clear();
+    }
+
+    /**
+     * A member has reached a generation.
+     *
+     * @param mayLackCommits whether a group that begins now may lack what the one before committed
+     * @return whether the member has gone on alone
+     */
+    boolean begins(Generation generation, boolean mayLackCommits) {
+        Raised floor = raised.get(FLOOR);
+        boolean alone = floor != null && !groupByGeneration.containsValue(generation.group());
+        if (alone) {
+            replacedGroups.addAll(groupByGeneration.values());
+            goOn(mayLackCommits);
+            events.goneOnAlone(floor.incomplete());
+        }
+        groupByGeneration.put(generation.number(), generation.group());
+        raised.clear();
+        return alone;
+    }
+
+    private void goOn(boolean mayLackCommits) {
+        boolean lacks = false;
+        for (String key : registers.keySet()) {
+            Buffer found =
+                    Optional.ofNullable(raised.get(key)).map(Raised::before).orElse(null);
+            if (!register(key).catchesUpWith(found)) {
+                if (!mayLackCommits) {
+                    throw new AssertionError("a member goes on alone without the last commits of " + key);
+                }
+                lacks |= areIn(key);
+            }
+        }
+        if (lacks) {
+            events.commitsLost();
+            registers.values().forEach(SimRegister::lose);
+        }
+        writeRaised();
+        raised.forEach((key, value) -> {
+            if (value.after().isEmpty() && !key.equals(FLOOR)) {
+                register(key).replace(value.before());
+            }
+        });
+    }
+}
