@@ -104,12 +104,11 @@ final class SimGroupValues implements Tokens {
      * @return whether the member has gone on alone
      */
     boolean begins(Generation generation, boolean mayLackCommits) {
-        Raised floor = raised.get(FLOOR);
-        boolean alone = floor != null && !groupByGeneration.containsValue(generation.group());
+        boolean alone = raised.containsKey(FLOOR) && !groupByGeneration.containsValue(generation.group());
         if (alone) {
             replacedGroups.addAll(groupByGeneration.values());
             goOn(mayLackCommits);
-            events.goneOnAlone(floor.incomplete());
+            events.goneOnAlone(raised.values().stream().anyMatch(Raised::incomplete));
         }
         groupByGeneration.put(generation.number(), generation.group());
         raised.clear();

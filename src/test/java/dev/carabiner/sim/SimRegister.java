@@ -136,15 +136,19 @@ public final class SimRegister {
     }
 
     /**
-     * A new group begins with this value. Returns whether that has all commits. It may have one
-     * write more, which was in the log and not yet committed.
+     * A new group begins with this value. Returns whether that has all commits. It may have more:
+     * writes and raises that were in the log, and not yet committed.
      */
     boolean catchesUpWith(@Nullable Buffer found) {
-        Asked open = asked.get(found);
-        if (found != null && open != null && Objects.equals(open.expected(), value)) {
-            written(found);
+        if (Objects.equals(found, value)) {
+            return true;
         }
-        return Objects.equals(found, value);
+        Asked open = asked.get(found);
+        if (found == null || open == null || !catchesUpWith(open.expected())) {
+            return false;
+        }
+        written(found);
+        return true;
     }
 
     /** The group has written a value. */
