@@ -6,6 +6,7 @@ import dev.carabiner.internal.consensus.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.ConsensusListener;
 import dev.carabiner.internal.consensus.ForeignFloor;
 import dev.carabiner.internal.consensus.Generation;
+import dev.carabiner.internal.consensus.Location;
 import dev.carabiner.internal.consensus.LogLimits;
 import dev.carabiner.internal.consensus.OpenContacts;
 import dev.carabiner.internal.consensus.Operation;
@@ -32,7 +33,6 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -135,8 +135,14 @@ public final class SimGroup {
         }
 
         @Override
-        public Map<String, String> listings() {
-            return reachable().collect(Collectors.toMap(seat -> seat.id, seat -> host(seat.id)));
+        public boolean isListed(String other) {
+            return true;
+        }
+
+        @Override
+        public Optional<Location> locationOf(String other) {
+            boolean known = other.equals(id) || reachable().anyMatch(seat -> seat.id.equals(other));
+            return known ? Optional.of(new Location(host(other), "", "")) : Optional.empty();
         }
 
         @Override

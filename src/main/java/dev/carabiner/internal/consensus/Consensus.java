@@ -339,7 +339,9 @@ public final class Consensus {
                     .ifPresent(left -> send(from, left));
         }
         if (generation().isEmpty()) {
-            if (joining.hears(from, news) && generations.isLater(there)) {
+            // A voter keeps this member from forming a group, also one whose generation it cannot join.
+            boolean later = generations.isLater(there);
+            if ((later || there.voters().contains(from)) && joining.hears(from, news) && later) {
                 reach(from, news);
             }
         } else if (generations.isForeign(there)) {
@@ -567,7 +569,7 @@ public final class Consensus {
                     generations.isVoter() && seat.isEmpty(),
                     generations.start().isPresent(),
                     others.liveness().countHere(),
-                    others.namesakes().listingsOf(present.voters()));
+                    others.namesakes().namesOf(present.voters()));
             // Voters tell all others, and those tell the voters that they are here.
             boolean all = seat.isPresent() || !generations.hasCommitted();
             Collection<String> to =

@@ -2,7 +2,6 @@ package dev.carabiner.internal.consensus;
 
 import dev.carabiner.internal.base.binary.Format;
 import java.util.Collection;
-import java.util.Map;
 import java.util.Optional;
 
 /** What a member knows of the others from its connections. A port. */
@@ -47,11 +46,10 @@ public interface Contacts {
     boolean isFounder(String id);
 
     /**
-     * Returns the listings of this member and of connected ones, by their ids. A listing is an entry of
-     * {@code cluster.join} that stands for one address, together with the name of the member that a
-     * dial has reached there. Only one member at a time may have it.
+     * Whether a dial has reached this member at an entry of {@code cluster.join} that stands for one
+     * address. No two such members of one name may run at once.
      */
-    Map<String, String> listings();
+    boolean isListed(String id);
 
     /** Returns where this member or a connected one runs; empty for any other. */
     Optional<Location> locationOf(String id);

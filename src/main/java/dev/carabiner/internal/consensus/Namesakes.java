@@ -1,107 +1,111 @@
 package dev.carabiner.internal.consensus;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Proves that a voter has ended, although nothing answers at its address: its next life has come
- * back at another one, as a pod of Kubernetes does. The proof is a member with the voter's
- * {@linkplain Contacts#listings listing} that answers a ping sent after the voter was known. An
- * answer to an earlier ping could be from an earlier life.
+ * back at another one, as a pod of Kubernetes does. The proof is a {@linkplain Contacts#isListed
+ * listed} member with the voter's name that answers a ping sent after the voter was known. An answer
+ * to an earlier ping could be from an earlier life.
  *
- * <p>News carry the listings of the voters, because a member may never have met one of them.
+ * <p>The voter's own entry of {@code cluster.join} plays no part. While name lookups are stale, it
+ * may have been found at none, or at that of another member. News carry the names of the voters,
+ * because a member may never have met one of them.
  */
 final class Namesakes {
-    /** How long the listing of a member is kept that is neither heard of nor votes. A seal may name it. */
+    /** How long the name of a member is kept that is neither heard of nor votes. A seal may name it. */
     private static final Duration FORGET_DELAY = Duration.ofMinutes(1);
 
     private final String self;
+    private final Contacts contacts;
     private final Forming.PacketSender sender;
-    private final Map<String, Life> lives = new HashMap<>();
+    private final Map<String, Known> lives = new HashMap<>();
     /** Counts downwards, because {@link LivenessCheck} has the positive numbers. */
     private long lastPing;
 
-    private static final class Life {
-        private final String listing;
+    private static final class Known {
+        private final String name;
         /** The last ping that was sent before this life was known. */
         private final long pingBefore;
 
         private long notedNanos;
         private boolean replaced;
 
-        Life(String listing, long pingBefore) {
-            this.listing = listing;
+        Known(String name, long pingBefore) {
+            this.name = name;
             this.pingBefore = pingBefore;
         }
     }
 
-    Namesakes(String self, Forming.PacketSender sender) {
+    Namesakes(String self, Contacts contacts, Forming.PacketSender sender) {
         this.self = self;
+        this.contacts = contacts;
         this.sender = sender;
     }
 
-    /** Takes the listings of the voters that another member knows. */
+    /** Takes the names of the voters that another member knows. */
     void hears(Packet.News news, long nowNanos) {
-        news.listings().forEach((id, listing) -> note(id, listing, nowNanos));
+        news.names().forEach((id, name) -> note(id, name, nowNanos));
     }
 
-    private void note(String id, String listing, long nowNanos) {
-        lives.computeIfAbsent(id, first -> new Life(listing, lastPing)).notedNanos = nowNanos;
+    private Known note(String id, String name, long nowNanos) {
+        Known life = lives.computeIfAbsent(id, first -> new Known(name, lastPing));
+        life.notedNanos = nowNanos;
+        return life;
     }
 
-    /**
-     * Asks the namesakes of voters whether they live.
-     *
-     * @param listed the listings of this member and of connected ones
-     */
-    void look(List<String> voters, Map<String, String> listed, long nowNanos) {
-        listed.forEach((id, listing) -> note(id, listing, nowNanos));
+    /** Asks the namesakes of voters whether they live. */
+    void look(List<String> voters, long nowNanos) {
+        Collection<String> connected = contacts.connected();
+        meet(self, nowNanos);
+        connected.forEach(id -> meet(id, nowNanos));
         lives.entrySet()
                 .removeIf(life -> !voters.contains(life.getKey())
                         && nowNanos - life.getValue().notedNanos > FORGET_DELAY.toNanos());
         for (String voter : voters) {
-            Life life = lives.get(voter);
-            if (life != null && listed.containsKey(voter)) {
-                life.replaced = false; // Two members have had one listing, and this one is back.
-            } else if (life != null && !life.replaced) {
-                listed.forEach((id, listing) -> ask(id, listing.equals(life.listing)));
+            if (!voter.equals(self) && !connected.contains(voter) && !isReplaced(voter)) {
+                if (isNamesake(self, voter)) {
+                    answered(self, --lastPing);
+                }
+                connected.stream()
+                        .filter(id -> isNamesake(id, voter))
+                        .forEach(id -> sender.send(id, new Packet.Ping(--lastPing)));
             }
         }
     }
 
-    private void ask(String id, boolean namesake) {
-        if (namesake && id.equals(self)) {
-            answered(self, --lastPing);
-        } else if (namesake) {
-            sender.send(id, new Packet.Ping(--lastPing));
-        }
+    private void meet(String id, long nowNanos) {
+        // A member that is here has not ended, even if two have had its name.
+        contacts.locationOf(id).ifPresent(location -> note(id, location.name(), nowNanos).replaced = false);
     }
 
-    /** A member has answered a ping. All others that had its listing before that ping have ended. */
+    private boolean isNamesake(String id, String other) {
+        return !id.equals(other) && nameOf(id).isPresent() && nameOf(id).equals(nameOf(other)) && contacts.isListed(id);
+    }
+
+    private Optional<String> nameOf(String id) {
+        return Optional.ofNullable(lives.get(id)).map(life -> life.name);
+    }
+
+    /** A member has answered a ping. If it is listed, all others that had its name before that ping have ended. */
     void answered(String id, long ping) {
-        Life living = lives.get(id);
-        for (Life life : lives.values()) {
-            life.replaced |=
-                    living != null && life != living && life.listing.equals(living.listing) && ping < life.pingBefore;
-        }
+        lives.forEach((other, life) -> life.replaced |= ping < life.pingBefore && isNamesake(id, other));
     }
 
     boolean isReplaced(String id) {
-        Life life = lives.get(id);
+        Known life = lives.get(id);
         return life != null && life.replaced;
     }
 
-    /** Returns the listings of those voters that have one. */
-    Map<String, String> listingsOf(List<String> voters) {
-        Map<String, String> listings = new HashMap<>();
-        for (String voter : voters) {
-            Life life = lives.get(voter);
-            if (life != null) {
-                listings.put(voter, life.listing);
-            }
-        }
-        return listings;
+    /** Returns the names of those voters whose names are known. */
+    Map<String, String> namesOf(List<String> voters) {
+        Map<String, String> names = new HashMap<>();
+        voters.forEach(voter -> nameOf(voter).ifPresent(name -> names.put(voter, name)));
+        return names;
     }
 }

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -34,6 +35,7 @@ final class OtherMembers {
 
     private final Namesakes namesakes;
     private final Survivors survivors;
+    private OptionalLong voterNanos = OptionalLong.empty();
 
     /** @param partner whether it may form a group with this member */
     private record Fresh(boolean partner, long heardNanos) {}
@@ -41,7 +43,7 @@ final class OtherMembers {
     OtherMembers(String self, Contacts contacts, Forming.PacketSender sender) {
         this.self = self;
         this.contacts = contacts;
-        this.namesakes = new Namesakes(self, sender);
+        this.namesakes = new Namesakes(self, contacts, sender);
         this.survivors = new Survivors(self, contacts, sender);
     }
 
@@ -79,9 +81,17 @@ final class OtherMembers {
         Intent intent = foreign ? Intent.WATCHES : news.intent();
         liveness.heard(id, intent, !(news.unseated() && own.isPresent(news.generation())), nowNanos);
         namesakes.hears(news, nowNanos);
+        if (own.isPresent(news.generation()) && news.generation().voters().contains(id)) {
+            voterNanos = OptionalLong.of(nowNanos);
+        }
         if (!news.leader().isEmpty()) {
             survivors.forget(id);
         }
+    }
+
+    /** Whether another voter has just said that it is in the present generation. */
+    boolean hearsVoter(long nowNanos) {
+        return voterNanos.isPresent() && nowNanos - voterNanos.getAsLong() < MemberLiveness.SILENCE_TIMEOUT.toNanos();
     }
 
     /** The connection to a member has closed. */
@@ -137,7 +147,7 @@ final class OtherMembers {
     long look(List<String> voters, long nowNanos) {
         long stalledNanos = liveness.look(voters, nowNanos);
         liveness.locate(contacts);
-        namesakes.look(voters, contacts.listings(), nowNanos);
+        namesakes.look(voters, nowNanos);
         survivors.look(nowNanos);
         left.keySet().retainAll(voters);
         long silence = MemberLiveness.SILENCE_TIMEOUT.toNanos();
@@ -158,7 +168,7 @@ final class OtherMembers {
         return said != null && said.heardNanos() - begunNanos >= SEATING_TIMEOUT.toNanos();
     }
 
-    /** Whether another life has taken the place of this one, at its address or under its listing. */
+    /** Whether another life has taken the place of this one, at its address or under its name. */
     boolean isReplaced(String id) {
         return namesakes.isReplaced(id) || contacts.isReplaced(id);
     }

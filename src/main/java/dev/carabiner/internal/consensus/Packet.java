@@ -21,7 +21,7 @@ sealed interface Packet {
      * @param unseated whether the sender should have a seat in it, and has none
      * @param holds whether it has the registers with which the generation began
      * @param hears how many members it hears, itself included
-     * @param listings of the voters, as far as it knows them: see {@link Namesakes}
+     * @param names of the voters, as far as it knows them: see {@link Namesakes}
      */
     record News(
             Generation generation,
@@ -31,10 +31,10 @@ sealed interface Packet {
             boolean unseated,
             boolean holds,
             int hears,
-            Map<String, String> listings)
+            Map<String, String> names)
             implements Packet {
         public News {
-            listings = Map.copyOf(listings);
+            names = Map.copyOf(names);
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /** Writes and reads packets. */
 final class PacketCodec {
-    /** Since this format, there are the kinds from 19 on, and news carry listings. */
+    /** Since this format, there are the kinds from 19 on, and news carry names. */
     static final int FIRST_WITH_PROOFS = 4;
 
     private static final int RAFT = 1;
@@ -148,7 +148,7 @@ final class PacketCodec {
         out.flag(news.committed()).text(news.leader()).tag(news.intent().code());
         out.flag(news.unseated()).flag(news.holds()).number(news.hears());
         if (out.format() >= FIRST_WITH_PROOFS) {
-            news.generation().voters().forEach(id -> out.text(news.listings().getOrDefault(id, "")));
+            news.generation().voters().forEach(id -> out.text(news.names().getOrDefault(id, "")));
         }
     }
 
@@ -162,15 +162,15 @@ final class PacketCodec {
                 in.flag(),
                 in.flag(),
                 in.smallNumber(),
-                in.format() >= FIRST_WITH_PROOFS ? listings(in, generation.voters()) : Map.of());
+                in.format() >= FIRST_WITH_PROOFS ? names(in, generation.voters()) : Map.of());
     }
 
-    /** Reads one text for each voter, which is empty if it has no listing. */
-    private static Map<String, String> listings(BinaryReader in, List<String> voters) {
-        Map<String, String> listings = new HashMap<>();
-        voters.forEach(id -> listings.put(id, in.text()));
-        listings.values().removeIf(String::isEmpty);
-        return listings;
+    /** Reads one text for each voter, which is empty if it has no known name. */
+    private static Map<String, String> names(BinaryReader in, List<String> voters) {
+        Map<String, String> names = new HashMap<>();
+        voters.forEach(id -> names.put(id, in.text()));
+        names.values().removeIf(String::isEmpty);
+        return names;
     }
 
     private static void write(BinaryWriter out, Packet.Start start) {

@@ -85,7 +85,7 @@ final class QuorumLossPolicy {
         }
         long gone = others.count(present, isDead.or(id -> others.isGone(present, id)));
         boolean over = gone == rest || (gone >= present.majority() && view.isLeaderless(DEATH_TIMEOUT));
-        return !seated && over && others.survivors().ids().isEmpty() ? Decision.HAS_ENDED : Decision.STAYS;
+        return !seated && over && !others.hearsVoter(view.nowNanos()) ? Decision.HAS_ENDED : Decision.STAYS;
     }
 
     /**

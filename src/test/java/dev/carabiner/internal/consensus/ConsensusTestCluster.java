@@ -32,6 +32,7 @@ final class ConsensusTestCluster {
     private final Set<String> dead = new HashSet<>();
 
     private final Set<String> ended = new HashSet<>();
+    private final Set<String> closed = new HashSet<>();
     private final VoterPlan plan;
     private final LogLimits logLimits;
 
@@ -54,8 +55,10 @@ final class ConsensusTestCluster {
 
     /** The newest format that all members know. */
     int format = Format.NEWEST;
-    /** The listing of each member that has one. */
-    final Map<String, String> listings = new HashMap<>();
+    /** The name of each member that has one. */
+    final Map<String, String> names = new HashMap<>();
+    /** The members that {@code cluster.join} does not list. */
+    final Set<String> unlisted = new HashSet<>();
 
     /** Each register is one number, its newest token. Clocks play no part. */
     private final class NumberTokens implements Tokens {
@@ -104,10 +107,15 @@ final class ConsensusTestCluster {
             }
 
             @Override
-            public Map<String, String> listings() {
-                Map<String, String> known = new HashMap<>(listings);
-                known.keySet().removeIf(other -> dead.contains(other) || (!other.equals(id) && cut.test(id, other)));
-                return known;
+            public boolean isListed(String other) {
+                return !unlisted.contains(other);
+            }
+
+            @Override
+            public Optional<Location> locationOf(String other) {
+                return Optional.ofNullable(names.get(other))
+                        .filter(name -> other.equals(id) || connected().contains(other))
+                        .map(name -> new Location(name, "", ""));
             }
 
             @Override
@@ -118,7 +126,7 @@ final class ConsensusTestCluster {
             @Override
             public Collection<String> connected() {
                 return members.keySet().stream()
-                        .filter(other -> !other.equals(id) && !cut.test(id, other))
+                        .filter(other -> !other.equals(id) && !cut.test(id, other) && !closed.contains(other))
                         .toList();
             }
 
@@ -193,6 +201,12 @@ final class ConsensusTestCluster {
     /** Lets a member die without a word: its connections do not close either. */
     void kill(String id) {
         dead.add(id);
+    }
+
+    /** Lets a member die whose connections close, and whose address stays silent. */
+    void vanish(String id) {
+        dead.add(id);
+        closed.add(id);
     }
 
     Consensus leader() {

@@ -20,6 +20,7 @@ import java.util.TreeMap;
  *       has committed after the two met.
  *   <li><b>LostWrite</b>: a member that goes on alone keeps all that it has applied. In a strict
  *       cluster, and without an operator, it keeps all that its group has committed, and ever will.
+ *   <li><b>EmptyGroup</b>: in a strict cluster, no member begins an empty group while it hears a voter.
  *   <li><b>SecondQuorum</b>: no group begins to serve while another one can, where that is promised.
  * </ul>
  */
@@ -34,7 +35,6 @@ final class GroupHistory implements ConsensusListener {
     private final Set<Generation> served = new HashSet<>();
     private final List<String> violations = new ArrayList<>();
     private final Map<String, Integer> reached = new TreeMap<>();
-    private String chosenByOperator = "";
 
     private static final class Group {
         /** When a member of this group first heard one of each other group. */
@@ -52,14 +52,19 @@ final class GroupHistory implements ConsensusListener {
     private static final class Part {
         long count;
         Version applied = Version.NONE;
-        /** Whether it has failed, or has applied the seal that ends its group. */
-        boolean mustLeave;
+        /** When it has failed, or has applied the seal that ends its group. */
+        long mustLeaveNanos = -1;
 
         /** What it has just given up, unless it goes on alone with that. */
         Optional<String> givenUp = Optional.empty();
 
+        /** The group from which an operator has asked it to begin anew. */
+        String chosenIn = "";
+
         String leftGroup = "";
         long leftNanos = -1;
+        /** Until when it knows of a voter that keeps registers. */
+        long hearsVoterUntilNanos;
     }
 
     GroupHistory(Setup setup, SimScheduler scheduler, GroupHosts hosts) {
@@ -91,8 +96,9 @@ final class GroupHistory implements ConsensusListener {
         violations.add(check + ": " + what);
     }
 
+    /** An operator asks a voter to begin anew from its present group. */
     void operatorChooses(String voter) {
-        chosenByOperator = voter;
+        part(voter).chosenIn = hosts.life(voter).group();
     }
 
     /** Whether no later generation of its group has begun. */
@@ -112,6 +118,12 @@ final class GroupHistory implements ConsensusListener {
         }
     }
 
+    void hearsWhileFresh(String member, String from, Packet.News news) {
+        if (news.committed() && news.generation().voters().contains(from)) {
+            part(member).hearsVoterUntilNanos = scheduler.nowNanos() + MemberLiveness.SILENCE_TIMEOUT.toNanos();
+        }
+    }
+
     private Group group(String id) {
         return groups.computeIfAbsent(id, first -> new Group());
     }
@@ -128,6 +140,10 @@ final class GroupHistory implements ConsensusListener {
         Part part = part(member);
         if (group.lastGeneration == 0 && part.leftNanos == scheduler.nowNanos()) {
             goesOnAlone(member, part, count);
+        } else if (group.lastGeneration == 0
+                && setup.plan().strict()
+                && scheduler.nowNanos() < part.hearsVoterUntilNanos) {
+            violate("EmptyGroup", member + " begins " + generation + " beside a voter");
         }
 
         part.count = count;
@@ -137,7 +153,7 @@ final class GroupHistory implements ConsensusListener {
 
     private void goesOnAlone(String member, Part part, long count) {
         part.givenUp = Optional.empty();
-        boolean told = chosenByOperator.equals(member);
+        boolean told = part.chosenIn.equals(part.leftGroup);
         reach(told ? "begun anew" : "gone on alone");
         Group before = group(part.leftGroup);
         if (setup.plan().strict() && !told) {
@@ -146,7 +162,6 @@ final class GroupHistory implements ConsensusListener {
         if (count < part.count || before.finalCount < before.count) {
             violate("LostWrite", member + " goes on with " + count + ", and its group has " + before.count);
         }
-        chosenByOperator = told ? "" : chosenByOperator;
     }
 
     @Override
@@ -155,12 +170,11 @@ final class GroupHistory implements ConsensusListener {
         Part part = part(member);
         boolean open = part.applied.compareTo(new Version(generation.number(), Seat.OPENING)) >= 0;
         boolean keeps = hosts.life(member).consensus.hasSeat() && (open || !generation.isFirst());
-        if (keeps && !part.mustLeave) {
+        if (keeps && part.mustLeaveNanos != scheduler.nowNanos()) {
             boolean outlived = isOutlived(generation.group());
             part.givenUp = Optional.of(member + " gives up its seat in " + generation);
             scheduler.world().run(() -> part.givenUp.ifPresent(what -> givesWay(outlived, what)));
         }
-        part.mustLeave = false;
         part.applied = Version.NONE;
         part.leftGroup = generation.group();
         part.leftNanos = scheduler.nowNanos();
@@ -191,14 +205,14 @@ final class GroupHistory implements ConsensusListener {
             commits(generation, at);
         }
         if (operation instanceof Operation.Seal seal && seal.voters().isEmpty() && answer instanceof Answer.Applied) {
-            part.mustLeave = true;
+            part.mustLeaveNanos = scheduler.nowNanos();
             if (first) {
                 givesWay(isOutlived(generation.group()), generation + " dissolves");
             }
         }
         if (member.failing) {
             member.failing = false;
-            part.mustLeave = true;
+            part.mustLeaveNanos = scheduler.nowNanos();
             scheduler.note(id + " fails to apply " + at);
             reach("failed applies");
             throw new OutOfMemoryError("simulated");

@@ -28,6 +28,9 @@ final class GroupHosts {
     /** After so long, the others have closed their connections to a member that stands still. */
     private static final Duration DETECTION_TIMEOUT = Duration.ofMillis(1_500);
 
+    /** How long a name lookup may be stale. */
+    private static final Duration LOOKUP_DELAY = Duration.ofSeconds(8);
+
     /** Each member that changes its group owes a floor. No register holds a token. */
     private static final Tokens CLOCK_FLOORS = new Tokens() {
         @Override
@@ -143,6 +146,10 @@ final class GroupHosts {
         long wroteNanos = -1;
 
         private final long startedNanos = scheduler.nowNanos();
+        /** When name lookups begin to lead to this life. */
+        private final long foundNanos =
+                startedNanos + scheduler.between(Duration.ZERO, LOOKUP_DELAY).toNanos();
+
         private final Set<String> replaced = new HashSet<>();
         private boolean moved;
 
@@ -195,14 +202,17 @@ final class GroupHosts {
         }
 
         @Override
-        public Map<String, String> listings() {
-            Map<String, String> listings = new HashMap<>();
-            for (Member other : living) {
-                if (other.host < setup.listed() && (other == this || isConnectedTo(other))) {
-                    listings.put(other.id, "host " + other.host);
-                }
-            }
-            return listings;
+        public boolean isListed(String other) {
+            Member member = life(other);
+            return member.host < setup.listed() && scheduler.nowNanos() >= member.foundNanos;
+        }
+
+        @Override
+        public Optional<Location> locationOf(String other) {
+            boolean known = other.equals(id) || (!life(other).context.isKilled() && isConnectedTo(life(other)));
+            return known
+                    ? Optional.of(new Location("n" + (other.equals(id) ? host : life(other).host), "", ""))
+                    : Optional.empty();
         }
 
         @Override
@@ -246,6 +256,9 @@ final class GroupHosts {
             String group = lives.containsKey(id) ? group() : "";
             network.mesh().send(id, to, () -> {
                 history.hears(life(to).group(), group);
+                if (life(to).group().isEmpty() && PacketCodec.decode(id, sent) instanceof Packet.News news) {
+                    history.hearsWhileFresh(to, id, news);
+                }
                 life(to).consensus.receive(id, sent);
             });
         }

@@ -271,8 +271,10 @@ final class GroupSimulation {
     /** Returns why the member refuses; empty if it does not. */
     private Optional<String> beginAnew(Member through, String survivor) {
         scheduler.note("--begin-anew " + survivor + " through " + through.id);
-        history.operatorChooses(survivor);
         List<Optional<String>> refusal = new ArrayList<>();
+        if (survivorAt(through).isPresent()) {
+            history.operatorChooses(survivor);
+        }
         through.context.enter(() -> refusal.add(through.consensus.beginAnew(survivor)));
         return refusal.get(0);
     }

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.base.binary.Format;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -80,16 +83,16 @@ class LostVoterTest {
     /** Returns a cluster of which {@code a} and {@code b} have died, and whose addresses stay silent. */
     private static ConsensusTestCluster withTwoSilentVoters() {
         ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
-        cluster.listings.putAll(Map.of("a", "first", "b", "second", "c", "third"));
+        cluster.names.putAll(Map.of("a", "first", "b", "second", "c", "third"));
         cluster.write("c", number(5));
         cluster.pass(LONG);
-        cluster.kill("a");
-        cluster.kill("b");
+        cluster.vanish("a");
+        cluster.vanish("b");
         return cluster;
     }
 
-    private static void start(ConsensusTestCluster cluster, String id, String listing) {
-        cluster.listings.put(id, listing);
+    private static void start(ConsensusTestCluster cluster, String id, String name) {
+        cluster.names.put(id, name);
         cluster.start(id);
         cluster.pass(LONG);
     }
@@ -113,7 +116,24 @@ class LostVoterTest {
     }
 
     @Test
-    void beginAnew_besideNewMembersWithOtherListings_isRefused() {
+    void memberWithoutASeat_thatHearsTheLastVoter_staysInItsGroup() {
+        ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c", "d");
+        String spare = cluster.spare();
+        Optional<String> before = cluster.group(spare);
+        List<Packet> fresh = new ArrayList<>();
+        cluster.arrived = packet ->
+                Stream.of(packet).filter(Packet.Fresh.class::isInstance).forEach(fresh::add);
+        cluster.refuses = true;
+
+        followers(cluster).forEach(cluster::kill);
+        cluster.pass(LONG);
+
+        assertThat(cluster.group(spare)).isEqualTo(before);
+        assertThat(fresh).isEmpty();
+    }
+
+    @Test
+    void beginAnew_besideNewMembersWithOtherNames_isRefused() {
         ConsensusTestCluster cluster = withTwoSilentVoters();
         start(cluster, "d", "first");
         start(cluster, "e", "fourth");
@@ -122,11 +142,32 @@ class LostVoterTest {
     }
 
     @Test
+    void beginAnew_besideANamesakeThatIsNotListed_isRefused() {
+        ConsensusTestCluster cluster = withTwoSilentVoters();
+        cluster.unlisted.add("e");
+        start(cluster, "d", "first");
+        start(cluster, "e", "second");
+
+        assertThat(cluster.member("c").beginAnew("c").orElseThrow()).contains("may still be running");
+    }
+
+    @Test
     void namesake_thatAnswersAPingFromBeforeTheVoterWasKnown_provesNothing() {
-        Namesakes namesakes = new Namesakes("self", (to, packet) -> {});
-        Map<String, String> listed = Map.of("second life", "first");
+        OpenContacts contacts = new OpenContacts() {
+            @Override
+            public Collection<String> connected() {
+                return List.of("second life");
+            }
+
+            @Override
+            public boolean isListed(String id) {
+                return true;
+            }
+        };
+        Namesakes namesakes = new Namesakes("self", contacts, (to, packet) -> {});
         namesakes.hears(news("first life"), 0);
-        namesakes.look(List.of("first life"), listed, 0);
+        namesakes.hears(news("second life"), 0);
+        namesakes.look(List.of("first life"), 0);
         namesakes.hears(news("third life"), 0);
 
         namesakes.answered("second life", -1);

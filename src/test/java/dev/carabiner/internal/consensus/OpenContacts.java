@@ -1,7 +1,6 @@
 package dev.carabiner.internal.consensus;
 
 import dev.carabiner.internal.base.binary.Format;
-import java.util.Map;
 import java.util.Optional;
 
 /** Contacts that have found all others. Each may form a group, and none has ended. */
@@ -45,8 +44,8 @@ public interface OpenContacts extends Contacts {
     }
 
     @Override
-    default Map<String, String> listings() {
-        return Map.of();
+    default boolean isListed(String id) {
+        return false;
     }
 
     @Override

@@ -94,11 +94,11 @@ class PacketCodecTest {
     }
 
     @Test
-    void news_haveTheListingsOfTheVoters_exceptForOlderMembers() {
-        Packet.News news = new Packet.News(GENERATION, true, "b", Intent.STAYS, false, true, 3, Map.of("b", "h:1 b"));
+    void news_haveTheNamesOfTheVoters_exceptForOlderMembers() {
+        Packet.News news = new Packet.News(GENERATION, true, "b", Intent.STAYS, false, true, 3, Map.of("b", "n1"));
 
         assertThat(PacketCodec.decode("a", PacketCodec.encode(news, 4))).isEqualTo(news);
-        assertThat(((Packet.News) PacketCodec.decode("a", PacketCodec.encode(news, 3))).listings())
+        assertThat(((Packet.News) PacketCodec.decode("a", PacketCodec.encode(news, 3))).names())
                 .isEmpty();
     }
 

@@ -37,17 +37,22 @@ final class ProofMutants {
                     edit("internal.consensus.GenerationTracker", "served.contains(group)", "false")),
             Mutant.of(
                     "a voter ends only at its address",
-                    "A new life under its listing is a proof too.",
-                    edit(OTHERS, "namesakes.look(voters, contacts.listings(), nowNanos);", "")),
+                    "A new life under its name is a proof too.",
+                    edit(OTHERS, "namesakes.look(voters, nowNanos);", "")),
             Mutant.of(
-                    "only voters that were met have a listing",
-                    "News carry the listings.",
+                    "only voters that were met have a name",
+                    "News carry the names.",
                     edit(OTHERS, "namesakes.hears(news, nowNanos);", "")),
             Mutant.of(
                     "only the survivor knows that it is one",
                     "All members name it.",
                     failing(LOST + "beginAnew_afterVotersCameBackAtOtherAddresses_worksThroughOneOfThem"),
                     edit("internal.consensus.Survivors", "sender.send(id, lost)", "{}")),
+            Mutant.of(
+                    "a member leaves the last voter",
+                    "It could form an empty group with others.",
+                    failing(LOST + "memberWithoutASeat_thatHearsTheLastVoter_staysInItsGroup"),
+                    edit("internal.consensus.QuorumLossPolicy", "&& !others.hearsVoter(view.nowNanos())", "")),
             Mutant.of(
                     "any survivor is named",
                     "The one with the longest log has lost the fewest commits.",
@@ -57,7 +62,12 @@ final class ProofMutants {
                     "any answer of a namesake is a proof",
                     "It may be from an earlier life.",
                     failing(LOST + "namesake_thatAnswersAPingFromBeforeTheVoterWasKnown_provesNothing"),
-                    edit("internal.consensus.Namesakes", "&& ping < life.pingBefore", "")),
+                    edit("internal.consensus.Namesakes", "ping < life.pingBefore &&", "")),
+            Mutant.of(
+                    "any namesake is a proof",
+                    "Only cluster.join vouches for a name.",
+                    failing(LOST + "beginAnew_besideANamesakeThatIsNotListed_isRefused"),
+                    edit("internal.consensus.Namesakes", "&& contacts.isListed(id)", "")),
             Mutant.of(
                     "older members get new packets",
                     "They cannot read them.",

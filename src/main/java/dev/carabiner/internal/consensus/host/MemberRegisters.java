@@ -235,14 +235,8 @@ public final class MemberRegisters implements LiveMembers {
         }
 
         @Override
-        public Map<String, String> listings() {
-            Map<String, String> listings = new HashMap<>();
-            mesh.listed().forEach((id, entry) -> (id.equals(self.id())
-                            ? Optional.of(self)
-                            : mesh.addressOf(id).map(address -> new Life(id, address)))
-                    .map(Life::toString)
-                    .ifPresent(life -> locationOf(life).ifPresent(at -> listings.put(life, entry + " " + at.name()))));
-            return listings;
+        public boolean isListed(String id) {
+            return mesh.listed().containsKey(Life.of(id).id());
         }
 
         @Override

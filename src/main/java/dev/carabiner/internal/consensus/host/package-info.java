@@ -15,7 +15,7 @@
  *   <li>All work of the consensus happens on the coordination context; callers are answered
  *       on theirs.
  *   <li>A life counts as ended only if its address refuses connections, or another life answers
- *       there or under its name at its entry of {@code cluster.join}. Silence proves nothing.
+ *       there or under its name at an entry of {@code cluster.join}. Silence proves nothing.
  * </ul>
  *
  * <p>Glossary: a <b>life</b> is one start of a member. In the consensus it is known by its id and
