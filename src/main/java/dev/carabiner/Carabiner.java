@@ -143,7 +143,7 @@ public final class Carabiner {
             closed.succeed();
         });
         MemberService service = MemberService.of(vertx, observation.locks());
-        Readiness readiness = () -> service.objections().map(Readiness.Verdict::new);
+        Readiness readiness = () -> Future.succeededFuture(new Readiness.Verdict(service.objections()));
         GatewayInstrumentation watch = observation.watch(service::stats);
         return Gateways.open(vertx, service.operations(), readiness, gatewaySettings(options, tls), watch)
                 .map(gateways -> {

@@ -1,44 +1,76 @@
 package dev.carabiner.internal.member;
 
 import dev.carabiner.MemberState;
-import dev.carabiner.internal.hazelcast.ClusterMember;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
+import dev.carabiner.internal.ports.Ticker;
+import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
-/** Checks whether clients should be sent to a member that has joined. */
+/**
+ * Checks whether clients should be sent to a member that has joined. The member keeps its
+ * {@link ReadyRecord} by checks of its own. A probe only reads the result, so it does not matter
+ * when probes come, or whether any came before.
+ */
 final class MemberHealth {
-    private final ClusterMember cluster;
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
+
+    private final String ownId;
+    private final Supplier<RaftStatus> raft;
     private final SharedRing ring;
-    /** Probes may come on several contexts at once. */
-    private final AtomicReference<ReadyRecord> ready = new AtomicReference<>(ReadyRecord.NEW);
+    private final Ticker ticker;
 
-    MemberHealth(ClusterMember cluster, SharedRing ring) {
-        this.cluster = cluster;
+    /** Owned by the check under way. */
+    private ReadyRecord ready = ReadyRecord.NEW;
+
+    private volatile List<String> objections = List.of();
+
+    /** @param obstacles why this member cannot do its work; empty if it can */
+    private record Finding(List<String> obstacles, boolean othersWork) {}
+
+    MemberHealth(String ownId, Supplier<RaftStatus> raft, SharedRing ring, Ticker ticker) {
+        this.ownId = ownId;
+        this.raft = raft;
         this.ring = ring;
+        this.ticker = ticker;
     }
 
-    /**
-     * Tells people why no clients should be sent to this member; empty if they should. Answers
-     * within 2 s.
-     */
-    Future<List<String>> objections() {
-        RaftStatus status = cluster.raftStatus();
+    /** Begins the checks, which go on until the member leaves. Call this once, when it has just joined. */
+    void follow(Timers timers, BooleanSupplier leaving) {
+        note(findIn(ring.view()), timers, leaving);
+    }
+
+    private void note(Finding finding, Timers timers, BooleanSupplier leaving) {
+        long now = ticker.nanoTime();
+        ready = ready.after(finding.obstacles().isEmpty(), finding.othersWork(), now);
+        objections = ready.objections(finding.obstacles(), now);
+        Timers.Timer unused = timers.within(CHECK_INTERVAL, () -> {
+            if (!leaving.getAsBoolean()) {
+                find().onSuccess(next -> note(next, timers, leaving));
+            }
+        });
+    }
+
+    /** Tells people why no clients should be sent to this member, as of the last check; empty if they should. */
+    List<String> objections() {
+        return objections;
+    }
+
+    private Future<Finding> find() {
+        RaftStatus status = raft.get();
         if (status.isLost()) {
-            return Future.succeededFuture(objections(List.of(status.explanation()), false));
+            return Future.succeededFuture(new Finding(List.of(status.explanation()), false));
         }
-        return ring.refresh()
-                .map(view -> objections(obstacles(view, cluster.memberId()), true))
-                .otherwise(this::noAnswer);
+        return ring.refresh().map(this::findIn).otherwise(this::noAnswer);
     }
 
-    private List<String> objections(List<String> obstacles, boolean othersWork) {
-        long now = System.nanoTime();
-        return ready.updateAndGet(before -> before.after(obstacles.isEmpty(), othersWork, now))
-                .objections(obstacles, now);
+    private Finding findIn(RingView view) {
+        return new Finding(obstacles(view, ownId), true);
     }
 
     static List<String> obstacles(RingView view, String ownId) {
@@ -52,10 +84,10 @@ final class MemberHealth {
         return stands ? List.of() : List.of("this member is not in the ring");
     }
 
-    private List<String> noAnswer(Throwable failure) {
-        RaftStatus status = cluster.raftStatus();
+    private Finding noAnswer(Throwable failure) {
+        RaftStatus status = raft.get();
         boolean led = status.group().flatMap(RaftStatus.Group::leader).isPresent();
-        return objections(
+        return new Finding(
                 List.of("the ring register is not responding: " + failure.getMessage(), status.explanation()), led);
     }
 }

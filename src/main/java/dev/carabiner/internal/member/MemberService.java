@@ -26,6 +26,7 @@ import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.ports.StopReason;
 import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockFailures;
+import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.SystemTicker;
 import dev.carabiner.internal.vertx.VertxTimers;
@@ -244,7 +245,12 @@ public final class MemberService {
                 direct.joined(locks.member(), ring);
                 SharedDataLocks shared = new SharedDataLocks(holderContext(), direct, name());
                 Joined here = new Joined(
-                        membership, locks, shared, drain, leave, new MemberHealth(cluster, membership.ring()));
+                        membership,
+                        locks,
+                        shared,
+                        drain,
+                        leave,
+                        new MemberHealth(memberId, cluster::raftStatus, ring, new SystemTicker()));
                 // Before this member stands in the ring, since others send to it from then on.
                 KeyedMessaging messaging = new KeyedMessaging(vertx, memberId, ring, new MeshBulkBus(cluster.mesh()));
                 Context listenerContext = Contexts.create(vertx);
@@ -266,6 +272,8 @@ public final class MemberService {
         keyed = Optional.of(messaging);
         LockEventsOnBus events = new LockEventsOnBus(vertx, locks.member().watches(), ClusterMember.LOCK_EVENTS);
         cluster.onLockEventConsumers(locks.coordination(), events::listenedTo);
+        // Not on the coordination context: if that hangs, the checks have to find out.
+        here.health().follow(new ContextTimers(Contexts.create(vertx)), leaving::get);
         joined = Optional.of(here);
         link.ifPresent(application -> application.joined(locks.member(), ring));
         operations.joined(new MemberOperations(
@@ -312,16 +320,11 @@ public final class MemberService {
                 .orElse("development");
     }
 
-    /**
-     * Tells people why no clients should be sent to this member; empty if they should. Answers
-     * within 2 s.
-     */
-    public Future<List<String>> objections() {
-        Optional<Joined> here = joined;
-        if (here.isEmpty() || leaving.get()) {
-            return Future.succeededFuture(List.of(progress()));
-        }
-        return here.get().health().objections();
+    /** Tells people why no clients should be sent to this member; empty if they should. */
+    public List<String> objections() {
+        return joined.filter(here -> !leaving.get())
+                .map(here -> here.health().objections())
+                .orElseGet(() -> List.of(progress()));
     }
 
     /**

@@ -3,10 +3,82 @@ package dev.carabiner.internal.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.ports.ManualRing;
+import dev.carabiner.internal.ports.ManualTime;
+import dev.carabiner.internal.ports.RaftStatus;
+import dev.carabiner.internal.ports.RaftStatus.State;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class MemberHealthTest {
+    private final ManualTime time = new ManualTime();
+    private final ManualRing ring = new ManualRing();
+    private State state = State.WHOLE;
+    private boolean leaving;
+    private final MemberHealth health =
+            new MemberHealth("m1", () -> new RaftStatus(state, 1, 3, 0, "", Optional.empty(), List.of()), ring, time);
+
+    private void joinRingOf(String... owners) {
+        ring.show(ManualRing.viewOf(1, List.of(owners), List.of()));
+        health.follow(time, () -> leaving);
+    }
+
+    private void changeRingTo(String owner) {
+        ring.changeUnheard(ManualRing.viewOf(ring.view().version() + 1, List.of(owner), List.of()));
+    }
+
+    @Test
+    void objections_firstAskedAfterTheQuorumWasLost_areNone() {
+        joinRingOf("m1");
+        state = State.LOST;
+        time.pass(Duration.ofMinutes(5));
+
+        assertThat(health.objections()).isEmpty();
+    }
+
+    @Test
+    void objections_ofAMemberThatWorkedOnlyBetweenTwoProbes_areNone() {
+        joinRingOf();
+        assertThat(health.objections()).containsExactly("the ring has too few active members");
+        changeRingTo("m1");
+        time.pass(Duration.ofSeconds(2));
+        state = State.LOST;
+        time.pass(Duration.ofSeconds(2));
+
+        assertThat(health.objections()).isEmpty();
+    }
+
+    @Test
+    void objections_firstAskedAfterFailingAloneForLong_comeAtOnce() {
+        joinRingOf("m1");
+        changeRingTo("m2");
+        time.pass(ReadyRecord.TOLERANCE.plusSeconds(2));
+
+        assertThat(health.objections()).containsExactly("this member is not in the ring");
+    }
+
+    @Test
+    void objections_askedDuringTwoShortFailures_areNone() {
+        joinRingOf("m1");
+        for (int failure = 0; failure < 2; failure++) {
+            changeRingTo("m2");
+            time.pass(Duration.ofSeconds(20));
+            assertThat(health.objections()).isEmpty();
+            changeRingTo("m1");
+            time.pass(Duration.ofSeconds(4));
+        }
+    }
+
+    @Test
+    void follow_onceTheMemberLeaves_ends() {
+        joinRingOf("m1");
+        leaving = true;
+        time.pass(Duration.ofSeconds(2));
+
+        assertThat(time.pendingMillis()).isEmpty();
+    }
+
     @Test
     void obstacles_activeInTheRing_areNone() {
         assertThat(MemberHealth.obstacles(ManualRing.viewOf(3, List.of("m1", "m2"), List.of()), "m1"))

@@ -41,8 +41,8 @@ public final class Health {
     }
 
     /**
-     * Returns the result of the check under way, or starts one. Each check reads a register, and
-     * anybody may send any number of probes.
+     * Returns the result of the check under way, or starts one. Anybody may send any number of
+     * probes.
      */
     Future<Verdict> check() {
         Future<Verdict> current = last;
