@@ -42,7 +42,8 @@ final class JoinProgress {
     private void follow(RaftStatus status) {
         boolean news = !text.equals(status.explanation());
         text = status.explanation();
-        if (news && (status.state() == RaftStatus.State.FORMING || status.isLost())) {
+        // The registers themselves log the step that an operator has to take.
+        if (news && status.survivors().isEmpty() && (status.state() == RaftStatus.State.FORMING || status.isLost())) {
             LOG.log(Level.INFO, text);
         }
     }

@@ -6,8 +6,10 @@ import dev.carabiner.internal.mesh.MeshSettings.Seed;
 import io.vertx.core.Future;
 import java.net.ConnectException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -114,5 +116,35 @@ final class SeedsTest {
         Seeds seeds = seeds(Future.failedFuture("nothing listens"));
         seeds.look(0);
         assertThat(seeds.areDialled()).isTrue();
+    }
+
+    @Test
+    void listed_ofAHostName_isTheLifeAtItsOnlyAddress() {
+        Endpoint entry = new Endpoint("pod-0", 5901);
+        List<String> hosts = new ArrayList<>(List.of("127.0.0.2"));
+        Seeds seeds = new Seeds(
+                List.of(new Seed(entry, false)),
+                host -> Future.succeededFuture(List.copyOf(hosts)),
+                address -> Future.succeededFuture("life at " + address.host()),
+                life -> true,
+                new Random(1),
+                0);
+        seeds.look(0);
+        assertThat(seeds.listed()).isEqualTo(Map.of("life at 127.0.0.2", entry));
+
+        hosts.add("127.0.0.3");
+        seeds.look(Duration.ofSeconds(20).toNanos());
+        assertThat(seeds.listed()).isEmpty();
+
+        hosts.remove("127.0.0.2");
+        seeds.look(Duration.ofSeconds(40).toNanos());
+        assertThat(seeds.listed()).isEqualTo(Map.of("life at 127.0.0.3", entry));
+    }
+
+    @Test
+    void listed_ofAGuessedAddress_isEmpty() {
+        Seeds seeds = seeds(true, () -> Future.succeededFuture("b"));
+        seeds.look(0);
+        assertThat(seeds.listed()).isEmpty();
     }
 }

@@ -38,12 +38,16 @@ final class RaftReport {
         if (status.generation().isPresent()) {
             return new RaftReport(plan, status.generation().get(), status, survivors).status();
         }
+        Optional<String> loss = survivors.stream()
+                .findFirst()
+                .map(RaftReport::waiting)
+                .or(() -> status.lastVoter().map(names).map(RaftReport::hearsay));
         return new RaftStatus(
-                survivors.isEmpty() ? State.FORMING : State.LOST,
+                loss.isPresent() ? State.LOST : State.FORMING,
                 survivors.size(),
                 plan.seats(),
                 0,
-                survivors.isEmpty() ? forming(status, plan, joinList, names) : waiting(survivors.get(0)),
+                loss.orElseGet(() -> forming(status, plan, joinList)),
                 Optional.empty(),
                 survivors);
     }
@@ -59,15 +63,15 @@ final class RaftReport {
                 + ShellWords.quote(survivor.name());
     }
 
-    private static String forming(
-            ConsensusStatus status, VoterPlan plan, JoinList joinList, UnaryOperator<String> names) {
+    private static String hearsay(String voter) {
+        return "no quorum: nothing is granted, renewed or released. The voter " + voter + " still has the leases."
+                + " Start the other voters again, if they are down; this message then names the next step. If it"
+                + " does not, run carabiner cluster with the --url of " + voter;
+    }
+
+    private static String forming(ConsensusStatus status, VoterPlan plan, JoinList joinList) {
         if (!plan.strict()) {
             return "looking for other members";
-        }
-        if (status.lastVoter().isPresent()) {
-            return "the cluster has lost its quorum, and the voter "
-                    + names.apply(status.lastVoter().get())
-                    + " survives; carabiner cluster at that member says what it waits for";
         }
         if (joinList == JoinList.TOO_SHORT) {
             return "waiting for a cluster to join; to form one, list " + plan.seats() + " members in cluster.join,"
@@ -140,12 +144,16 @@ final class RaftReport {
                 .members()
                 .filter(voter ->
                         !status.present().contains(voter) && !status.out().contains(voter)));
+        String out = status.out().isEmpty()
+                ? ""
+                : "The state of " + String.join(", ", addresses(status.out().stream())) + " is lost. ";
         String step = awaited.isEmpty()
-                ? "The missing voters have lost their state; the next step follows in a moment"
+                ? "The next step follows in a moment"
                 : "Waiting for " + String.join(", ", awaited) + ". If a member still runs there, reconnect it, and"
                         + " service resumes by itself. If not, start it again, at that address or under its name in"
-                        + " cluster.join; this message then names the next step";
-        return "nothing is granted, renewed or released. " + step;
+                        + " cluster.join; this message then names the next step. As a last resort, stop all"
+                        + " members, then start them: that loses all leases";
+        return "nothing is granted, renewed or released. " + out + step;
     }
 
     private String whole(int present) {

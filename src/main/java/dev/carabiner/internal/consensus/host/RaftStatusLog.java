@@ -21,8 +21,9 @@ final class RaftStatusLog {
         if ((now == last && !nextStep) || now == State.SILENT) {
             return;
         }
-        // Whether a member waits for its group is told by the member.
-        if (last != State.FORMING && now != State.FORMING) {
+        // Whether a member waits for its group is told by the member. But an application that has
+        // not asked for a lock yet tells nothing, and its operator needs the next step too.
+        if (nextStep || (last != State.FORMING && now != State.FORMING)) {
             LOG.log(status.isLost() ? Level.WARNING : Level.INFO, "registers: " + status.explanation());
         }
         last = now;

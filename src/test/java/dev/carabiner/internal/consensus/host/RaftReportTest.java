@@ -11,7 +11,6 @@ import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.RaftStatus.State;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,8 +22,9 @@ class RaftReportTest {
     private static final String B = "b@10.0.0.2:5901";
     private static final String C = "c@10.0.0.3:5901";
 
-    private static final UnaryOperator<String> NAMES =
-            life -> "member-" + Life.of(life).id();
+    private static String name(String life) {
+        return "member-" + Life.of(life).id();
+    }
 
     private static RaftStatus status(VoterPlan plan, List<String> voters, String leader, String... present) {
         Generation generation = new Generation("1000/" + A, 1, voters);
@@ -42,7 +42,7 @@ class RaftReportTest {
                         List.of()),
                 plan,
                 JoinList.SUFFICIENT,
-                NAMES);
+                RaftReportTest::name);
     }
 
     @Test
@@ -94,10 +94,10 @@ class RaftReportTest {
                                         List.of()),
                                 STRICT,
                                 JoinList.SUFFICIENT,
-                                NAMES)
+                                RaftReportTest::name)
                         .explanation())
                 .isEqualTo("waiting for 3 members, 2 here");
-        assertThat(RaftReport.of(ConsensusStatus.UNKNOWN, STRICT, JoinList.WITHOUT_THIS_MEMBER, NAMES)
+        assertThat(RaftReport.of(ConsensusStatus.UNKNOWN, STRICT, JoinList.WITHOUT_THIS_MEMBER, RaftReportTest::name)
                         .explanation())
                 .contains("cluster.join");
     }
@@ -115,8 +115,8 @@ class RaftReportTest {
         CarabinerOptions options =
                 CarabinerOptions.defaults().with("cluster.raft", raft).with("cluster.join", join);
 
-        RaftStatus status =
-                RaftReport.of(ConsensusStatus.UNKNOWN, STRICT, JoinList.of(options.cluster(), loopback), NAMES);
+        RaftStatus status = RaftReport.of(
+                ConsensusStatus.UNKNOWN, STRICT, JoinList.of(options.cluster(), loopback), RaftReportTest::name);
 
         assertThat(status.explanation().contains("--form"))
                 .as(status.explanation())
@@ -136,6 +136,66 @@ class RaftReportTest {
             statusLog.look(status(STRICT, List.of(A, B, C), "", A));
             statusLog.look(status(STRICT, List.of(A, B, C), "", A));
             assertThat(warnings.with("registers: no quorum")).hasSize(1);
+        }
+    }
+
+    /** What a member without a leader says; an empty list of voters stands for a member without a group. */
+    private static RaftStatus lost(List<String> voters, List<String> out, List<String> survivors) {
+        return RaftReport.of(
+                new ConsensusStatus(
+                        voters.isEmpty() ? Optional.empty() : Optional.of(new Generation("1000/" + A, 1, voters)),
+                        Optional.empty(),
+                        voters.isEmpty() ? List.of() : List.of(A),
+                        out,
+                        1,
+                        3,
+                        0,
+                        voters.isEmpty() ? Optional.of(A) : Optional.empty(),
+                        survivors),
+                STRICT,
+                JoinList.SUFFICIENT,
+                RaftReportTest::name);
+    }
+
+    @Test
+    void loss_withOneVoterStartedAgain_waitsForTheOtherOnly() {
+        assertThat(lost(List.of(A, B, C), List.of(B), List.of()).explanation())
+                .contains("The state of 10.0.0.2:5901 is lost. Waiting for 10.0.0.3:5901.")
+                .doesNotContain("--begin-anew");
+    }
+
+    @Test
+    void loss_heardOfByAMemberWithoutAGroup_isNoForming() {
+        RaftStatus status = lost(List.of(), List.of(), List.of());
+
+        assertThat(status.state()).isEqualTo(State.LOST);
+        assertThat(status.explanation()).contains("member-a").doesNotContain("--begin-anew");
+    }
+
+    @Test
+    void loss_withSurvivors_endsWithTheCommandForTheFirst_withOrWithoutAGroup() {
+        for (List<String> voters : List.of(List.of(A, B, C), List.<String>of())) {
+            RaftStatus status = lost(voters, List.of(), List.of(C, A));
+
+            assertThat(status.state()).isEqualTo(State.LOST);
+            assertThat(status.survivors()).first().isEqualTo(new RaftStatus.Survivor("c", "member-c"));
+            assertThat(status.explanation())
+                    .startsWith("waiting for an operator")
+                    .endsWith(" carabiner cluster --begin-anew member-c");
+        }
+    }
+
+    @Test
+    void news_ofTheNextStep_isLoggedOnce_byASurvivorAndByAMemberThatHasJustStarted() throws Exception {
+        RaftStatusLog survivor = new RaftStatusLog();
+        survivor.look(status(STRICT, List.of(A, B, C), A, A, B, C));
+        survivor.look(lost(List.of(A, B, C), List.of(), List.of()));
+        for (RaftStatusLog statusLog : List.of(survivor, new RaftStatusLog())) {
+            try (Warnings warnings = Warnings.open()) {
+                statusLog.look(lost(List.of(), List.of(), List.of(A)));
+                statusLog.look(lost(List.of(), List.of(), List.of(A)));
+                assertThat(warnings.with("--begin-anew member-a")).hasSize(1);
+            }
         }
     }
 }
