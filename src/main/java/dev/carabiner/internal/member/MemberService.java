@@ -22,6 +22,7 @@ import dev.carabiner.internal.operations.JoiningOperations;
 import dev.carabiner.internal.operations.MemberDrain;
 import dev.carabiner.internal.operations.MemberOperations;
 import dev.carabiner.internal.operations.Operations;
+import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.ports.StopReason;
 import dev.carabiner.internal.protocol.LockBounds;
@@ -57,7 +58,8 @@ public final class MemberService {
     private final ShutdownSequence shutdown;
     private final long startedMillis = System.currentTimeMillis();
     private final JoinProgress progress;
-    private final JoiningOperations operations = new JoiningOperations(this::progress);
+    private final VoterOperations voters;
+    private final JoiningOperations operations;
 
     private final AtomicBoolean leaving = new AtomicBoolean();
     private final Promise<Void> served = Promise.promise();
@@ -76,6 +78,8 @@ public final class MemberService {
         this.options = cluster.options();
         this.settings = new MemberSettings(options);
         this.progress = new JoinProgress(vertx, cluster);
+        this.voters = new VoterOperations(cluster, this::view, startedMillis / 1000);
+        this.operations = new JoiningOperations(this::progress, voters);
         Contexts.onClose(vertx, closing -> {
             beginToStop();
             closing.succeed();
@@ -118,8 +122,8 @@ public final class MemberService {
     }
 
     /**
-     * Returns the operations that this member offers. Before it has joined, it answers each call
-     * {@code unavailable}.
+     * Returns the operations that this member offers. Before it has joined, it answers as
+     * {@link JoiningOperations} says.
      */
     public Operations operations() {
         return operations;
@@ -175,7 +179,11 @@ public final class MemberService {
      * before this member has joined.
      */
     public List<Member> members() {
-        return joined.map(here -> here.membership().ring().view().members()).orElse(List.of());
+        return view().map(RingView::members).orElse(List.of());
+    }
+
+    private Optional<RingView> view() {
+        return joined.map(here -> here.membership().ring().view());
     }
 
     /**
@@ -282,7 +290,7 @@ public final class MemberService {
                 locks.member(),
                 ring,
                 settings.bounds(),
-                new VoterOperations(cluster, ring, startedMillis / 1000),
+                voters,
                 here.drain(),
                 messaging.hotKeys()));
         sharedDataLocks.complete(here.sharedDataLocks());

@@ -6,6 +6,9 @@ import io.vertx.core.Future;
 
 /** The operations on the group of voters. They work without a majority. */
 public interface ClusterOperations {
+    /** Whether so many voters are missing that nothing can be read or written. */
+    boolean isLost();
+
     /** Carries out {@code cluster.get}. */
     Future<ClusterDocument> get();
 

@@ -1,9 +1,14 @@
 package dev.carabiner.internal.operations;
 
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.access.Access;
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.base.trace.RequestId;
+import dev.carabiner.internal.protocol.BeginAnewArgs;
+import dev.carabiner.internal.protocol.ClusterDocument;
 import dev.carabiner.internal.protocol.LockFailures;
+import dev.carabiner.internal.protocol.NoArgs;
+import dev.carabiner.internal.protocol.Op;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
@@ -12,15 +17,18 @@ import java.util.function.Supplier;
 
 /**
  * The operations of a member from its start: until the member has joined, it answers each call
- * {@code unavailable}.
+ * {@code unavailable}. A member cannot join while the quorum is lost, so it then carries out the
+ * operations that an operator needs to recover: {@code cluster.get} and {@code cluster.beginAnew}.
  */
 public final class JoiningOperations implements Operations {
     private final Supplier<String> progress;
+    private final ClusterOperations cluster;
     private volatile Optional<Operations> joined = Optional.empty();
 
     /** @param progress tells people what the member is waiting for */
-    public JoiningOperations(Supplier<String> progress) {
+    public JoiningOperations(Supplier<String> progress, ClusterOperations cluster) {
         this.progress = progress;
+        this.cluster = cluster;
     }
 
     public void joined(Operations operations) {
@@ -46,12 +54,32 @@ public final class JoiningOperations implements Operations {
 
         @Override
         public Future<JsonObject> call(String op, JsonObject args) {
-            return session().map(open -> open.call(op, args)).orElseGet(() -> Future.failedFuture(notYet()));
+            return session().map(open -> open.call(op, args)).orElseGet(() -> callEarly(op, args));
         }
 
         @Override
         public Future<JsonObject> call(RequestId request, String op, JsonObject args) {
-            return session().map(open -> open.call(request, op, args)).orElseGet(() -> Future.failedFuture(notYet()));
+            return session().map(open -> open.call(request, op, args)).orElseGet(() -> callEarly(op, args));
+        }
+
+        private Future<JsonObject> callEarly(String label, JsonObject args) {
+            boolean recovers = label.equals(Op.CLUSTER_GET.label()) || label.equals(Op.CLUSTER_BEGIN_ANEW.label());
+            if (!recovers || !cluster.isLost()) {
+                return Future.failedFuture(notYet());
+            }
+            Op op = Op.parse(label);
+            // Inside compose, a refusal that is thrown fails the future.
+            return AuditLog.noted(
+                    caller, op, args, () -> Future.succeededFuture().compose(now -> recover(op, args)));
+        }
+
+        private Future<JsonObject> recover(Op op, JsonObject args) {
+            Access.check(caller, op, args);
+            if (op == Op.CLUSTER_BEGIN_ANEW) {
+                return cluster.beginAnew(BeginAnewArgs.parse(args)).map(group -> JsonObject.of("group", group));
+            }
+            NoArgs unused = NoArgs.parse(args);
+            return cluster.get().map(ClusterDocument::toJson);
         }
 
         private Optional<Session> session() {

@@ -16,8 +16,8 @@
  *       forget to.
  *   <li>Each call ends with a result or an {@code OperationFailure}. Anything else is a bug: the
  *       member logs it, and answers the caller {@code internal}.
- *   <li>Until the member has joined, it answers each call {@code unavailable}
- *       ({@link JoiningOperations}).
+ *   <li>Until the member has joined, it answers each call {@code unavailable}, except
+ *       those that recover from a lost quorum ({@link JoiningOperations}).
  * </ul>
  */
 @NullMarked

@@ -34,6 +34,7 @@ public record ClusterDocument(
      *     member goes on with them alone
      * @param generation how often the group has begun anew with other voters or a shorter log
      * @param begun when the group began
+     * @param survivor the name of the voter to begin anew with, while the cluster waits for that
      */
     public record Raft(
             String mode,
@@ -47,7 +48,8 @@ public record ClusterDocument(
             Optional<String> leader,
             Optional<String> group,
             long generation,
-            Optional<Instant> begun) {
+            Optional<Instant> begun,
+            Optional<String> survivor) {
         public Raft {
             voters = List.copyOf(voters);
             missing = List.copyOf(missing);
@@ -65,6 +67,7 @@ public record ClusterDocument(
             leader.ifPresent(known -> json.put("leader", known));
             group.ifPresent(known -> json.put("group", known).put("generation", generation));
             begun.ifPresent(known -> json.put("begun", known.toString()));
+            survivor.ifPresent(name -> json.put("survivor", name));
             return json;
         }
     }

@@ -189,7 +189,8 @@ class DocumentsTest {
                                         Optional.of("node-1"),
                                         Optional.of("117/node-1"),
                                         4,
-                                        Optional.of(Instant.EPOCH)),
+                                        Optional.of(Instant.EPOCH),
+                                        Optional.empty()),
                                 "0.1.0",
                                 0,
                                 3)

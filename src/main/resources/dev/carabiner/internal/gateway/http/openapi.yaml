@@ -627,6 +627,9 @@ paths:
       operationId: cluster.get
       tags: [members]
       summary: Shows the Raft voters, and how many failures the cluster tolerates
+      description: |
+        A member that has not joined yet responds with `unavailable`, unless the quorum is lost. It then reports
+        `members: 0`, and may know only the surviving voters.
       security: [{}, {token: ['ring:read']}]
       responses:
         '200':
@@ -672,6 +675,7 @@ paths:
       description: |
         The leases known to this voter are kept, and tokens keep increasing. The newest leases may be missing, so nothing is
         granted for `locks.coldStartGrace`. Fails with `conflict` unless a majority of the voters is known to be gone.
+        Name the voter in `raft.survivor` of `cluster.get`. Any member accepts the request, even one that is not ready.
       security: [{}, {token: [admin]}]
       requestBody:
         required: true
@@ -1234,6 +1238,9 @@ components:
               minimum: 0
               description: How many times the group has changed its voters or truncated its log.
             begun: {$ref: '#/components/schemas/Instant'}
+            survivor:
+              $ref: '#/components/schemas/MemberName'
+              description: The voter to name in `cluster.beginAnew`. Present only while the cluster waits for that.
         version: {type: string, description: The version of the program.}
         started: {$ref: '#/components/schemas/Instant'}
         format: {type: integer, minimum: 1, description: The current format of messages and registers.}

@@ -160,7 +160,8 @@ public final class WireOperations implements Operations {
                                         Optional.of("node-1"),
                                         Optional.of("117/node-1"),
                                         4,
-                                        Optional.of(Instant.ofEpochSecond(1_795_000_000))),
+                                        Optional.of(Instant.ofEpochSecond(1_795_000_000)),
+                                        Optional.of("node-1")),
                                 "0.1.0",
                                 1_795_000_000,
                                 3)
