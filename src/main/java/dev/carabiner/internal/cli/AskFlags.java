@@ -1,5 +1,6 @@
 package dev.carabiner.internal.cli;
 
+import dev.carabiner.client.ClientOptions;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
 import io.vertx.core.json.JsonObject;
@@ -16,6 +17,10 @@ final class AskFlags {
 
     boolean json() {
         return json;
+    }
+
+    ClientOptions options(Terminal terminal) {
+        return client.options(terminal);
     }
 
     int run(Terminal terminal, ConnectedCommand.Work work) throws InterruptedException {

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 /** The flags for connecting to the cluster, with environment variables as defaults. */
 final class ClientFlags {
     private static final String URL_VARIABLE = "CARABINER_URL";
-    private static final String CREDENTIAL_VARIABLE = "CARABINER_CREDENTIAL";
+    static final String CREDENTIAL_VARIABLE = "CARABINER_CREDENTIAL";
     /**
      * How long to try to connect: longer than a member needs to restart, shorter than a person
      * would wait.

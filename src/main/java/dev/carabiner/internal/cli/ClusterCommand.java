@@ -1,11 +1,16 @@
 package dev.carabiner.internal.cli;
 
+import dev.carabiner.client.ClientOptions;
+import dev.carabiner.internal.base.text.ShellWords;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
 import dev.carabiner.internal.cli.terminal.TextTable;
 import io.vertx.core.json.JsonObject;
+import java.io.File;
+import java.net.URI;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -62,6 +67,29 @@ final class ClusterCommand implements Callable<Integer> {
                 cluster.getValue("format", "-").toString(),
                 cluster.getString("started"));
         table.print(terminal.out());
-        terminal.out().println("raft: " + TextTable.printable(raft.getString("state", "unknown")));
+        String state = raft.getString("state", "unknown");
+        String voter = raft.getString("survivor");
+        if (voter == null) {
+            terminal.out().println("raft: " + TextTable.printable(state));
+            return;
+        }
+        // The member ends its text with the command, but cannot know how this user reaches it.
+        String step = "--begin-anew " + ShellWords.quote(voter);
+        terminal.out().println("raft: " + TextTable.printable(state.replace(" carabiner cluster " + step, "")));
+        ClientOptions client = flags.options(terminal);
+        String urls = client.addresses().stream().map(URI::toString).collect(Collectors.joining(","));
+        terminal.out()
+                .println("  "
+                        + TextTable.printable(program() + " cluster --url " + ShellWords.quote(urls) + " " + step));
+        if (client.credential().isPresent()) {
+            terminal.out().println("It needs a token with the admin scope in " + ClientFlags.CREDENTIAL_VARIABLE + ".");
+        }
+    }
+
+    /** Returns the words that start this program. */
+    private static String program() {
+        String path = System.getProperty("java.class.path", "");
+        boolean oneJar = path.endsWith(".jar") && !path.contains(File.pathSeparator);
+        return oneJar ? "java -jar " + ShellWords.quote(path) : "carabiner";
     }
 }
