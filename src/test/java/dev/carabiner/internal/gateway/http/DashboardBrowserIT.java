@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.internal.access.NewToken;
+import dev.carabiner.internal.base.text.ShellWords;
 import dev.carabiner.internal.gateway.server.ScriptedGateways;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -13,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -150,6 +153,76 @@ class DashboardBrowserIT {
 
         browser.awaitText("locks-count", "47 locks in lock/");
         assertThat(browser.text("login")).isEmpty();
+    }
+
+    /** Returns the state of a cluster that waits for an operator. */
+    private static JsonObject waitingFor(String survivor) {
+        JsonObject cluster = ShopDocuments.cluster(
+                "lost: waiting for an operator. Run: carabiner cluster --begin-anew " + ShellWords.quote(survivor), 0);
+        cluster.getJsonObject("raft").put("survivor", survivor);
+        return cluster;
+    }
+
+    @Test
+    void beginningAnew_isAskedFirst_andMeansTheVoterThatWasShown() throws Exception {
+        String name = "<b>it's $a";
+        Queue<JsonObject> asked = new ConcurrentLinkedQueue<>();
+        member.answer("cluster.get", waitingFor(name));
+        member.refuse(ErrorCode.CONFLICT, "the voters have a leader", new JsonObject(), "cluster.beginAnew");
+        open();
+
+        browser.awaitText(
+                "recovery-command",
+                "cluster --url " + member.page().replaceAll("/$", "") + " --begin-anew " + ShellWords.quote(name));
+        assertThat(browser.text("health-text")).isEqualTo("Waiting for an operator. Run:");
+        browser.awaitText("members", "state lost");
+        browser.click("#anew-ask");
+        assertThat(browser.text("anew")).contains("from " + name + "?", "may be lost", "granted twice", "counter");
+        assertThat(member.operations.calls).doesNotContain("cluster.beginAnew");
+        browser.type("anew-reason", "drill");
+        browser.click("#anew-go");
+        browser.awaitText("anew-result", "The voters have a leader.");
+
+        member.answer("cluster.get", waitingFor("other"));
+        browser.awaitText("recovery-command", "other");
+        member.script("cluster.beginAnew", args -> {
+            asked.add(args);
+            return JsonObject.of("group", "new");
+        });
+        browser.click("#anew-go");
+        browser.awaitText("anew-result", "has begun anew");
+        assertThat(asked).containsExactly(JsonObject.of("member", name, "reason", "drill"));
+
+        member.answer("cluster.get", ShopDocuments.cluster("whole: all 3 voters are present", 1));
+        browser.awaitText("health", "Healthy");
+        assertThat(browser.text("recovery")).isEmpty();
+    }
+
+    @Test
+    void memberThatCannotJoin_showsTheCommand_andTheButtonToAnAdminOnly(@TempDir Path folder) throws Exception {
+        NewToken viewer = NewToken.of("viewer", List.of("ring:read"), Optional.empty());
+        NewToken admin = NewToken.of("ops", List.of("admin"), Optional.empty());
+        Path tokens = Files.writeString(folder.resolve("tokens.yaml"), "tokens:\n" + viewer.yaml() + admin.yaml());
+        member.close();
+        member = ShopMember.open(vertx, ScriptedGateways.askingForTokens(ShopMember.SETTINGS, tokens));
+        member.operations.welcome = Optional.empty();
+        member.answer("cluster.get", waitingFor("node-2"));
+        member.answer("cluster.beginAnew", JsonObject.of("group", "new"));
+
+        for (NewToken token : List.of(viewer, admin)) {
+            open();
+            browser.awaitText("login", "requires a token");
+            signIn(token.token());
+            browser.awaitText("recovery", "--begin-anew node-2");
+            assertThat(browser.text("recovery"))
+                    .contains("CARABINER_CREDENTIAL")
+                    .doesNotContain(token.token());
+            assertThat(browser.text("anew-ask")).isEqualTo(token.equals(admin) ? "Begin anew …" : "");
+        }
+        browser.click("#anew-ask");
+        browser.type("anew-reason", "drill");
+        browser.click("#anew-go");
+        browser.awaitText("anew-result", "has begun anew from node-2");
     }
 
     private static void signIn(String token) throws Exception {

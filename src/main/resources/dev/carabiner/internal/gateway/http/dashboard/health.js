@@ -1,6 +1,7 @@
 // The banner on top: whether the cluster grants locks, and what to do if not.
 
 import { arrange, at, make, mark, write } from './dom.js';
+import { Recovery, withoutCommand } from './recovery.js';
 import { age, clock, count, explain } from './words.js';
 
 const VOTERS_WANTED = 3;
@@ -16,13 +17,13 @@ const STATES = {
 };
 const SIGNS = { good: '✓', warn: '!', bad: '✕', unknown: '?' };
 
-const sentence = text => `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.!?]$/.test(text) ? '' : '.'}`;
+const sentence = text => `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.:!?]$/.test(text) ? '' : '.'}`;
 
-/** How the cluster is: `{word, level, title, text}`. */
-export function judge({ state, survives, voters }) {
-  const [, word, text] = state.match(/^(\w+): *(.*)$/s) ?? [null, state, state];
+/** How the cluster is: `{word, level, title, text, survivor}`. */
+export function judge({ state, survives, voters, survivor }) {
+  const [, word, text] = withoutCommand(state, survivor).match(/^(\w+): *(.*)$/s) ?? [null, state, state];
   const [level, title] = STATES[word] ?? ['warn', sentence(word)];
-  const told = { word, level, title, text: sentence(text) };
+  const told = { word, level, title, text: sentence(text), survivor };
   if (level === 'good' && voters.length < VOTERS_WANTED) {
     return { ...told, level: 'warn', title: `Only ${count(voters.length, 'voter')}: run three members` };
   }
@@ -34,9 +35,11 @@ export function judge({ state, survives, voters }) {
 
 export class Health {
   #page;
+  #recovery;
 
   constructor(page) {
     this.#page = page;
+    this.#recovery = new Recovery(page.session);
   }
 
   show() {
@@ -47,12 +50,13 @@ export class Health {
     write(at('health-sign'), SIGNS[told.level]);
     write(at('health-title'), told.title);
     write(at('health-text'), told.text);
-    const since = session.isCut ? `For ${age(Date.now() - session.changedAt)}, since ${clock(session.changedAt)}.` : '';
+    const since = session.isCut && !session.lostCluster ? `For ${age(Date.now() - session.changedAt)}, since ${clock(session.changedAt)}.` : '';
     write(
       at('health-age'),
       told.old ? `${age(Date.now() - cluster.heardAt)} old, from ${clock(cluster.heardAt)}.` : since,
     );
-    this.#showFacts(cluster.value, told);
+    this.#recovery.show(told.survivor, !told.old);
+    this.#showFacts(session.lostCluster ?? cluster.value, told);
     this.#showOthers(session);
     this.#showLink(session);
     const name = cluster.value?.cluster ?? session.cluster;
@@ -73,6 +77,9 @@ export class Health {
 
   #told() {
     const { session, cluster } = this.#page;
+    if (session.lostCluster) {
+      return judge(session.lostCluster.raft);
+    }
     if (session.isCut) {
       const name = session.member ? `The member ${session.member}` : 'This member';
       return session.reasons === null
@@ -140,7 +147,7 @@ export class Health {
       : session.wantsToken
         ? ['Token needed', 'warn']
         : session.isCut
-          ? ['Not connected', 'bad']
+          ? [session.reasons?.length > 0 ? 'Not ready' : 'Not connected', 'bad']
           : ['Connecting', 'unknown'];
     write(at('link'), text);
     mark(at('link'), 'data-level', level);

@@ -56,7 +56,7 @@ export class Roster {
       .map(member => {
         const gone = member.goneSince !== null;
         const [standing, level] = missing.includes(member.address)
-          ? [gone ? 'gone' : 'no response', 'bad']
+          ? [gone ? 'gone' : raft.survivor ? 'state lost' : 'no response', 'bad']
           : gone
             ? ['left', 'past']
             : member.state === 'active'

@@ -6,6 +6,7 @@ import { at, onSubmit, write } from './dom.js';
 /** How long the client may look for the member before the page speaks of it. Most interruptions are shorter. */
 const PATIENCE = 1_500;
 const CHECK_INTERVAL = 2_500;
+const REQUEST_TIMEOUT = 10_000;
 
 /** The page of a member works with this member only: its policy forbids it to speak to others. */
 export class Session {
@@ -15,6 +16,8 @@ export class Session {
   changedAt = Date.now();
   /** The reasons for which the member says it is not ready; null if it says nothing at all. */
   reasons = null;
+  /** The result of `cluster.get` from a member that cannot join because the quorum is lost; otherwise null. */
+  lostCluster = null;
   #client;
   #listeners = [];
   #asked = null;
@@ -49,16 +52,21 @@ export class Session {
 
   /** The name of the member, if it has told it. */
   get member() {
-    return this.#client.welcome?.member ?? null;
+    return this.#client.welcome?.member ?? this.lostCluster?.member ?? null;
   }
 
   get cluster() {
-    return this.#client.welcome?.cluster ?? null;
+    return this.#client.welcome?.cluster ?? this.lostCluster?.cluster ?? null;
   }
 
   /** In whose name the page asks, or null if the member does not care. */
   get subject() {
     return this.#client.identity?.subject ?? null;
+  }
+
+  /** Whether the token has the scope `admin`. Without a token, the page leaves that to the member. */
+  get isAdmin() {
+    return this.#client.identity?.scopes?.includes('admin') ?? true;
   }
 
   /** The addresses of the other members' pages, as the member gave them at the beginning. */
@@ -88,6 +96,24 @@ export class Session {
     return this.#client.call(op, args);
   }
 
+  /** Calls an operation over HTTP, which needs no welcome. With `args`, it is a POST. */
+  async request(path, args) {
+    const answer = await fetch(path, {
+      method: args ? 'POST' : 'GET',
+      headers: {
+        ...(args && { 'Content-Type': 'application/json' }),
+        ...(this.token && { Authorization: `Bearer ${this.token}` }),
+      },
+      body: args && JSON.stringify(args),
+      signal: AbortSignal.timeout(args ? REQUEST_TIMEOUT : CHECK_INTERVAL),
+    });
+    const result = await answer.json();
+    if (!answer.ok) {
+      throw result.error;
+    }
+    return result;
+  }
+
   watch(topic, listener) {
     return this.#client.watch([topic], listener);
   }
@@ -101,6 +127,7 @@ export class Session {
     this.#error = error;
     this.changedAt = Date.now();
     this.reasons = null;
+    this.lostCluster = null;
     if (state !== 'unauthenticated' && this.#asked === null) {
       at('login').hidden = true;
     }
@@ -142,7 +169,7 @@ export class Session {
     asked?.answer(token);
   }
 
-  /** Asks a member that does not welcome the page whether it runs at all. This needs no token. */
+  /** Asks a member that does not welcome the page whether it runs at all, and what it waits for. */
   async #check() {
     if (!this.isCut || document.hidden) {
       return;
@@ -153,6 +180,8 @@ export class Session {
     } catch {
       this.reasons = null;
     }
+    const cluster = this.reasons !== null ? await this.request('v1/cluster').catch(() => null) : null;
+    this.lostCluster = this.isCut ? cluster : null;
     this.#listeners.forEach(listener => listener());
   }
 }

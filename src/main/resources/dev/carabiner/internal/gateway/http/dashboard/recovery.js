@@ -1,0 +1,77 @@
+// The way out of a lost quorum: the command to copy, and the button that does the same.
+
+import { at, onSubmit, openDialog, prepareDialog, write } from './dom.js';
+import { explain } from './words.js';
+
+/**
+ * A word that a POSIX shell reads as exactly this text, as the member writes it.
+ *
+ * @param {string} text
+ */
+const quote = text => (/^[\w.,:/@%+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`);
+
+/**
+ * Takes the command out of `raft.state`. The page shows it apart, with the URL that the member cannot know.
+ *
+ * @param {string} state
+ * @param {string | undefined} survivor
+ */
+export const withoutCommand = (state, survivor) =>
+  survivor === undefined ? state : state.replace(` carabiner cluster --begin-anew ${quote(survivor)}`, '');
+
+export class Recovery {
+  #session;
+  #survivor = '';
+  /** The voter that the open dialog names. The cluster may name another one meanwhile. */
+  #confirming = '';
+
+  /** @param {import('./session.js').Session} session */
+  constructor(session) {
+    this.#session = session;
+    prepareDialog(at('anew'));
+    at('anew-ask')?.addEventListener('click', () => this.#ask());
+    onSubmit(at('anew-form'), () => this.#beginAnew());
+  }
+
+  /**
+   * @param {string | undefined} survivor the voter to begin anew with, if the cluster waits for that
+   * @param {boolean} fresh whether the member has just said so
+   */
+  show(survivor, fresh) {
+    at('recovery')?.toggleAttribute('hidden', survivor === undefined);
+    at('anew-ask')?.toggleAttribute('hidden', !fresh || !this.#session.isAdmin);
+    at('recovery-token')?.toggleAttribute('hidden', this.#session.token === null);
+    if (survivor !== undefined) {
+      this.#survivor = survivor;
+      const url = new URL('.', location.href).href.slice(0, -1);
+      const flags = `--url ${quote(url)} --begin-anew ${quote(survivor)}`;
+      write(at('recovery-command'), `java -jar carabiner.jar cluster ${flags}`);
+    }
+  }
+
+  #ask() {
+    this.#confirming = this.#survivor;
+    write(at('anew-title'), `Begin anew from ${this.#confirming}?`);
+    write(at('anew-result'), '');
+    at('anew-go')?.removeAttribute('disabled');
+    openDialog(at('anew'));
+  }
+
+  async #beginAnew() {
+    const member = this.#confirming;
+    const reason = /** @type {HTMLInputElement} */ (at('anew-reason')).value;
+    at('anew-go')?.setAttribute('disabled', '');
+    write(at('anew-result'), `Asking ${member} …`);
+    const result = await this.#session.request('v1/cluster/begin-anew', { member, reason }).then(
+      () => `The cluster has begun anew from ${member}.`,
+      failure => {
+        if (typeof failure?.code !== 'string' || ['unavailable', 'internal'].includes(failure.code)) {
+          return 'The cluster may or may not have begun anew. Close this, and check its state.';
+        }
+        at('anew-go')?.removeAttribute('disabled');
+        return explain(failure);
+      },
+    );
+    write(at('anew-result'), result);
+  }
+}
