@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -53,10 +54,8 @@ final class Namesakes {
         news.names().forEach((id, name) -> note(id, name, nowNanos));
     }
 
-    private Known note(String id, String name, long nowNanos) {
-        Known life = lives.computeIfAbsent(id, first -> new Known(name, lastPing));
-        life.notedNanos = nowNanos;
-        return life;
+    private void note(String id, String name, long nowNanos) {
+        lives.computeIfAbsent(id, first -> new Known(name, lastPing)).notedNanos = nowNanos;
     }
 
     /** Asks the namesakes of voters whether they live. */
@@ -80,8 +79,11 @@ final class Namesakes {
     }
 
     private void meet(String id, long nowNanos) {
-        // A member that is here has not ended, even if two have had its name.
-        contacts.locationOf(id).ifPresent(location -> note(id, location.name(), nowNanos).replaced = false);
+        contacts.locationOf(id).ifPresent(location -> {
+            note(id, location.name(), nowNanos);
+            // A member that is here has not ended, even if two have had its name.
+            Objects.requireNonNull(lives.get(id)).replaced = false;
+        });
     }
 
     private boolean isNamesake(String id, String other) {

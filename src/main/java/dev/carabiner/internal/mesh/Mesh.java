@@ -263,9 +263,9 @@ public final class Mesh {
         return seeds.found();
     }
 
-    /** Returns the given address at which each member was found last, unless its host name stands for several. */
-    public Map<String, Endpoint> listed() {
-        return seeds.listed();
+    /** Whether a member was found at a given address whose host name stands for no other. */
+    public boolean isListed(String memberId) {
+        return seeds.isListed(memberId);
     }
 
     /** Looks for members at these addresses too, and no longer at those of the call before. */

@@ -125,13 +125,10 @@ final class Seeds {
                 .toList();
     }
 
-    /** Returns the given address at which each life answered last, unless its host name stands for several. */
-    Map<String, Endpoint> listed() {
-        Map<String, Endpoint> listed = new HashMap<>();
-        places.stream()
-                .filter(place -> place.isNamed() && place.addresses == 1)
-                .forEach(place -> place.lives.values().forEach(life -> listed.putIfAbsent(life, place.seed.address())));
-        return listed;
+    /** Whether this life answered last at an address that was given, and whose host name stands for no other. */
+    boolean isListed(String life) {
+        return places.stream()
+                .anyMatch(place -> place.isNamed() && place.addresses == 1 && place.lives.containsValue(life));
     }
 
     /**

@@ -78,7 +78,7 @@ class SleepingLeaderIT {
         members.add(ChildProcess.start(
                 directory,
                 environment,
-                ("node --name n%d --cluster-port 0 --port %d --mesh-port %d --join 127.0.0.1:%d --join 127.0.0.1:%d")
+                "node --name n%d --cluster-port 0 --port %d --mesh-port %d --join 127.0.0.1:%d --join 127.0.0.1:%d"
                         .formatted(index, ports.get(2 + index), ports.get(index), ports.get(0), ports.get(1))
                         .split(" ", -1)));
     }

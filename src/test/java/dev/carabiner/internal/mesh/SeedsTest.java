@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -119,7 +118,7 @@ final class SeedsTest {
     }
 
     @Test
-    void listed_ofAHostName_isTheLifeAtItsOnlyAddress() {
+    void isListed_underAHostName_isTheLifeAtItsOnlyAddress() {
         Endpoint entry = new Endpoint("pod-0", 5901);
         List<String> hosts = new ArrayList<>(List.of("127.0.0.2"));
         Seeds seeds = new Seeds(
@@ -130,21 +129,22 @@ final class SeedsTest {
                 new Random(1),
                 0);
         seeds.look(0);
-        assertThat(seeds.listed()).isEqualTo(Map.of("life at 127.0.0.2", entry));
+        assertThat(seeds.isListed("life at 127.0.0.2")).isTrue();
 
         hosts.add("127.0.0.3");
         seeds.look(Duration.ofSeconds(20).toNanos());
-        assertThat(seeds.listed()).isEmpty();
+        assertThat(List.of("life at 127.0.0.2", "life at 127.0.0.3")).noneMatch(seeds::isListed);
 
         hosts.remove("127.0.0.2");
         seeds.look(Duration.ofSeconds(40).toNanos());
-        assertThat(seeds.listed()).isEqualTo(Map.of("life at 127.0.0.3", entry));
+        assertThat(seeds.isListed("life at 127.0.0.2")).isFalse();
+        assertThat(seeds.isListed("life at 127.0.0.3")).isTrue();
     }
 
     @Test
-    void listed_ofAGuessedAddress_isEmpty() {
+    void isListed_atAGuessedAddress_isNoLife() {
         Seeds seeds = seeds(true, () -> Future.succeededFuture("b"));
         seeds.look(0);
-        assertThat(seeds.listed()).isEmpty();
+        assertThat(seeds.isListed("b")).isFalse();
     }
 }

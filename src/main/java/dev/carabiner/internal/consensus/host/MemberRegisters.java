@@ -236,7 +236,7 @@ public final class MemberRegisters implements LiveMembers {
 
         @Override
         public boolean isListed(String id) {
-            return mesh.listed().containsKey(Life.of(id).id());
+            return mesh.isListed(Life.of(id).id());
         }
 
         @Override

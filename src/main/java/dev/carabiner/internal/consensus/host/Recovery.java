@@ -36,7 +36,7 @@ record Recovery(Consensus consensus, Timers timers, Promise<String> outcome) {
     private void ask(String voter, Duration left) {
         Optional<String> refusal = consensus.beginAnew(voter);
         if (refusal.isEmpty()) {
-            look(TIMEOUT);
+            look(voter, TIMEOUT);
         } else if (left.isNegative() || consensus.leader().isPresent()) {
             outcome.fail(new OperationFailure(ErrorCode.CONFLICT, refusal.get()));
         } else {
@@ -44,7 +44,7 @@ record Recovery(Consensus consensus, Timers timers, Promise<String> outcome) {
         }
     }
 
-    private void look(Duration left) {
+    private void look(String voter, Duration left) {
         Optional<String> group =
                 consensus.leader().flatMap(led -> consensus.generation()).map(Generation::group);
         if (group.isPresent()) {
@@ -54,7 +54,9 @@ record Recovery(Consensus consensus, Timers timers, Promise<String> outcome) {
                     LockFailures.unavailable("the voter was asked, but this member has not joined a new group within "
                             + TIMEOUT.toSeconds() + " s; see what carabiner cluster says now"));
         } else {
-            var unused = timers.after(LOOK_INTERVAL, () -> look(left.minus(LOOK_INTERVAL)));
+            // The request may be lost with a connection. It names the group, so a second one does no harm.
+            Optional<String> unusedRefusal = consensus.beginAnew(voter);
+            var unused = timers.after(LOOK_INTERVAL, () -> look(voter, left.minus(LOOK_INTERVAL)));
         }
     }
 }

@@ -674,7 +674,7 @@ paths:
       summary: Recovers from a permanent loss of quorum, using the state of one surviving voter
       description: |
         The leases known to this voter are kept, and tokens keep increasing. The newest leases may be missing, so nothing is
-        granted for `locks.coldStartGrace`. Fails with `conflict` unless a majority of the voters is known to be gone.
+        granted or renewed for `locks.coldStartGrace`. Fails with `conflict` unless a majority of the voters is known to be gone.
         Name the voter in `raft.survivor` of `cluster.get`. Any member accepts the request, even one that is not ready.
       security: [{}, {token: [admin]}]
       requestBody:
