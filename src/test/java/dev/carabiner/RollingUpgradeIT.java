@@ -137,7 +137,8 @@ final class RollingUpgradeIT {
     private void assertOlderReleaseIsRefused() throws InterruptedException {
         ChildProcess old = start(3, release(Format.OLDEST - 1));
         members.add(old);
-        old.awaitError("format of messages: " + (Format.OLDEST - 1) + " here, ", START_TIMEOUT);
+        old.awaitError(
+                (Format.OLDEST - 1) + " here, " + Format.OLDEST + " to " + Format.NEWEST + " there", START_TIMEOUT);
         assertThat(old.out()).isEmpty(); // It never becomes ready.
     }
 

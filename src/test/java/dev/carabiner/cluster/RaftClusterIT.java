@@ -28,6 +28,7 @@ import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -197,9 +198,8 @@ class RaftClusterIT {
         int port = cluster.node(0).member().options().cluster().port().number();
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             socket.setSoTimeout((int) TestCluster.TIMEOUT.toMillis());
-            socket.getOutputStream().write("CP2".getBytes(StandardCharsets.US_ASCII));
-            socket.getOutputStream().write(new byte[64]);
-            socket.getOutputStream().flush();
+            // In one write, because a second one fails if the member has closed the connection by then.
+            socket.getOutputStream().write(Arrays.copyOf("CP2".getBytes(StandardCharsets.US_ASCII), 67));
 
             // Hazelcast answers an unknown protocol with three letters, and closes.
             assertThat(everythingSaid(socket)).isIn("HZX", "");
