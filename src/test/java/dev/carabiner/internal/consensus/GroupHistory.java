@@ -62,7 +62,9 @@ final class GroupHistory implements ConsensusListener {
         String chosenIn = "";
 
         String leftGroup = "";
+        /** When it left that group with its registers. A group that it begins at that moment goes on with them. */
         long leftNanos = -1;
+
         /** Until when it knows of a voter that keeps registers. */
         long hearsVoterUntilNanos;
     }
@@ -170,14 +172,15 @@ final class GroupHistory implements ConsensusListener {
         Part part = part(member);
         boolean open = part.applied.compareTo(new Version(generation.number(), Seat.OPENING)) >= 0;
         boolean keeps = hosts.life(member).consensus.hasSeat() && (open || !generation.isFirst());
-        if (keeps && part.mustLeaveNanos != scheduler.nowNanos()) {
+        boolean freely = part.mustLeaveNanos != scheduler.nowNanos();
+        if (keeps && freely) {
             boolean outlived = isOutlived(generation.group());
             part.givenUp = Optional.of(member + " gives up its seat in " + generation);
             scheduler.world().run(() -> part.givenUp.ifPresent(what -> givesWay(outlived, what)));
         }
         part.applied = Version.NONE;
         part.leftGroup = generation.group();
-        part.leftNanos = scheduler.nowNanos();
+        part.leftNanos = freely ? scheduler.nowNanos() : -1;
     }
 
     private boolean isOutlived(String id) {
