@@ -58,6 +58,7 @@ public final class SimGroup {
     private final Events events;
     private final SimGroupValues values;
     private final Set<String> failing = new HashSet<>();
+    private final Set<String> leaving = new HashSet<>();
     private final Set<String> moved = new HashSet<>();
     private OptionalLong firstFloor = OptionalLong.empty();
     private boolean majorityLost;
@@ -191,7 +192,8 @@ public final class SimGroup {
         @Override
         public void applied(String member, Version at, Operation operation, Answer answer) {
             values.applied(at, operation.plain(), answer);
-            if (failing.remove(member) && spares()) {
+            // While voters leave, a seal may be under way that makes this member the only one.
+            if (failing.remove(member) && voters().stream().noneMatch(leaving::contains) && spares()) {
                 scheduler.note(member + " fails to apply " + at);
                 events.reached("a failed apply");
                 throw new OutOfMemoryError("simulated");
@@ -410,6 +412,7 @@ public final class SimGroup {
 
     /** Has a member replaced that is about to leave. */
     Future<Void> leave(String id) {
+        leaving.add(id);
         Seat seat = seat(id);
         Promise<Void> left = Promise.promise();
         seat.context.run(() -> seat.consensus.leave().onComplete(left));
