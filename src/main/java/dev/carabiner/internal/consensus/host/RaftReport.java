@@ -148,7 +148,9 @@ final class RaftReport {
                 ? ""
                 : "The state of " + String.join(", ", addresses(status.out().stream())) + " is lost. ";
         String step = awaited.isEmpty()
-                ? "The next step follows in a moment"
+                // Beside a member of format 3, only the voters themselves find out.
+                ? "The next step follows in a moment. If it does not, run carabiner cluster with the --url of a"
+                        + " voter that is present"
                 : "Waiting for " + String.join(", ", awaited) + ". If a member still runs there, reconnect it, and"
                         + " service resumes by itself. If not, start it again, at that address or under its name in"
                         + " cluster.join; this message then names the next step. As a last resort, stop all"
