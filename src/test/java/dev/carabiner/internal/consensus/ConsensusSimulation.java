@@ -516,7 +516,18 @@ final class ConsensusSimulation {
                     .leave()
                     .onSuccess(left -> scheduler.world().run(() -> gone(member))));
         });
-        scheduler.world().runAfter(Duration.ofSeconds(12), () -> gone(member));
+        endLater(member);
+    }
+
+    /** Ends a member that was not released in time. Several such members could be a majority, so they get a calm first. */
+    private void endLater(Member member) {
+        scheduler.world().runAfter(Duration.ofSeconds(12), () -> {
+            if (storming && leaving.size() > 1) {
+                endLater(member);
+            } else {
+                gone(member);
+            }
+        });
     }
 
     private void gone(Member member) {
