@@ -53,6 +53,11 @@ public final class BinaryWriter {
         return format;
     }
 
+    /** Returns how many bytes were written. */
+    public int length() {
+        return length;
+    }
+
     /** Returns what was written. Write nothing more afterwards. */
     public Buffer toBuffer() {
         return Buffers.wrap(bytes, length);

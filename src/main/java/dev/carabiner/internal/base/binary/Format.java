@@ -9,6 +9,9 @@ package dev.carabiner.internal.base.binary;
  * replaced one after the other. To change a format, increase both numbers here, write the new form
  * only if {@link BinaryWriter#format} allows it, and delete what no release in the new range needs.
  *
+ * <p>Journals hold registers and entries in the formats from 3 on, and every release opens them. So
+ * the decoders of shards, of the ring and of entries stay for good, and a format only gains tags.
+ *
  * <p>Packets of the consensus are there before the ring, which the consensus keeps. They are
  * written in the newest format that all connected members know.
  */

@@ -1,0 +1,254 @@
+package dev.carabiner.internal.consensus.journal;
+
+import dev.carabiner.internal.base.binary.BinaryWriter;
+import dev.carabiner.internal.ports.Ticker;
+import dev.carabiner.internal.ports.Timers;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.Iterator;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+
+/**
+ * Writes records and new files in the order in which they are given, and runs tasks once these are
+ * on the disk. All records that arrive during one sync share the next one (group commit).
+ */
+public final class Journal {
+    /** A frame takes no further record when it has so many bytes. */
+    public static final int FRAME_BYTES_LIMIT = 1 << 20;
+
+    private static final Duration TICK_INTERVAL = Duration.ofMillis(100);
+
+    /** After so many ticks without progress, the disk has failed. Ticks do not count a pause of this process. */
+    private static final int STALL_TICKS_LIMIT = 100;
+
+    /** How many frames and files may wait for the disk. */
+    private static final int JOB_LIMIT = 128;
+
+    private static final int EXPECTED_FRAME_BYTES = 1 << 10;
+
+    private final Disk disk;
+    private final Timers timers;
+    private final Ticker ticker;
+    private final RandomGenerator random;
+    private final JournalListener listener;
+
+    // Owned by the coordination context.
+    private final Deque<Job> jobs = new ArrayDeque<>();
+    private final Queue<Waiter> waiters =
+            new PriorityQueue<>(Comparator.comparingLong(Waiter::position).thenComparingLong(Waiter::number));
+    private long position;
+    private long synced;
+    private long lastWaiter;
+    private long appendedBytes;
+    private boolean busy;
+    private int stalledTicks;
+
+    /** Whether there is a file to append to, or will be when the jobs before are done. */
+    private boolean open;
+
+    private boolean closed;
+    private long salt;
+    private int frames;
+    private long fileBytes;
+
+    /** Whether the last frame has records. Damage to it would look like a write that never completed. */
+    private boolean exposed;
+
+    private long positionAtTick;
+
+    /** One frame or one new file. */
+    private static final class Job {
+        private final BinaryWriter records = new BinaryWriter(EXPECTED_FRAME_BYTES);
+        private final Iterator<Supplier<Buffer>> checkpoint;
+        private long position;
+
+        Job(Iterator<Supplier<Buffer>> checkpoint, long position) {
+            this.checkpoint = checkpoint;
+            this.position = position;
+        }
+    }
+
+    private record Waiter(long position, long number, Runnable task) {}
+
+    /** Creates a journal that takes records after its first {@link #replace}. */
+    public Journal(Disk disk, Timers timers, Ticker ticker, RandomGenerator random, JournalListener listener) {
+        this.disk = disk;
+        this.timers = timers;
+        this.ticker = ticker;
+        this.random = random;
+        this.listener = listener;
+        tick();
+    }
+
+    /**
+     * Begins a new file. This is the only way on after a failure.
+     *
+     * @param checkpoint the content of its first frames, one at least. Each is asked for when it is
+     *     written, so no turn of the event loop encodes them all
+     */
+    public void replace(Iterator<Supplier<Buffer>> checkpoint) {
+        open = true;
+        appendedBytes = 0;
+        add(new Job(checkpoint, ++position));
+    }
+
+    /** Adds a record. After a failure, it is dropped, and its position is never reached. */
+    public void append(Consumer<BinaryWriter> record) {
+        position++;
+        Job last = jobs.peekLast();
+        if (last != null && !last.checkpoint.hasNext() && last.records.length() < FRAME_BYTES_LIMIT) {
+            last.position = position;
+            record.accept(last.records);
+        } else if (open) {
+            Job next = frame();
+            record.accept(next.records);
+            add(next);
+        }
+    }
+
+    /** Returns the position of what was given last. */
+    public long position() {
+        return position;
+    }
+
+    /** Whether all up to a position is on the disk. */
+    public boolean isSynced(long until) {
+        return until <= synced;
+    }
+
+    /** Returns how many bytes were appended to the newest file since its checkpoint. */
+    public long appendedBytes() {
+        return appendedBytes;
+    }
+
+    /** Runs a task when all up to a position is on the disk; never, if the disk fails before. */
+    public void afterSync(long until, Runnable task) {
+        Waiter first = waiters.peek();
+        if (until <= synced && (first == null || first.position() > synced)) {
+            task.run();
+        } else if (open) {
+            waiters.add(new Waiter(until, ++lastWaiter, task));
+        }
+    }
+
+    /** Writes what waits, and then nothing more. Runs the task afterwards, unless the disk fails. */
+    public void close(Runnable done) {
+        closed = true;
+        position++;
+        if (open) {
+            add(frame());
+            afterSync(position, done);
+        } else {
+            done.run();
+        }
+        open = false;
+    }
+
+    private Job frame() {
+        return new Job(Collections.emptyIterator(), position);
+    }
+
+    private void add(Job job) {
+        jobs.add(job);
+        if (jobs.size() == 1 && !busy) {
+            // At the end of the turn, so that all its records share one sync.
+            Timers.Timer unused = timers.after(Duration.ZERO, this::work);
+        }
+    }
+
+    private void work() {
+        Job job = busy ? null : jobs.poll();
+        if (job == null) {
+            return;
+        }
+        busy = true;
+        stalledTicks = 0;
+        Future<Void> written = job.checkpoint.hasNext() ? writeFile(job.checkpoint) : writeRecords(job.records);
+        written.onComplete(outcome -> {
+            busy = false;
+            if (outcome.failed()) {
+                fail(outcome.cause());
+                return;
+            }
+            synced = job.position;
+            try {
+                release();
+            } finally {
+                work();
+            }
+        });
+    }
+
+    private Future<Void> writeRecords(BinaryWriter records) {
+        exposed = records.length() > 0;
+        appendedBytes += JournalFile.FRAME_HEADER_BYTES + records.length();
+        return write(JournalFile.frame(salt, ++frames, records.toBuffer()));
+    }
+
+    private Future<Void> writeFile(Iterator<Supplier<Buffer>> checkpoint) {
+        salt = random.nextLong();
+        frames = 0;
+        fileBytes = 0;
+        exposed = false;
+        return disk.create(JournalFile.NEW_NAME)
+                .compose(created -> writeCheckpoint(JournalFile.header(salt), checkpoint))
+                .compose(whole -> disk.rename(JournalFile.NEW_NAME, JournalFile.NAME))
+                .compose(renamed -> disk.syncDirectory())
+                // Half a file would keep a full disk full.
+                .recover(failure -> disk.delete(JournalFile.NEW_NAME).transform(gone -> Future.failedFuture(failure)));
+    }
+
+    private Future<Void> writeCheckpoint(Buffer before, Iterator<Supplier<Buffer>> rest) {
+        do {
+            before.appendBuffer(JournalFile.frame(salt, ++frames, rest.next().get()));
+        } while (rest.hasNext() && before.length() < FRAME_BYTES_LIMIT);
+        return write(before)
+                .compose(done -> rest.hasNext() ? writeCheckpoint(Buffer.buffer(), rest) : Future.succeededFuture());
+    }
+
+    private Future<Void> write(Buffer bytes) {
+        long beganNanos = ticker.nanoTime();
+        return disk.append(bytes).onSuccess(done -> {
+            stalledTicks = 0;
+            fileBytes += bytes.length();
+            listener.synced(ticker.nanoTime() - beganNanos, fileBytes);
+        });
+    }
+
+    private void release() {
+        for (Waiter next = waiters.peek(); next != null && next.position() <= synced; next = waiters.peek()) {
+            waiters.remove().task().run();
+        }
+    }
+
+    private void fail(Throwable cause) {
+        open = false;
+        jobs.clear();
+        waiters.clear();
+        listener.failed(cause);
+    }
+
+    private void tick() {
+        if (closed) {
+            return;
+        }
+        Timers.Timer unused = timers.within(TICK_INTERVAL, this::tick);
+        if (open && busy && (++stalledTicks > STALL_TICKS_LIMIT || jobs.size() > JOB_LIMIT)) {
+            stalledTicks = 0;
+            fail(new IOException("the disk is too slow, or does not respond"));
+        } else if (open && exposed && !busy && jobs.isEmpty() && position == positionAtTick) {
+            add(frame());
+        }
+        positionAtTick = position;
+    }
+}
