@@ -2,6 +2,7 @@ package dev.carabiner.config;
 
 import dev.carabiner.ring.HashRing;
 import dev.carabiner.ring.RingMember;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -27,6 +28,7 @@ public final class CarabinerOptions {
     private final Optional<String> zone;
     private final double weight;
     private final Cluster cluster;
+    private final Optional<Path> dataDir;
     private final Http http;
     private final AuthOptions auth;
     private final Locks locks;
@@ -69,6 +71,9 @@ public final class CarabinerOptions {
         this.zone = settings.optionalWord(OptionKey.ZONE, 128);
         this.weight = settings.decimal(OptionKey.WEIGHT, 0.001, RingMember.MAX_WEIGHT);
         this.cluster = cluster(settings);
+        this.dataDir = settings.text(OptionKey.DATA_DIR).isEmpty()
+                ? Optional.empty()
+                : Optional.of(settings.path(OptionKey.DATA_DIR));
         this.insecure = settings.flag(OptionKey.INSECURE);
         this.auth = AuthOptions.of(settings);
         this.http = http(settings, auth, insecure);
@@ -243,6 +248,11 @@ public final class CarabinerOptions {
         return cluster;
     }
 
+    /** Returns the directory in which the member keeps its journal; empty if it keeps nothing on disk. */
+    public Optional<Path> dataDir() {
+        return dataDir;
+    }
+
     public Http http() {
         return http;
     }
@@ -323,7 +333,7 @@ public final class CarabinerOptions {
     }
 
     private List<Object> values() {
-        return List.of(name, zone, weight, cluster, http, auth, locks, ring, limits, detection, log, insecure);
+        return List.of(name, zone, weight, cluster, dataDir, http, auth, locks, ring, limits, detection, log, insecure);
     }
 
     /**

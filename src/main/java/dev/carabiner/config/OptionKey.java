@@ -102,6 +102,12 @@ enum OptionKey {
             "up to 100 names or hosts, or `*`",
             "members to admit in addition to those in `cluster.join`, by a name in their certificates",
             "`*` admits every certificate from `cluster.tls.ca`: use it only if that CA signs for this cluster alone"),
+    DATA_DIR(
+            "data.dir",
+            "",
+            "path of a directory, one for each member",
+            "where the member keeps its journal, so that leases and counters survive a restart of all members; created if missing",
+            "each change waits for a disk sync on a quorum"),
     HTTP_HOST(
             "http.host",
             "127.0.0.1",

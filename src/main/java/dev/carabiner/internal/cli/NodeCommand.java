@@ -88,6 +88,12 @@ final class NodeCommand implements Callable<Integer> {
                     + " only, and only if the cluster is not running anywhere.")
     private boolean form;
 
+    @Option(
+            names = "--data-dir",
+            paramLabel = "DIR",
+            description = "Directory in which this member keeps leases and counters over a restart. Default: none.")
+    private Optional<String> dataDir = Optional.empty();
+
     @Option(names = "--zone", paramLabel = "Z", description = "Failure domain of this member, such as a rack.")
     private Optional<String> zone = Optional.empty();
 
@@ -151,6 +157,7 @@ final class NodeCommand implements Callable<Integer> {
         if (form) {
             flags.put("cluster.form", "true");
         }
+        dataDir.ifPresent(text -> flags.put("data.dir", text));
         zone.ifPresent(text -> flags.put("zone", text));
         weight.ifPresent(text -> flags.put("weight", text));
         config.ifPresent(text -> flags.put("config", text));

@@ -9,11 +9,10 @@ import io.vertx.core.buffer.Buffer;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BiPredicate;
 
 /**
  * The part of one member in keeping the registers. Finds or forms the group, takes a seat where the
@@ -40,6 +39,10 @@ public final class Consensus {
     private final StateTransfer transfer;
     private final TokenFloor floor;
     private final Departure departure;
+    private final Storage storage;
+    private final RestartCheck restart;
+    private final Announcements announcements;
+    private final StatusReader statusReader;
     private final RivalCheck rival = new RivalCheck(this::send);
     private final ForwardedCalls forwarded = new ForwardedCalls(this::send);
 
@@ -50,7 +53,7 @@ public final class Consensus {
     private boolean closed;
 
     /**
-     * @param self the id of this life of the member
+     * @param self the id of this life of the member, or {@link JournalHead#voter} if it has a journal
      * @param bus carries packets to others; hand those that arrive to {@link #receive}
      * @param votes whether this member may vote
      */
@@ -66,17 +69,23 @@ public final class Consensus {
         this.contacts = contacts;
         this.environment = environment;
         this.plan = plan;
+        this.storage = environment.storage();
         this.generations = new GenerationTracker(self);
-        this.operations = new PendingOperations(environment.timers(), this::carry);
-        this.counters = new CounterSession(self, operations);
+        storage.restore(generations, this::endSeat);
+        this.operations = new PendingOperations(environment.timers(), this::carry, storage.firstNumber());
+        this.counters = new CounterSession(self, operations, storage.firstNumber());
         this.others = new OtherMembers(self, contacts, this::send);
         this.quorumLoss = new QuorumLossPolicy(self, plan, others);
         this.joining = new Joining(self, plan, contacts, others, environment.ticker(), this::send, this::found);
         this.duties = new LeaderDuties(self, plan, others, operations, this::send);
         this.transfer = new StateTransfer(generations, environment, this::send);
         this.floor = new TokenFloor(operations);
-        this.departure =
-                new Departure(self, votes ? Intent.STAYS : Intent.WATCHES, generations, operations, counters, others);
+        Intent intent = votes ? Intent.STAYS : Intent.WATCHES;
+        this.departure = new Departure(self, intent, generations, operations, counters, others, storage);
+        this.restart = new RestartCheck(self, others, this::send, generation().isPresent(), now());
+        this.announcements = new Announcements(self, bus, contacts, generations, others, departure);
+        this.statusReader = new StatusReader(self, plan, contacts, generations, others, joining);
+        generation().ifPresent(this::enter);
         bus.onClosed(this::closed);
         look();
     }
@@ -165,27 +174,7 @@ public final class Consensus {
 
     /** Returns how the registers stand. */
     public ConsensusStatus status() {
-        boolean led = leader().isPresent();
-        List<String> survivors = others.survivors().ids();
-        // A voter whose own generation may go on sends no operator to the remains of another one.
-        boolean mayServe = led || (seat.isPresent() && !survivors.contains(self));
-        return new ConsensusStatus(
-                generation(),
-                leader(),
-                voters((present, id) ->
-                        id.equals(self) || (others.liveness().isHere(id) && !others.hasLeft(present, id))),
-                voters((present, id) -> !led && others.isOut(present, id)),
-                others.partners().size() + 1,
-                plan.founding(contacts.founders()),
-                others.fresh().size() - others.partners().size(),
-                joining.lastVoter(),
-                mayServe ? List.of() : survivors);
-    }
-
-    private List<String> voters(BiPredicate<Generation, String> isSo) {
-        return generation().stream()
-                .flatMap(present -> present.members().filter(id -> isSo.test(present, id)))
-                .toList();
+        return statusReader.read(seat, leader());
     }
 
     /** Takes a packet of another member. */
@@ -238,6 +227,10 @@ public final class Consensus {
             others.heardLeft(from, left);
         } else if (packet instanceof Packet.Lost lost) {
             others.survivors().heard(from, lost, now());
+        } else if (packet instanceof Packet.Restarted) {
+            restart.asked(from, seat, generation());
+        } else if (packet instanceof Packet.LogEnd end) {
+            restart.heard(from, end, now());
         } else if (packet instanceof Packet.Ping ping) {
             send(from, new Packet.Pong(ping.number()));
         } else if (packet instanceof Packet.Pong pong) {
@@ -278,27 +271,35 @@ public final class Consensus {
         environment.listener().begins(self, generation, start.registers());
         enter(generation);
         if (generations.isVoter()) {
-            Seat next = new Seat(
-                    generation,
-                    self,
-                    start.registers(),
-                    environment,
-                    isParked(generation),
-                    new SeatCallbacks(generation));
-            seat = Optional.of(next);
-            next.start(start.first());
+            SeatState state = new SeatState(start);
+            storage.begin(state, generations.leftGroups());
+            takeSeat(state, start.first());
         }
         announce();
         operations.retry();
+    }
+
+    private void takeSeat(SeatState state, String first) {
+        if (storage.isSound()) {
+            Generation generation = state.generation();
+            Seat next = new Seat(state, self, environment, isParked(generation), new SeatCallbacks(generation));
+            seat = Optional.of(next);
+            restart.look(next, now());
+            next.start(first);
+        }
+    }
+
+    private void endSeat() {
+        seat.ifPresent(Seat::end);
+        seat = Optional.empty();
+        leader = Optional.empty();
     }
 
     /** Ends this member's part in the generation before. */
     private void enter(Generation generation) {
         joining.joined();
         transfer.reached(generation);
-        seat.ifPresent(Seat::end);
-        seat = Optional.empty();
-        leader = Optional.empty();
+        endSeat();
         begunNanos = now();
         leaderNanos = begunNanos;
         others.liveness().begins(generation.voters(), begunNanos);
@@ -317,9 +318,8 @@ public final class Consensus {
                 .or(() -> generations.start().map(Packet.Start::registers))
                 .orElseGet(Registers::new);
         boolean served = seat.map(Seat::mayHaveServed).orElse(true);
-        seat.ifPresent(Seat::end);
-        seat = Optional.empty();
-        leader = Optional.empty();
+        endSeat();
+        storage.leave();
         others.leaveGroup();
         rival.end();
         generations.leave(served);
@@ -336,6 +336,7 @@ public final class Consensus {
         if (contacts.format() >= PacketCodec.FIRST_WITH_PROOFS) {
             generations
                     .renounce(there, generations.isForeign(there) || joining.hasMissed(news))
+                    .filter(left -> storage.save(generations))
                     .ifPresent(left -> send(from, left));
         }
         if (generation().isEmpty()) {
@@ -369,7 +370,8 @@ public final class Consensus {
         Generation there = news.generation();
         boolean whole = there.members().count() >= plan.seats();
         // A seat is given up only for something that lasts.
-        boolean needed = there.voters().contains(self) || (seat.isPresent() && !news.committed());
+        boolean needed = there.voters().contains(self)
+                || ((seat.isPresent() || storage.seat().isPresent()) && !news.committed());
         if (!plan.strict() || !whole || needed) {
             if (news.holds()) {
                 leaderNanos = now(); // The group has gone on, so it is not lost.
@@ -397,7 +399,7 @@ public final class Consensus {
     }
 
     private boolean givesWayTo(Generation other) {
-        return generations.isForeign(other) && quorumLoss.givesWayTo(other, view());
+        return generations.isForeign(other) && storage.isSound() && quorumLoss.givesWayTo(other, view());
     }
 
     /** Another group has just committed, and this member's group has to end for it. */
@@ -457,7 +459,11 @@ public final class Consensus {
         Timers.Timer unused = environment.timers().within(LOOK_INTERVAL, this::look);
         long now = now();
         others.liveness().heard(self, departure.intent(), true, now);
-        List<String> voters = voters((present, id) -> true);
+        storage.seat()
+                .filter(kept -> seat.isEmpty() && generations.isPresent(kept.generation()))
+                .ifPresent(kept -> takeSeat(kept, ""));
+        seat.ifPresent(here -> restart.look(here, now));
+        List<String> voters = generation().stream().flatMap(Generation::members).toList();
         // The time in which this member stood still says nothing about its leader.
         leaderNanos += Math.min(others.look(voters, now), now - leaderNanos);
         for (String id : voters) {
@@ -465,8 +471,12 @@ public final class Consensus {
                 contacts.meet(id);
             }
         }
-        generation()
-                .ifPresentOrElse(present -> watch(present, now), () -> joining.look(departure.intent(), generations));
+        // A member says that it is fresh only when a restart cannot bring its seat back.
+        if (storage.save(generations) && generation().isEmpty()) {
+            joining.look(departure.intent(), generations);
+        } else if (storage.isSound()) {
+            generation().ifPresent(present -> watch(present, now));
+        }
         generation().ifPresent(floor::look);
         lead(now);
         announce();
@@ -485,8 +495,8 @@ public final class Consensus {
         leader = leader.filter(known -> !isLeaderless());
         switch (quorumLoss.decide(view())) {
             case STAYS ->
-                seat.filter(here -> quorumLoss.needsOperator(view()))
-                        .ifPresent(here -> others.survivors().announce(here.asLost(), now));
+                seat.filter(here -> quorumLoss.needsOperator(view())).ifPresent(here -> others.survivors()
+                        .announce(here.logEnd().asLost(), now));
             case HAS_NOT_BEGUN -> leaveGroup("it never started");
             case HAS_ENDED -> leaveGroup("its voters are gone");
             case GOES_ON_ALONE ->
@@ -557,36 +567,15 @@ public final class Consensus {
         return released;
     }
 
-    /** Tells all others the present generation, for those that have missed it or are new. */
     private void announce() {
-        generation().ifPresent(present -> {
-            Packet.News news = new Packet.News(
-                    present,
-                    generations.hasCommitted()
-                            && (!isLeader() || seat.filter(Seat::isConfirmed).isPresent()),
-                    leader().orElse(""),
-                    departure.intent(),
-                    generations.isVoter() && seat.isEmpty(),
-                    generations.start().isPresent(),
-                    others.liveness().countHere(),
-                    others.namesakes().namesOf(present.voters()));
-            // Voters tell all others, and those tell the voters that they are here.
-            boolean all = seat.isPresent() || !generations.hasCommitted();
-            Collection<String> to =
-                    all ? contacts.connected() : present.members().toList();
-            Buffer bytes = PacketCodec.encode(news, contacts.format());
-            for (String id : to) {
-                if (!id.equals(self)) {
-                    bus.send(id, bytes);
-                }
-            }
-        });
+        announcements.send(seat, leader());
     }
 
     /** Ends the part of this member. Its calls are answered as unknown. */
     public void close() {
         closed = true;
         seat.ifPresent(Seat::end);
+        boolean unused = storage.save(generations);
         operations.close();
     }
 
@@ -620,6 +609,11 @@ public final class Consensus {
         }
 
         @Override
+        public boolean mayVoteFor(Packet.LogEnd candidate) {
+            return restart.mayVoteFor(generation, candidate, now());
+        }
+
+        @Override
         public void committed() {
             generations.commits();
         }
@@ -628,6 +622,14 @@ public final class Consensus {
         public void leads() {
             LOG.log(Level.DEBUG, "registers: this member leads {0}", generation);
             duties.begin(now());
+            if (restart.leadsUnconfirmed()) {
+                floor.left(
+                        "",
+                        environment
+                                .tokens()
+                                .floorAbove(Map.of(), environment.ticker().wallMillis()));
+                floor.look(generation);
+            }
             announce();
             operations.retry();
         }
@@ -643,7 +645,9 @@ public final class Consensus {
 
         @Override
         public void failed(Throwable cause) {
-            leaveGroup("it could not apply an entry: " + cause);
+            if (!storage.survives(cause)) {
+                leaveGroup("it could not apply an entry: " + cause);
+            }
         }
 
         @Override

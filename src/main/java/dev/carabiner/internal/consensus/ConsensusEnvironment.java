@@ -13,6 +13,7 @@ import java.util.random.RandomGenerator;
  * @param random for the time-outs of elections
  * @param listener hears what is applied
  * @param timeout how long a member may be silent now; longer on machines that stall
+ * @param storage what the member keeps beyond its process
  */
 public record ConsensusEnvironment(
         Timers timers,
@@ -21,7 +22,20 @@ public record ConsensusEnvironment(
         LogLimits logLimits,
         ConsensusListener listener,
         Tokens tokens,
-        Supplier<Duration> timeout) {
+        Supplier<Duration> timeout,
+        Storage storage) {
+
+    /** For a member without a data directory. */
+    public ConsensusEnvironment(
+            Timers timers,
+            Ticker ticker,
+            RandomGenerator random,
+            LogLimits logLimits,
+            ConsensusListener listener,
+            Tokens tokens,
+            Supplier<Duration> timeout) {
+        this(timers, ticker, random, logLimits, listener, tokens, timeout, Storage.NONE);
+    }
     /** For registers without tokens, with the shortest time-out. */
     public ConsensusEnvironment(
             Timers timers, Ticker ticker, RandomGenerator random, LogLimits logLimits, ConsensusListener listener) {
@@ -30,5 +44,10 @@ public record ConsensusEnvironment(
 
     public ConsensusEnvironment(Timers timers, Ticker ticker, RandomGenerator random, LogLimits logLimits) {
         this(timers, ticker, random, logLimits, ConsensusListener.NONE);
+    }
+
+    /** Returns this environment with another storage. */
+    public ConsensusEnvironment with(Storage other) {
+        return new ConsensusEnvironment(timers, ticker, random, logLimits, listener, tokens, timeout, other);
     }
 }

@@ -14,7 +14,9 @@ final class CounterSession {
     private long lastNumber;
     private boolean closed;
 
-    CounterSession(String self, PendingOperations operations) {
+    /** @param lastNumber above the numbers of all earlier processes that had this id */
+    CounterSession(String self, PendingOperations operations, long lastNumber) {
+        this.lastNumber = lastNumber;
         this.self = self;
         this.operations = operations;
     }

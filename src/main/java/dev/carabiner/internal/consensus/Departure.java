@@ -11,6 +11,7 @@ final class Departure {
     private final PendingOperations operations;
     private final CounterSession counters;
     private final OtherMembers others;
+    private final Storage storage;
 
     // Owned by the coordination context.
     private Intent intent;
@@ -27,7 +28,9 @@ final class Departure {
             GenerationTracker generations,
             PendingOperations operations,
             CounterSession counters,
-            OtherMembers others) {
+            OtherMembers others,
+            Storage storage) {
+        this.storage = storage;
         this.self = self;
         this.intent = intent;
         this.generations = generations;
@@ -36,8 +39,9 @@ final class Departure {
         this.others = others;
     }
 
+    /** A member whose disk has failed offers its seat to others. */
     Intent intent() {
-        return intent;
+        return intent == Intent.STAYS && !storage.isSound() ? Intent.WATCHES : intent;
     }
 
     /** Offers the seat of this member to another one. Returns false if it is going already. */
@@ -103,7 +107,7 @@ final class Departure {
         Optional<Generation> present = generations.present();
         return present.isEmpty()
                 || (!generations.isVoter() && knownIn.equals(present))
-                || (leaderless && others.isLost(present.get()))
+                || (leaderless && (VoterIds.isDurable(self) || others.isLost(present.get())))
                 || others.staying().allMatch(others::hasEnded);
     }
 }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * @param group the id of the group of registers; a new one each time registers are formed from
  *     nothing, or one member goes on with them alone
  * @param number greater than those of all generations before it, also of those of earlier groups
- * @param voters the ids of members, each of one life, and of seats that are vacant; an odd number
+ * @param voters the ids of members, each of one life or one data directory, and of seats that are vacant; an odd number
  */
 public record Generation(String group, long number, List<String> voters) {
     private static final String VACANT = "vacant-";
@@ -52,6 +52,11 @@ public record Generation(String group, long number, List<String> voters) {
     /** Returns the voters without the vacant seats. */
     public Stream<String> members() {
         return voters.stream().filter(voter -> !isVacant(voter));
+    }
+
+    /** Whether a voter has a data directory, and so can come back without what it had not synced. */
+    boolean hasDurableVoter() {
+        return voters.stream().anyMatch(VoterIds::isDurable);
     }
 
     Generation after(Operation.Seal seal) {

@@ -17,6 +17,9 @@ final class GenerationTracker {
 
     /** The groups that may have served with the help of this member, among those that it has left. */
     private final Set<String> served = new HashSet<>();
+    /** What {@link #reached} said of a group when this member last gave up a seat in it. */
+    private final Map<String, Long> givenUp = new HashMap<>();
+
     /** The group that this member left last; empty if there is none. */
     private String left = "";
 
@@ -29,6 +32,27 @@ final class GenerationTracker {
     /** @param self the id of this life of the member */
     GenerationTracker(String self) {
         this.self = self;
+    }
+
+    /** Goes on where an earlier process with the same id has stopped. */
+    void restore(LeftGroups before, Optional<SeatState> seat, Optional<Generation> followed) {
+        givenUp.putAll(before.reached());
+        reached.putAll(givenUp);
+        served.addAll(before.served());
+        left = before.last();
+        latest = seat.map(SeatState::start)
+                .or(() -> followed.map(generation -> new Packet.Start(generation, "", new Registers())));
+        present().ifPresent(present -> reached.put(present.group(), present.number()));
+        holds = seat.isPresent();
+        // A first generation gets its opening only when it has committed.
+        committed = followed.isPresent()
+                || seat.filter(state ->
+                                state.generation().isFirst() && state.entries().size() >= Seat.OPENING)
+                        .isPresent();
+    }
+
+    LeftGroups leftGroups() {
+        return new LeftGroups(givenUp, served, left);
     }
 
     /**
@@ -114,7 +138,7 @@ final class GenerationTracker {
             return Optional.empty();
         }
         if (evenUntaken) {
-            reached.merge(group, generation.number(), Math::max);
+            givenUp.put(group, reached.merge(group, generation.number(), Math::max));
         }
         return reached(group) < generation.number()
                 ? Optional.empty()
@@ -133,6 +157,7 @@ final class GenerationTracker {
         latest.map(Packet.Start::generation)
                 .filter(present -> !isVoter())
                 .ifPresent(present -> reached.put(present.group(), present.number() - 1));
+        present().ifPresent(present -> givenUp.put(present.group(), reached(present.group())));
         left = latest.map(start -> start.generation().group()).orElse(left);
         latest = Optional.empty();
         committed = false;

@@ -17,6 +17,9 @@ import java.util.Optional;
  * <p>The voter's own entry of {@code cluster.join} plays no part. While name lookups are stale, it
  * may have been found at none, or at that of another member. News carry the names of the voters,
  * because a member may never have met one of them.
+ *
+ * <p>A durable voter has its name in its id. Any member of that name with another id is the proof:
+ * the directory was lost.
  */
 final class Namesakes {
     /** How long the name of a member is kept that is neither heard of nor votes. A seal may name it. */
@@ -63,6 +66,7 @@ final class Namesakes {
         Collection<String> connected = contacts.connected();
         meet(self, nowNanos);
         connected.forEach(id -> meet(id, nowNanos));
+        voters.forEach(voter -> VoterIds.nameOf(voter).ifPresent(name -> note(voter, name, nowNanos)));
         lives.entrySet()
                 .removeIf(life -> !voters.contains(life.getKey())
                         && nowNanos - life.getValue().notedNanos > FORGET_DELAY.toNanos());
@@ -87,7 +91,10 @@ final class Namesakes {
     }
 
     private boolean isNamesake(String id, String other) {
-        return !id.equals(other) && nameOf(id).isPresent() && nameOf(id).equals(nameOf(other)) && contacts.isListed(id);
+        return !id.equals(other)
+                && nameOf(id).isPresent()
+                && nameOf(id).equals(nameOf(other))
+                && (VoterIds.isDurable(other) || contacts.isListed(id));
     }
 
     private Optional<String> nameOf(String id) {

@@ -168,13 +168,16 @@ final class OtherMembers {
         return said != null && said.heardNanos() - begunNanos >= SEATING_TIMEOUT.toNanos();
     }
 
-    /** Whether another life has taken the place of this one, at its address or under its name. */
+    /**
+     * Whether another life has taken the place of this one, at its address or under its name. A durable
+     * member may come back anywhere and at any time, so only its name counts.
+     */
     boolean isReplaced(String id) {
-        return namesakes.isReplaced(id) || contacts.isReplaced(id);
+        return namesakes.isReplaced(id) || (!VoterIds.isDurable(id) && contacts.isReplaced(id));
     }
 
     boolean hasEnded(String id) {
-        return namesakes.isReplaced(id) || contacts.hasEnded(id);
+        return namesakes.isReplaced(id) || (!VoterIds.isDurable(id) && contacts.hasEnded(id));
     }
 
     /** Whether it is proven that a voter will never take part in this generation again. */

@@ -54,6 +54,16 @@ sealed interface Packet {
      */
     record Lost(String group, long generation, int lastTerm, long lastIndex) implements Packet {}
 
+    /** The sender has resumed from its journal, and asks for the receiver's {@link LogEnd}. */
+    record Restarted() implements Packet {}
+
+    /** How far the sender has come: see {@link RestartCheck}. Term and index are 0 if it has no seat. */
+    record LogEnd(String group, long generation, int lastTerm, long lastIndex) implements Packet {
+        Lost asLost() {
+            return new Lost(group, generation, lastTerm, lastIndex);
+        }
+    }
+
     /** The sender has heard of a generation, and asks for the registers with which it begins. */
     record Ask(String group, long generation) implements Packet {}
 

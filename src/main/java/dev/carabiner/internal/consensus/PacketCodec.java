@@ -33,6 +33,8 @@ final class PacketCodec {
     private static final int BEGIN_ANEW = 18;
     private static final int LEFT = 19;
     private static final int LOST = 20;
+    private static final int RESTARTED = 21;
+    private static final int LOG_END = 22;
 
     private static final int APPLIED = 1;
     private static final int UNKNOWN = 2;
@@ -95,6 +97,11 @@ final class PacketCodec {
         } else if (packet instanceof Packet.Lost lost) {
             out.tag(LOST).text(lost.group()).number(lost.generation());
             out.number(lost.lastTerm()).number(lost.lastIndex());
+        } else if (packet instanceof Packet.Restarted) {
+            out.tag(RESTARTED);
+        } else if (packet instanceof Packet.LogEnd end) {
+            out.tag(LOG_END).text(end.group()).number(end.generation());
+            out.number(end.lastTerm()).number(end.lastIndex());
         } else {
             throw new IllegalArgumentException("packet: " + packet + " (expected: one that has a kind)");
         }
@@ -125,6 +132,8 @@ final class PacketCodec {
                     case BEGIN_ANEW -> new Packet.BeginAnew(in.text());
                     case LEFT -> new Packet.Left(in.text(), in.number(), in.flag());
                     case LOST -> new Packet.Lost(in.text(), in.number(), in.smallNumber(), in.number());
+                    case RESTARTED -> new Packet.Restarted();
+                    case LOG_END -> new Packet.LogEnd(in.text(), in.number(), in.smallNumber(), in.number());
                     case CALL -> new Packet.Call(in.number(), in.text(), in.number(), OperationCodec.read(in));
                     case REPLY -> new Packet.Reply(in.number(), answer(in));
                     case FRESH ->
@@ -137,7 +146,7 @@ final class PacketCodec {
                     case TAKEN -> new Packet.Taken(in.text());
                     case PING -> new Packet.Ping(in.number());
                     case PONG -> new Packet.Pong(in.number());
-                    default -> throw new IllegalArgumentException("packet of kind " + kind + " (expected: 1 to 20)");
+                    default -> throw new IllegalArgumentException("packet of kind " + kind + " (expected: 1 to 22)");
                 };
         in.end();
         return packet;
@@ -182,11 +191,11 @@ final class PacketCodec {
         return new Packet.Start(generation(in), in.text(), Registers.read(in));
     }
 
-    private static void write(BinaryWriter out, Generation generation) {
+    static void write(BinaryWriter out, Generation generation) {
         out.text(generation.group()).number(generation.number()).list(generation.voters(), BinaryWriter::text);
     }
 
-    private static Generation generation(BinaryReader in) {
+    static Generation generation(BinaryReader in) {
         return new Generation(in.text(), in.number(), in.list(BinaryReader::text));
     }
 

@@ -49,7 +49,9 @@ final class PendingOperations {
         }
     }
 
-    PendingOperations(Timers timers, Carrier carrier) {
+    /** @param lastId the number above which attempts are numbered */
+    PendingOperations(Timers timers, Carrier carrier, long lastId) {
+        this.lastId = lastId;
         this.timers = timers;
         this.carrier = carrier;
     }

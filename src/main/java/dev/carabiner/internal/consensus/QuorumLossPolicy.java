@@ -65,7 +65,9 @@ final class QuorumLossPolicy {
         long unseated = present.isFirst()
                 ? present.members().filter(id -> isUnseated(view, id)).count()
                 : 0;
-        boolean unbegun = view.seat().filter(here -> !here.mayHaveServed()).isPresent()
+        // A single voter may have gone on alone with the registers, and only waits for its disk.
+        boolean unbegun = present.voters().size() > 1
+                && view.seat().filter(here -> !here.mayHaveServed()).isPresent()
                 && view.nowNanos() - view.begunNanos() >= FOUNDING_TIMEOUT.toNanos();
         if (unbegun || unseated >= present.majority()) {
             return Decision.HAS_NOT_BEGUN;
@@ -143,8 +145,10 @@ final class QuorumLossPolicy {
         return others.isUnseated(view.present(), id, view.begunNanos());
     }
 
+    /** A durable voter may have commits that this member lacks, and comes back with them. */
     private boolean isSilent(String id, long nowNanos) {
-        return others.liveness().awayFor(id, nowNanos).compareTo(DEATH_TIMEOUT) >= 0;
+        return !VoterIds.isDurable(id)
+                && others.liveness().awayFor(id, nowNanos).compareTo(DEATH_TIMEOUT) >= 0;
     }
 
     /**

@@ -15,6 +15,7 @@ import io.microraft.model.message.VoteRequest;
 import io.microraft.model.message.VoteResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Writes and reads the messages of MicroRaft: those for elections and replication. The others are
@@ -158,6 +159,17 @@ final class RaftMessages {
                 .build();
     }
 
+    /** Returns where the log ends of a voter that asks for a vote or a pre-vote; empty for any other message. */
+    static Optional<Packet.LogEnd> candidacy(Generation in, RaftMessage message) {
+        if (message instanceof PreVoteRequest vote) {
+            return Optional.of(
+                    new Packet.LogEnd(in.group(), in.number(), vote.getLastLogTerm(), vote.getLastLogIndex()));
+        }
+        return message instanceof VoteRequest vote
+                ? Optional.of(new Packet.LogEnd(in.group(), in.number(), vote.getLastLogTerm(), vote.getLastLogIndex()))
+                : Optional.empty();
+    }
+
     /** Returns the request with this commit index. */
     static RaftMessage committing(AppendEntriesRequest append, long index) {
         return index == append.getCommitIndex()
@@ -197,7 +209,7 @@ final class RaftMessages {
                 .build();
     }
 
-    private static LogEntry entry(int term, long index, Operation operation) {
+    static LogEntry entry(int term, long index, Operation operation) {
         return MODEL.createLogEntryBuilder()
                 .setTerm(term)
                 .setIndex(index)

@@ -166,6 +166,15 @@ final class Replication {
         return RaftMessages.expecting(refusal, follower.append.getPreviousLogIndex() + 1);
     }
 
+    /** Whether a follower lacks an entry that it has acknowledged, because its journal is an old copy. */
+    boolean hasForgotten(String from, AppendEntriesFailureResponse refusal) {
+        Follower follower = followers.get(from);
+        return follower != null
+                && VoterIds.isDurable(from)
+                && follower.matchIndex > 0
+                && refusal.getExpectedNextIndex() <= follower.matchIndex + 1;
+    }
+
     /** Notes that a follower has all entries up to an index. */
     void matched(String from, long index) {
         Follower follower = followers.get(from);

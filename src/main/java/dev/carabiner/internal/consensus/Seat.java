@@ -1,8 +1,6 @@
 package dev.carabiner.internal.consensus;
 
 import dev.carabiner.internal.ports.Timers;
-import io.microraft.RaftConfig;
-import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
 import io.microraft.RaftRole;
 import io.microraft.exception.CannotReplicateException;
@@ -15,7 +13,6 @@ import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteResponse;
-import io.microraft.transport.Transport;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * One node of MicroRaft: the part of this life of the member in one generation. All methods are
+ * One node of MicroRaft: the part of this member in one generation. All methods are
  * called on the context of the member.
  *
  * <p>Four faults of MicroRaft 0.7 are mended here:
@@ -44,6 +41,9 @@ import java.util.stream.Stream;
  * <p>The last two are mended by a vote request that no voter grants: MicroRaft goes to its term,
  * and forgets what it waited for. A living leader loses its leadership by it, so it happens only if a
  * majority of the voters hears no leader.
+ *
+ * <p>The appends of a leader leave at once. All else that leaves a seat waits until the
+ * {@link Storage} has what it implies.
  */
 final class Seat {
     static final Duration HEARTBEAT = Duration.ofMillis(100);
@@ -65,12 +65,16 @@ final class Seat {
      */
     static final long OPENING = 2;
 
+    /** By how many times an election may take longer, after those before it have failed. */
+    private static final int PATIENCE_LIMIT = 8;
+
     private final Generation generation;
     private final Voter self;
     private final SeatClock clock;
     private final SeatExecutor executor;
     private final Timers timers;
     private final boolean parked;
+    private final boolean durable;
     private final Callbacks callbacks;
     private final RaftNode node;
     private final RegisterStateMachine stateMachine;
@@ -80,6 +84,7 @@ final class Seat {
 
     private long leaderHeardNanos;
     private long leavesFirstUntilNanos;
+    private int heardTerm;
     private long pendingBytes;
     private boolean founder;
     /**
@@ -106,6 +111,9 @@ final class Seat {
         /** An operation that this member sent to the leader has ended with this answer. */
         void answered(long call, Answer answer);
 
+        /** Whether this seat may help a voter to lead, perhaps itself, whose log ends there. */
+        boolean mayVoteFor(Packet.LogEnd candidate);
+
         /** The generation has committed its first entry. */
         void committed();
 
@@ -126,15 +134,11 @@ final class Seat {
      * @param parked whether the generation has too few voters to serve. It then takes only
      *     internal operations
      */
-    Seat(
-            Generation generation,
-            String self,
-            Registers start,
-            ConsensusEnvironment environment,
-            boolean parked,
-            Callbacks callbacks) {
+    Seat(SeatState state, String self, ConsensusEnvironment environment, boolean parked, Callbacks callbacks) {
         LogLimits logLimits = environment.logLimits();
-        this.generation = generation;
+        this.generation = state.generation();
+        this.durable = generation.hasDurableVoter();
+        this.heardTerm = state.term();
         this.self = new Voter(self);
         this.parked = parked;
         this.callbacks = callbacks;
@@ -143,34 +147,26 @@ final class Seat {
         this.executor = new SeatExecutor(timers, clock);
         int place = generation.voters().indexOf(self);
         this.stateMachine = new RegisterStateMachine(
-                generation, start, logLimits, environment.tokens(), this::applied, (at, entry, answer) -> {
+                generation,
+                state.start().registers(),
+                logLimits,
+                environment.tokens(),
+                this::applied,
+                (at, entry, answer) -> {
                     environment.listener().applied(self, at, entry.plain(), answer);
                     if (entry instanceof Operation.Requested own && own.voter() == place) {
-                        executor.afterwards(() -> callbacks.answered(own.call(), answer));
+                        afterStored(at.index(), () -> callbacks.answered(own.call(), answer));
                     }
                 });
-        this.log = new SeatLog(stateMachine::lastApplied);
+        this.log = new SeatLog(state, environment.storage(), stateMachine::lastApplied);
         this.replication = new Replication(generation, log, environment, callbacks::send);
-        this.node = RaftNode.newBuilder()
-                .setGroupId(generation.toString())
-                .setLocalEndpoint(this.self)
-                .setInitialGroupMembers(generation.voters().stream()
-                        .map(Voter::new)
-                        .map(RaftEndpoint.class::cast)
-                        .toList())
-                .setConfig(RaftConfig.newBuilder()
-                        .setLeaderHeartbeatPeriodSecs(1)
-                        .setLeaderHeartbeatTimeoutSecs(5)
-                        .setLeaderElectionTimeoutMillis(2_000)
-                        .setMaxPendingLogEntryCount(logLimits.pending())
-                        .setAppendEntriesRequestBatchSize(1_000)
-                        .setCommitCountToTakeSnapshot(logLimits.snapshot())
-                        .build())
+        this.node = RaftNodes.builder(state, this.self, logLimits, this::post)
                 .setExecutor(executor)
                 .setStateMachine(stateMachine)
                 .setStore(log)
-                .setModelFactory(RaftMessages.MODEL)
-                .setRandom(SeatClock.wide(environment.random()))
+                .setRandom(SeatClock.wide(
+                        environment.random(),
+                        () -> durable ? Math.max(1, Math.min(state.term() - heardTerm, PATIENCE_LIMIT)) : 1))
                 .setClock(clock)
                 .setRaftNodeReportListener(report -> {
                     int term = report.getTerm().getTerm();
@@ -184,17 +180,6 @@ final class Seat {
                             ledIndex = log.lastIndex();
                             callbacks.leads();
                         });
-                    }
-                })
-                .setTransport(new Transport() {
-                    @Override
-                    public void send(RaftEndpoint target, RaftMessage message) {
-                        post(((Voter) target).id(), message);
-                    }
-
-                    @Override
-                    public boolean isReachable(RaftEndpoint endpoint) {
-                        return true;
                     }
                 })
                 .build();
@@ -229,7 +214,7 @@ final class Seat {
     }
 
     private void post(String to, RaftMessage message) {
-        if (ended || teaching || Generation.isVacant(to)) {
+        if (ended || teaching || Generation.isVacant(to) || isUntimelyVote(message)) {
             return;
         }
         if (message instanceof PreVoteRequest && (leavesFoundingToFirst() || awaitsTurn(to, message))) {
@@ -241,8 +226,19 @@ final class Seat {
         if (message instanceof AppendEntriesRequest append) {
             replication.offer(to, append);
         } else {
-            callbacks.send(to, message);
+            log.afterStored(() -> callbacks.send(to, message));
         }
+    }
+
+    private boolean isUntimelyVote(RaftMessage message) {
+        return RaftMessages.candidacy(generation, message)
+                .filter(end -> !callbacks.mayVoteFor(end))
+                .isPresent();
+    }
+
+    /** Runs a task when an entry is stored, and MicroRaft has ended its turn. A single voter applies it before. */
+    private void afterStored(long index, Runnable task) {
+        log.afterStored(index, () -> executor.afterwards(task));
     }
 
     private boolean leavesFoundingToFirst() {
@@ -267,6 +263,15 @@ final class Seat {
 
     /** Takes a message of another seat of the same generation. */
     void receive(String from, RaftMessage message) {
+        if (message instanceof AppendEntriesSuccessResponse appended) {
+            // MicroRaft counts the leader among those that have an entry.
+            log.afterStored(appended.getLastLogIndex(), () -> handle(from, message));
+        } else if (!isUntimelyVote(message)) {
+            handle(from, message);
+        }
+    }
+
+    private void handle(String from, RaftMessage message) {
         if (ended || !generation.voters().contains(from) || from.equals(self.id())) {
             return;
         }
@@ -284,7 +289,11 @@ final class Seat {
             }
             node.handle(RaftMessages.committing(append, committed(append)));
         } else if (message instanceof AppendEntriesFailureResponse refusal) {
-            node.handle(replication.refused(from, refusal));
+            if (refusal.getTerm() == term && replication.hasForgotten(from, refusal)) {
+                enterTerm(term + 1); // Only a new leader looks before an entry that was acknowledged.
+            } else {
+                node.handle(replication.refused(from, refusal));
+            }
         } else {
             if (message instanceof AppendEntriesSuccessResponse appended) {
                 replication.matched(from, appended.getLastLogIndex());
@@ -299,7 +308,7 @@ final class Seat {
      * <p>An entry of the present term is committed when a majority has it (Raft, section 5.4.2).
      * Where two voters are a majority, those are the leader and this seat. So this seat need not
      * wait until the leader has its answer and tells it so. Only the leader commits a seal: see
-     * {@link #successors}.
+     * {@link #successors}. Where voters have disks, the leader may not have stored the entry yet.
      */
     private long committed(AppendEntriesRequest append) {
         List<LogEntry> entries = append.getLogEntries();
@@ -307,11 +316,15 @@ final class Seat {
         if (last < stateMachine.lastApplied()) {
             return 0; // commit
         }
-        boolean isMajority = generation.majority() == 2
+        boolean isMajority = appliesEarly()
                 && last > OPENING
                 && !entries.isEmpty()
                 && entries.get(entries.size() - 1).getTerm() == append.getTerm();
         return isMajority && !log.hasSeal() && !SeatLog.hasSeal(entries) ? last : append.getCommitIndex();
+    }
+
+    private boolean appliesEarly() {
+        return generation.majority() == 2 && !durable;
     }
 
     private static boolean isAnswer(RaftMessage message) {
@@ -323,6 +336,7 @@ final class Seat {
 
     private void heard() {
         leaderHeardNanos = clock.agedNanos();
+        heardTerm = node.getTerm().getTerm();
         silentNanos.clear();
     }
 
@@ -372,12 +386,16 @@ final class Seat {
                 .count();
         boolean selfSilent = now - leaderHeardNanos > TIMEOUT.toNanos() && !isLeader();
         if (selfSilent && silent + 1 >= generation.majority()) {
-            Voter other = others().findFirst().orElseThrow();
-            teaching = true;
-            // A last term of -1 is older than that of any log, also of an empty one.
-            node.handle(RaftMessages.vote(generation.toString(), other, term, -1, 0, false));
-            teaching = false;
+            enterTerm(term);
         }
+    }
+
+    private void enterTerm(int term) {
+        teaching = true;
+        // A last term of -1 is older than that of any log, also of an empty one.
+        node.handle(
+                RaftMessages.vote(generation.toString(), others().findFirst().orElseThrow(), term, -1, 0, false));
+        teaching = false;
     }
 
     /**
@@ -398,6 +416,12 @@ final class Seat {
      */
     boolean isConfirmed() {
         return isLeader() && stateMachine.lastApplied() >= ledIndex;
+    }
+
+    /** Whether this seat has applied an entry of the present term, and so all that earlier leaders committed. */
+    boolean hasCaughtUp() {
+        return log.lastApplied() > 0
+                && log.termAt(log.lastApplied()) == node.getTerm().getTerm();
     }
 
     /** Returns the leader of the generation, as far as this seat knows; empty if there is none. */
@@ -434,7 +458,11 @@ final class Seat {
             if (operation instanceof Operation.Seal && !(answer instanceof Answer.Applied)) {
                 sealing = false;
             }
-            executor.afterwards(() -> done.accept(answer));
+            if (answer instanceof Answer.Applied applied) {
+                afterStored(applied.at().index(), () -> done.accept(answer));
+            } else {
+                executor.afterwards(() -> done.accept(answer));
+            }
         });
         returned[0] = true;
     }
@@ -444,7 +472,7 @@ final class Seat {
      * see {@link #committed}.
      */
     boolean isKnownToRequester(Operation operation, Answer answer) {
-        return generation.majority() == 2
+        return appliesEarly()
                 && !sealing
                 && answer instanceof Answer.Applied applied
                 && replication.requesterHas(operation, applied.at().index());
@@ -460,9 +488,8 @@ final class Seat {
         return !generation.isFirst() || log.lastIndex() >= OPENING;
     }
 
-    /** Returns what this seat tells others if its generation can never commit again. */
-    Packet.Lost asLost() {
-        return new Packet.Lost(generation.group(), generation.number(), log.termAt(log.lastIndex()), log.lastIndex());
+    Packet.LogEnd logEnd() {
+        return new Packet.LogEnd(generation.group(), generation.number(), log.termAt(log.lastIndex()), log.lastIndex());
     }
 
     /** Returns the registers with all entries that may be committed. */
@@ -502,7 +529,7 @@ final class Seat {
     }
 
     private void applied(RegisterStateMachine.Event event) {
-        executor.afterwards(() -> {
+        afterStored(stateMachine.lastApplied(), () -> {
             if (ended) {
                 return;
             }

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Random;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -67,14 +68,16 @@ final class SeatClock extends Clock {
     /**
      * Returns randomness for MicroRaft, which adds up to 100 ms of its time to each time-out of an
      * election. That is too little after the division: candidates would hinder each other.
+     *
+     * @param patience multiplies the range, where votes have to wait for slow disks
      */
-    static Random wide(RandomGenerator random) {
+    static Random wide(RandomGenerator random, IntSupplier patience) {
         return new Random(0) {
             private static final long serialVersionUID = 1L;
 
             @Override
             public int nextInt(int bound) {
-                return random.nextInt(bound * 2 * SPEED);
+                return random.nextInt(bound * 2 * SPEED * patience.getAsInt());
             }
         };
     }

@@ -1,27 +1,43 @@
 package dev.carabiner.internal.consensus;
 
 import io.microraft.model.log.LogEntry;
+import io.microraft.model.persistence.RaftTermPersistentState;
 import io.microraft.persistence.NopRaftStore;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * Shows the log of a seat. MicroRaft tells its entries to its store, and to nothing else. A log
- * begins at index 1 and is never compacted, because its generation ends instead.
+ * Shows the log of a seat, and hands its changes to the storage. MicroRaft tells its entries to its
+ * store, and to nothing else. A log begins at index 1 and is never compacted, because its generation
+ * ends instead.
+ *
+ * <p>MicroRaft takes this store for one without a disk. Its own flush would block the event loop, and
+ * it acknowledges entries after a flush has failed. The seat waits here instead, before it lets
+ * anything leave.
  */
 final class SeatLog extends NopRaftStore {
     /** How many of the last entries are not packed, because they may still be sent or applied. */
     static final int RECENT_LIMIT = 128;
 
     private final LongSupplier lastApplied;
-    private final List<LogEntry> entries = new ArrayList<>();
+    private final SeatState state;
+    private final Storage storage;
+    private final List<LogEntry> entries;
 
     /** @param lastApplied returns the index of the last entry that was applied */
-    SeatLog(LongSupplier lastApplied) {
+    SeatLog(SeatState state, Storage storage, LongSupplier lastApplied) {
+        this.state = state;
+        this.storage = storage;
+        this.entries = state.entries();
         this.lastApplied = lastApplied;
+    }
+
+    @Override
+    public void persistAndFlushTerm(RaftTermPersistentState term) {
+        state.voted(term.getTerm(), term.getVotedFor() instanceof Voter voter ? voter.id() : "");
+        storage.append(state, out -> JournalRecords.term(out, state.term(), state.vote()));
     }
 
     @Override
@@ -32,6 +48,7 @@ final class SeatLog extends NopRaftStore {
                         "entry: " + entry.getIndex() + " (expected: " + (lastIndex() + 1) + ")");
             }
             entries.add(entry);
+            storage.append(state, out -> JournalRecords.entry(out, entry));
             if (entries.size() > RECENT_LIMIT
                     && entries.get(entries.size() - RECENT_LIMIT - 1) instanceof SeatEntry old) {
                 old.pack();
@@ -42,6 +59,18 @@ final class SeatLog extends NopRaftStore {
     @Override
     public void truncateLogEntriesFrom(long index) {
         after(index - 1).clear();
+        storage.append(state, out -> JournalRecords.cut(out, index));
+    }
+
+    /** Runs a task when term, vote and all entries are stored. */
+    void afterStored(Runnable task) {
+        storage.afterAllBut(0, task);
+    }
+
+    /** Runs a task when the entries up to an index are stored. */
+    void afterStored(long index, Runnable task) {
+        // Each entry behind it is a later change.
+        storage.afterAllBut(Math.max(0, lastIndex() - index), task);
     }
 
     /** Whether an entry that is not applied ends the generation. */

@@ -5,7 +5,7 @@ import io.microraft.RaftEndpoint;
 /**
  * A member, as MicroRaft knows it.
  *
- * @param id of one life of the member
+ * @param id of one life of the member, or of its data directory
  */
 record Voter(String id) implements RaftEndpoint {
     @Override

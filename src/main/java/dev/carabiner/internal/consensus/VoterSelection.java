@@ -20,10 +20,14 @@ final class VoterSelection {
     static final Duration REPLACEMENT_DELAY = Duration.ofSeconds(3);
     /** How long a member must be here before it becomes a voter. */
     private static final Duration VOTE_DELAY = Duration.ofSeconds(1);
-    /** How long a founder must be here before it takes the place of another member that is well. */
-    private static final Duration FOUNDER_DELAY = Duration.ofSeconds(30);
+    /** How long a founder or a durable member must be here before it takes the place of a voter that is well. */
+    private static final Duration DISPLACEMENT_DELAY = Duration.ofSeconds(30);
     /** How long a voter may be here without its seat before a new generation gives it one. */
     private static final Duration UNSEATED_TIMEOUT = Duration.ofSeconds(1);
+
+    /** Founders first, for they keep a second group from forming. Then members with a data directory. */
+    private static final Comparator<Candidate> RANK =
+            Comparator.comparing((Candidate member) -> !member.founder()).thenComparing(member -> !member.isDurable());
 
     private VoterSelection() {}
 
@@ -48,6 +52,10 @@ final class VoterSelection {
             return new Candidate(id, true, false, Duration.ZERO, Intent.STAYS, Duration.ZERO, Location.UNKNOWN);
         }
 
+        boolean isDurable() {
+            return VoterIds.isDurable(id);
+        }
+
         boolean isGone() {
             return !here && since.compareTo(REPLACEMENT_DELAY) >= 0;
         }
@@ -65,7 +73,7 @@ final class VoterSelection {
      * Returns the voters of the next generation, if one should begin.
      *
      * <p>Members that stay vote before those that leave, and present voters before new ones, unless
-     * only the new one is a founder and nothing else is wrong. If there are too few, seats stay
+     * only the new one is a founder, or else durable, and nothing else is wrong. If there are too few, seats stay
      * with voters that are gone, or vacant, as long as a majority is here. With fewer members than
      * that, the generation becomes as small as they are few.
      *
@@ -114,10 +122,9 @@ final class VoterSelection {
         return chosen;
     }
 
-    /** Founders first, then a new life of a voter, a host without a voter, a zone without one, and the oldest. */
+    /** By rank, then a new life of a voter, a host without a voter, a zone without one, and the oldest. */
     private static Comparator<Candidate> preference(List<Candidate> voters, List<Candidate> seated) {
-        return Comparator.comparing((Candidate member) -> !member.founder())
-                .thenComparing(member -> !shares(member, voters, Location::name))
+        return RANK.thenComparing((Candidate member) -> !shares(member, voters, Location::name))
                 .thenComparing(member -> shares(member, seated, Location::host))
                 .thenComparing(member -> shares(member, seated, Location::zone))
                 .thenComparing(Candidate::since, Comparator.reverseOrder())
@@ -132,25 +139,29 @@ final class VoterSelection {
     /** Whether each seat has a voter that no other member would replace. That is nearly always so. */
     private static boolean isSettled(Generation present, Collection<Candidate> members, VoterPlan plan) {
         int well = 0;
+        boolean volatileVoter = false;
+        boolean durableSpare = false;
         for (Candidate member : members) {
-            if (member.founder()
-                    && stays(member)
-                    && !member.lacksSeat()
-                    && present.voters().contains(member.id())) {
+            boolean votes = present.voters().contains(member.id());
+            if (member.founder() && stays(member) && !member.lacksSeat() && votes) {
                 well++;
             }
+            volatileVoter |= votes && !member.isDurable();
+            durableSpare |= !votes && member.isDurable();
         }
-        return well == plan.seats();
+        return well == plan.seats() && !(volatileVoter && durableSpare);
     }
 
     private static List<String> choose(
             Generation present, List<Candidate> voters, List<Candidate> newcomers, VoterPlan plan) {
         boolean whole = voters.stream().allMatch(Candidate::here);
+        Stream<Candidate> ranked = Stream.concat(
+                        voters.stream().filter(VoterSelection::stays),
+                        newcomers.stream().filter(newcomer -> whole && mayDisplace(newcomer)))
+                .sorted(RANK);
         List<String> here = Stream.of(
-                        ids(voters, voter -> voter.founder() && stays(voter)),
-                        ids(newcomers, newcomer -> whole && isFounderForLong(newcomer)),
-                        ids(voters, voter -> !voter.founder() && stays(voter)),
-                        ids(newcomers, newcomer -> !whole || !isFounderForLong(newcomer)),
+                        ranked.map(Candidate::id),
+                        ids(newcomers, newcomer -> !whole || !mayDisplace(newcomer)),
                         ids(voters, voter -> !voter.isGone() && voter.intent() == Intent.LEAVES))
                 .flatMap(Function.identity())
                 .toList();
@@ -167,8 +178,8 @@ final class VoterSelection {
         return Generation.withVacant(inPresentOrder(present, next), seats);
     }
 
-    private static boolean isFounderForLong(Candidate newcomer) {
-        return newcomer.founder() && newcomer.since().compareTo(FOUNDER_DELAY) >= 0;
+    private static boolean mayDisplace(Candidate newcomer) {
+        return (newcomer.founder() || newcomer.isDurable()) && newcomer.since().compareTo(DISPLACEMENT_DELAY) >= 0;
     }
 
     private static boolean stays(Candidate voter) {

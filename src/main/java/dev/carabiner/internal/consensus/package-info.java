@@ -2,7 +2,7 @@
  * The registers of the cluster, kept by Raft consensus (Ongaro and Ousterhout, 2014) on the event
  * loops of the members.
  *
- * <p>May use {@code ports}, {@code base.binary}, MicroRaft, and buffers and futures of Vert.x.
+ * <p>May use {@code ports}, {@code base.binary}, {@code consensus.journal}, MicroRaft, and buffers and futures of Vert.x.
  *
  * <p>Entry class: {@link Consensus}, the part of one member. Production and simulation start the
  * same class; time, messages and randomness come in through its ports.

@@ -8,6 +8,7 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.OperationTimeoutException;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.base.text.Environment;
+import dev.carabiner.internal.consensus.host.DataDirectory;
 import dev.carabiner.internal.consensus.host.MemberRegisters;
 import dev.carabiner.internal.consensus.host.RegisterMap;
 import dev.carabiner.internal.consensus.host.SharedCounter;
@@ -70,6 +71,9 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
     private volatile Optional<MemberRegisters> registers = Optional.empty();
     private volatile Optional<RegistrationRepair> registrationRepair = Optional.empty();
     private volatile boolean busSecured;
+
+    /** Whether this member has a data directory with which it has not been in a cluster yet. */
+    private volatile boolean newDirectory;
 
     protected HazelcastCluster() {
         this(CarabinerOptions.load(Environment.ofProcess(), Map.of()), HazelcastFile.find());
@@ -197,7 +201,10 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
             warnOfNetwork();
         }
         Future<Void> joined = meshDiscovers
-                ? openMesh().compose(open -> mesh.found(vertx())).compose(found -> joinHazelcast())
+                ? openMesh()
+                        .compose(open -> mesh.found(vertx()))
+                        .compose(found -> newDirectory ? mesh.refuseOutdated(vertx()) : Future.succeededFuture())
+                        .compose(found -> joinHazelcast())
                 : joinHazelcast().compose(here -> openMeshBesideHazelcast());
         joined.onSuccess(here -> tellHazelcastAddress())
                 .compose(told -> admit())
@@ -245,8 +252,12 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
     }
 
     private Future<Void> closeMesh() {
-        registers.ifPresent(MemberRegisters::close);
-        return mesh.close();
+        Future<Void> free = registers
+                .map(MemberRegisters::close)
+                .orElseGet(Future::succeededFuture)
+                .timeout(RELEASE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .otherwiseEmpty();
+        return mesh.close().compose(closed -> free);
     }
 
     private Future<Void> joinHazelcast() {
@@ -282,8 +293,7 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
         String clusterName = file.filter(found -> !options.isSet("cluster.name"))
                 .map(found -> found.config().getClusterName())
                 .orElse(cluster.name());
-        return mesh.open(vertx(), clusterName, cluster.host(), cluster.host())
-                .onSuccess(open -> openRegisters(cluster.isLoopback()));
+        return openRegisters(clusterName, cluster.host(), cluster.host(), cluster.isLoopback());
     }
 
     private Future<Void> openMeshBesideHazelcast() {
@@ -297,12 +307,20 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
                 .getSocketAddress()
                 .getAddress()
                 .isLoopbackAddress();
-        return mesh.open(vertx(), clusterName(), host, announced).onSuccess(open -> openRegisters(loopback));
+        return openRegisters(clusterName(), host, announced, loopback);
     }
 
-    /** The registers need the mesh only, and form while Hazelcast is still starting. */
-    private void openRegisters(boolean loopback) {
-        registers = Optional.of(MemberRegisters.open(vertx(), mesh.get(), memberId, mesh.name(), loopback, options));
+    /** The registers need only the data directory and the mesh, and form while Hazelcast is still starting. */
+    private Future<Void> openRegisters(String clusterName, String host, String announcedHost, boolean loopback) {
+        return DataDirectory.open(vertx(), clusterName, options).compose(directory -> {
+            newDirectory = directory.filter(own -> !own.resumes()).isPresent();
+            return mesh.open(vertx(), clusterName, host, announcedHost, directory)
+                    .onFailure(refused -> directory.ifPresent(DataDirectory::abandon))
+                    .map(open -> new MemberRegisters.Self(memberId, mesh.name(), directory))
+                    .compose(self -> MemberRegisters.open(vertx(), mesh.get(), self, loopback, options))
+                    .onSuccess(opened -> registers = Optional.of(opened))
+                    .mapEmpty();
+        });
     }
 
     private void tellHazelcastAddress() {

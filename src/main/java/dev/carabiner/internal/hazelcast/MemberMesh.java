@@ -2,6 +2,7 @@ package dev.carabiner.internal.hazelcast;
 
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.config.Port;
+import dev.carabiner.internal.consensus.host.DataDirectory;
 import dev.carabiner.internal.mesh.Endpoint;
 import dev.carabiner.internal.mesh.Hello;
 import dev.carabiner.internal.mesh.Mesh;
@@ -47,6 +48,9 @@ final class MemberMesh {
     /** Known also after the mesh has closed. */
     private volatile Optional<Endpoint> address = Optional.empty();
 
+    /** Known once the mesh opens. */
+    private volatile Optional<String> name = Optional.empty();
+
     /** @param memberId of this life of the member */
     MemberMesh(CarabinerOptions options, SharedSettings settings, BusTls tls, String memberId) {
         this.options = options;
@@ -61,8 +65,11 @@ final class MemberMesh {
      *
      * @param host where to listen
      * @param announcedHost where others reach that
+     * @param directory gives its name to a member that has none
      */
-    Future<Void> open(Vertx vertx, String clusterName, String host, String announcedHost) {
+    Future<Void> open(
+            Vertx vertx, String clusterName, String host, String announcedHost, Optional<DataDirectory> directory) {
+        name = options.name().or(() -> directory.flatMap(DataDirectory::name));
         Port port = options.cluster().meshPort();
         MeshSettings.Sockets sockets;
         try {
@@ -71,7 +78,10 @@ final class MemberMesh {
             return Future.failedFuture(refused);
         }
         MeshSettings own = new MeshSettings(
-                address -> Hello.of(clusterName, nameAt(address), memberId, settings.values()),
+                address -> {
+                    Hello hello = Hello.of(clusterName, nameAt(address), memberId, settings.values());
+                    return directory.map(kept -> kept.introduce(hello)).orElse(hello);
+                },
                 host,
                 announcedHost,
                 port.number(),
@@ -137,6 +147,18 @@ final class MemberMesh {
                 .compose(later -> found(vertx, mesh, sinceNanos));
     }
 
+    /** Fails if a member of a release without data directories is there. */
+    Future<Void> refuseOutdated(Vertx vertx) {
+        Mesh mesh = get();
+        return CallerPromise.call(vertx, mesh.context(), () -> mesh.outdated()
+                .map(
+                        member -> Future.<Void>failedFuture(
+                                new IllegalStateException(
+                                        "data.dir: set, but member " + member
+                                                + " runs an older release (expected: this release on all members first; then give each one its directory)")))
+                .orElseGet(Future::succeededFuture));
+    }
+
     /** Returns the stable name of this member. */
     String name() {
         return nameAt(address());
@@ -148,7 +170,7 @@ final class MemberMesh {
     }
 
     private String nameAt(Endpoint address) {
-        return options.name().orElseGet(address::toString);
+        return name.orElseGet(address::toString);
     }
 
     /** Uses new certificates when their files change. Call this once the event bus listens. */

@@ -100,6 +100,14 @@ final class Greetings {
         return refusal.equals(SAME_MEMBER) || refusal.equals(CONNECTED_ALREADY);
     }
 
+    /** Returns the name of a member that was refused a moment ago, because its formats are too old. */
+    Optional<String> outdated() {
+        return refusedLately().stream()
+                .filter(hello -> hello.formats().newest() < own.formats().oldest())
+                .map(Hello::name)
+                .findAny();
+    }
+
     /** Whether this member was refused a moment ago, and is one of this cluster. */
     boolean isRefusedLately(String life) {
         return refusedLately().stream().anyMatch(hello -> hello.life().equals(life));

@@ -216,6 +216,11 @@ public final class Mesh {
         return seeds.stranger();
     }
 
+    /** Returns the name of a member that is there, but knows only formats that this one does not speak. */
+    public Optional<String> outdated() {
+        return greetings.outdated();
+    }
+
     private boolean isKnown(String life) {
         return life.equals(ownLife) || connections.to(life).isPresent();
     }

@@ -57,6 +57,8 @@ public record RaftStatus(
      * @param generation how often the group has begun anew, with other voters or a shorter log
      * @param begun when the group began
      * @param voters the ids of the members that vote
+     * @param durable the ids of those of them that have a data directory. One that is not connected has no
+     *     id, and stands here and in {@code voters} and {@code missing} with its name
      * @param missing the addresses of those of them that do not answer
      * @param leader the id of the member that leads, if there is one
      */
@@ -65,6 +67,7 @@ public record RaftStatus(
             long generation,
             Instant begun,
             List<String> voters,
+            List<String> durable,
             List<String> missing,
             Optional<String> leader) {}
 

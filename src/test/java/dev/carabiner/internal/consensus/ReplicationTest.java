@@ -20,7 +20,10 @@ class ReplicationTest {
     private final ManualTime time = new ManualTime();
     private final List<String> sent = new ArrayList<>();
     private long applied;
-    private final SeatLog log = new SeatLog(() -> applied);
+    private final SeatLog log = new SeatLog(
+            new SeatState(new Packet.Start(new Generation("0/g", 1, List.of("a")), "", new Registers())),
+            Storage.NONE,
+            () -> applied);
 
     /** Begins to lead. The first of the followers answers first. */
     private Replication leading(String... followers) {

@@ -66,11 +66,15 @@ class SeatTest {
 
             @Override
             public void full() {}
+
+            @Override
+            public boolean mayVoteFor(Packet.LogEnd candidate) {
+                return true;
+            }
         };
         return new Seat(
-                generation,
+                new SeatState(new Packet.Start(generation, "", new Registers())),
                 "a",
-                new Registers(),
                 new ConsensusEnvironment(time, time, new Random(1), LogLimits.DEFAULT, listener),
                 parked,
                 callbacks);

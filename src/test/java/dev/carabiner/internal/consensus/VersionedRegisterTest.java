@@ -29,7 +29,7 @@ final class VersionedRegisterTest {
     private final Registers registers = new Registers();
     private final List<Operation> sent = new ArrayList<>();
     private final List<Answer> answers = new ArrayList<>();
-    private final PendingOperations operations = new PendingOperations(time, this::carry);
+    private final PendingOperations operations = new PendingOperations(time, this::carry, 0);
     private final VersionedRegister register = register();
     private long index;
 

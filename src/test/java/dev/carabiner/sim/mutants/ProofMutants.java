@@ -67,7 +67,7 @@ final class ProofMutants {
                     "any namesake is a proof",
                     "Only cluster.join vouches for a name.",
                     failing(LOST + "beginAnew_besideANamesakeThatIsNotListed_isRefused"),
-                    edit("internal.consensus.Namesakes", "&& contacts.isListed(id)", "")),
+                    edit("internal.consensus.Namesakes", "contacts.isListed(id)", "true")),
             Mutant.of(
                     "older members get new packets",
                     "They cannot read them.",

@@ -6,10 +6,13 @@ import dev.carabiner.internal.consensus.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.ConsensusListener;
 import dev.carabiner.internal.consensus.ConsensusStatus;
 import dev.carabiner.internal.consensus.Contacts;
+import dev.carabiner.internal.consensus.Generation;
 import dev.carabiner.internal.consensus.Location;
 import dev.carabiner.internal.consensus.LogLimits;
+import dev.carabiner.internal.consensus.VoterIds;
 import dev.carabiner.internal.consensus.VoterPlan;
 import dev.carabiner.internal.mesh.Mesh;
+import dev.carabiner.internal.ports.JournalStats;
 import dev.carabiner.internal.ports.LiveMembers;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.Register;
@@ -55,6 +58,7 @@ public final class MemberRegisters implements LiveMembers {
     private final Mesh mesh;
     private final Life self;
     private final Location location;
+    private final Optional<DataDirectory> directory;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final Promise<Void> ready = Promise.promise();
     private final Part part;
@@ -66,6 +70,7 @@ public final class MemberRegisters implements LiveMembers {
 
     /** What happens on the coordination context, and belongs to it. */
     private final class Part implements Contacts {
+        private final MemberIds ids;
         private final RegisterBus bus;
         private final EndedLives ended;
         private final Map<Life, Long> seenNanos = new HashMap<>();
@@ -82,11 +87,13 @@ public final class MemberRegisters implements LiveMembers {
         Part(VoterPlan plan, JoinList joinList) {
             this.joinList = joinList;
             this.plan = plan;
-            this.bus = new RegisterBus(mesh);
+            this.ids = new MemberIds(
+                    mesh, self, directory.map(own -> own.voter(location.name())).orElseGet(self::toString));
+            this.bus = new RegisterBus(mesh, ids);
             this.ended = new EndedLives(mesh, this::look);
         }
 
-        void begin(CarabinerOptions.Cluster settings) {
+        Future<Void> start(CarabinerOptions.Cluster settings) {
             if (!location.zone().isEmpty()) {
                 mesh.notice(ZONE, location.zone());
             }
@@ -98,7 +105,19 @@ public final class MemberRegisters implements LiveMembers {
                     ConsensusListener.NONE,
                     new ShardTokens(),
                     mesh::timeout);
-            Consensus begun = new Consensus(self.toString(), bus, this, environment, plan, settings.vote());
+            return directory
+                    .map(own -> own.start(mesh.context(), location.name(), environment)
+                            .map(environment::with))
+                    .orElseGet(() -> Future.succeededFuture(environment))
+                    .map(complete -> {
+                        begin(complete, settings);
+                        return complete;
+                    })
+                    .mapEmpty();
+        }
+
+        private void begin(ConsensusEnvironment environment, CarabinerOptions.Cluster settings) {
+            Consensus begun = new Consensus(ids.self(), bus, this, environment, plan, settings.vote());
             if (settings.form()) {
                 begun.formAlone();
             }
@@ -120,9 +139,10 @@ public final class MemberRegisters implements LiveMembers {
                 return;
             }
             ConsensusStatus now = consensus().status();
+            ids.look(now.generation().map(Generation::voters).orElse(List.of()));
             boolean newLeader = !now.leader().equals(status.leader());
             JoinList listed = mayForm() ? judgeJoinList() : joinList;
-            if (!now.equals(status) || listed != joinList) {
+            if (!now.equals(status) || listed != joinList || !alive().equals(alive)) {
                 status = now;
                 joinList = listed;
                 report = report();
@@ -145,13 +165,19 @@ public final class MemberRegisters implements LiveMembers {
         }
 
         private JoinList judgeJoinList() {
-            return founders() == 0 || isFounder(self.toString()) ? JoinList.SUFFICIENT : JoinList.WITHOUT_THIS_MEMBER;
+            return founders() == 0 || isFounder(ids.self()) ? JoinList.SUFFICIENT : JoinList.WITHOUT_THIS_MEMBER;
         }
 
         RaftStatus report() {
-            return RaftReport.of(status, plan, joinList, life -> locationOf(life)
-                    .map(Location::name)
-                    .orElse(life));
+            return RaftReport.of(
+                    status,
+                    plan,
+                    joinList,
+                    id -> locationOf(id)
+                            .map(Location::name)
+                            .or(() -> VoterIds.nameOf(id))
+                            .orElse(id),
+                    ids::lifeOf);
         }
 
         private Set<String> alive() {
@@ -179,9 +205,10 @@ public final class MemberRegisters implements LiveMembers {
             return registers.computeIfAbsent(name, consensus()::register);
         }
 
-        void close() {
+        Future<Void> close() {
             closed = true;
-            consensus().close();
+            Optional.ofNullable(consensus).ifPresent(Consensus::close);
+            return directory.map(DataDirectory::close).orElseGet(Future::succeededFuture);
         }
 
         @Override
@@ -191,20 +218,23 @@ public final class MemberRegisters implements LiveMembers {
 
         @Override
         public Collection<String> connected() {
-            return mesh.connected().stream()
-                    .flatMap(id -> mesh.addressOf(id).map(address -> new Life(id, address).toString()).stream())
-                    .toList();
+            return ids.connected();
         }
 
         @Override
         public void meet(String id) {
-            // That dials the member. If it lives, the connection stays.
-            boolean unused = hasEnded(id);
+            if (VoterIds.isDurable(id)) {
+                ids.meet(id);
+            } else {
+                // That dials the member. If it lives, the connection stays.
+                boolean unused = hasEnded(id);
+            }
         }
 
         @Override
         public boolean hasSearched() {
-            return mesh.hasSearched();
+            // A member of an older release may keep a group that a durable one cannot hear.
+            return mesh.hasSearched() && (directory.isEmpty() || mesh.outdated().isEmpty());
         }
 
         @Override
@@ -220,23 +250,21 @@ public final class MemberRegisters implements LiveMembers {
         }
 
         private boolean hasEnded(String id, boolean certainly) {
-            Life life = Life.of(id);
-            return !life.equals(self) && ended.contains(life, certainly);
+            return !VoterIds.isDurable(id) && !id.equals(ids.self()) && ended.contains(Life.of(id), certainly);
         }
 
         @Override
         public Optional<Location> locationOf(String id) {
-            Life life = Life.of(id);
-            return life.equals(self)
+            return id.equals(ids.self())
                     ? Optional.of(location)
-                    : mesh.helloOf(life.id())
+                    : ids.lifeOf(id).flatMap(life -> mesh.helloOf(life.id())
                             .map(hello -> new Location(
-                                    hello.name(), life.host(), hello.notices().getOrDefault(ZONE, "")));
+                                    hello.name(), life.host(), hello.notices().getOrDefault(ZONE, ""))));
         }
 
         @Override
         public boolean isListed(String id) {
-            return mesh.isListed(Life.of(id).id());
+            return ids.lifeOf(id).filter(life -> mesh.isListed(life.id())).isPresent();
         }
 
         @Override
@@ -253,34 +281,39 @@ public final class MemberRegisters implements LiveMembers {
 
         @Override
         public boolean isFounder(String id) {
-            return mesh.found().stream().anyMatch(at -> at.contains(Life.of(id).id()));
+            return ids.isAmong(id, mesh.found());
         }
     }
 
-    private MemberRegisters(
-            Vertx vertx, Mesh mesh, String memberId, String name, boolean loopback, CarabinerOptions options) {
+    /** Who this member is. The id is that of this life, and the name that of all its lives. */
+    public record Self(String id, String name, Optional<DataDirectory> directory) {}
+
+    private MemberRegisters(Vertx vertx, Mesh mesh, Self member, boolean loopback, CarabinerOptions options) {
         CarabinerOptions.Cluster settings = options.cluster();
         this.vertx = vertx;
         this.mesh = mesh;
-        this.self = new Life(memberId, mesh.address().toString());
-        this.location = new Location(name, self.host(), options.zone().orElse(""));
-        this.alive = Set.of(memberId);
+        this.directory = member.directory();
+        this.self = new Life(member.id(), mesh.address().toString());
+        this.location = new Location(member.name(), self.host(), options.zone().orElse(""));
+        this.alive = Set.of(member.id());
         this.part = new Part(new VoterPlan(settings.voters(), settings.isStrict()), JoinList.of(settings, loopback));
         this.report = part.report();
     }
 
     /**
-     * Begins to take part.
+     * Begins to take part. Fails if the journal cannot be written, and gives up the directory then.
      *
-     * @param memberId of this life of the member
-     * @param name of the member, in all its lives
      * @param loopback whether only this host can reach the mesh
      */
-    public static MemberRegisters open(
-            Vertx vertx, Mesh mesh, String memberId, String name, boolean loopback, CarabinerOptions options) {
-        MemberRegisters registers = new MemberRegisters(vertx, mesh, memberId, name, loopback, options);
-        mesh.context().runOnContext(now -> registers.part.begin(options.cluster()));
-        return registers;
+    public static Future<MemberRegisters> open(
+            Vertx vertx, Mesh mesh, Self member, boolean loopback, CarabinerOptions options) {
+        MemberRegisters registers = new MemberRegisters(vertx, mesh, member, loopback, options);
+        return registers
+                .call(() -> registers
+                        .part
+                        .start(options.cluster())
+                        .recover(failure -> registers.part.close().transform(closed -> Future.failedFuture(failure))))
+                .map(registers);
     }
 
     private <T> Future<T> call(Supplier<Future<T>> operation) {
@@ -334,7 +367,7 @@ public final class MemberRegisters implements LiveMembers {
      * @return the id of the new group; fails with {@code conflict} or {@code unavailable}
      */
     public Future<String> beginAnew(String memberId) {
-        return call(() -> Recovery.run(part.consensus(), part.timers, memberId));
+        return call(() -> Recovery.run(part.consensus(), part.timers, part.ids, memberId));
     }
 
     /** Completes once the registers answer. */
@@ -345,6 +378,11 @@ public final class MemberRegisters implements LiveMembers {
     /** Returns how the registers stood a moment ago. */
     public RaftStatus status() {
         return report;
+    }
+
+    /** Returns how the journal has done; empty without a data directory. */
+    public Optional<JournalStats> journal() {
+        return directory.map(DataDirectory::stats);
     }
 
     @Override
@@ -382,8 +420,8 @@ public final class MemberRegisters implements LiveMembers {
         return call(() -> part.consensus().leave());
     }
 
-    /** Ends the part of this member. */
-    public void close() {
-        mesh.context().runOnContext(now -> part.close());
+    /** Ends the part of this member. Completes when its data directory is free. */
+    public Future<Void> close() {
+        return call(part::close);
     }
 }

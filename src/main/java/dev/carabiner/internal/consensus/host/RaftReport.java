@@ -3,12 +3,14 @@ package dev.carabiner.internal.consensus.host;
 import dev.carabiner.internal.base.text.ShellWords;
 import dev.carabiner.internal.consensus.ConsensusStatus;
 import dev.carabiner.internal.consensus.Generation;
+import dev.carabiner.internal.consensus.VoterIds;
 import dev.carabiner.internal.consensus.VoterPlan;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.RaftStatus.State;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -19,10 +21,18 @@ final class RaftReport {
     private final ConsensusStatus status;
     private final List<String> missing;
     private final List<RaftStatus.Survivor> survivors;
+    private final Function<String, Life> lives;
+    private final List<String> durable;
 
     private RaftReport(
-            VoterPlan plan, Generation generation, ConsensusStatus status, List<RaftStatus.Survivor> survivors) {
+            VoterPlan plan,
+            Generation generation,
+            ConsensusStatus status,
+            List<RaftStatus.Survivor> survivors,
+            Function<String, Life> lives) {
         this.plan = plan;
+        this.lives = lives;
+        this.durable = generation.members().filter(VoterIds::isDurable).toList();
         this.generation = generation;
         this.status = status;
         this.survivors = survivors;
@@ -30,13 +40,25 @@ final class RaftReport {
                 addresses(generation.members().filter(voter -> !status.present().contains(voter)));
     }
 
-    /** Describes the state, with the members by the names that {@code names} has for their lives. */
-    static RaftStatus of(ConsensusStatus status, VoterPlan plan, JoinList joinList, UnaryOperator<String> names) {
+    /**
+     * Describes the state.
+     *
+     * @param names returns the name of a member
+     * @param processes returns the process of a member; empty for a durable one that is not connected
+     */
+    static RaftStatus of(
+            ConsensusStatus status,
+            VoterPlan plan,
+            JoinList joinList,
+            UnaryOperator<String> names,
+            Function<String, Optional<Life>> processes) {
+        Function<String, Life> lives =
+                id -> processes.apply(id).orElseGet(() -> new Life(names.apply(id), names.apply(id)));
         List<RaftStatus.Survivor> survivors = status.survivors().stream()
-                .map(voter -> new RaftStatus.Survivor(id(voter), names.apply(voter)))
+                .map(voter -> new RaftStatus.Survivor(lives.apply(voter).id(), names.apply(voter)))
                 .toList();
         if (status.generation().isPresent()) {
-            return new RaftReport(plan, status.generation().get(), status, survivors).status();
+            return new RaftReport(plan, status.generation().get(), status, survivors, lives).status();
         }
         Optional<String> loss = survivors.stream()
                 .findFirst()
@@ -52,8 +74,8 @@ final class RaftReport {
                 survivors);
     }
 
-    private static List<String> addresses(Stream<String> voters) {
-        return voters.map(voter -> Life.of(voter).address()).sorted().toList();
+    private List<String> addresses(Stream<String> voters) {
+        return voters.map(voter -> lives.apply(voter).address()).sorted().toList();
     }
 
     private static String waiting(RaftStatus.Survivor survivor) {
@@ -97,15 +119,16 @@ final class RaftReport {
                         generation.group(),
                         generation.age(),
                         Instant.ofEpochMilli(generation.bornMillis()),
-                        generation.members().map(RaftReport::id).toList(),
+                        generation.members().map(this::id).toList(),
+                        durable.stream().map(this::id).toList(),
                         missing,
-                        status.leader().map(RaftReport::id))),
+                        status.leader().map(this::id))),
                 survivors);
     }
 
     private int survivable(int present) {
-        // Two members that are not bound to be three go on when one has ended.
-        return !plan.strict() && present == 2 ? 1 : Math.max(0, present - generation.majority());
+        // Two members that are not bound to be three go on when one has ended. They wait for a durable one.
+        return !plan.strict() && present == 2 && durable.isEmpty() ? 1 : Math.max(0, present - generation.majority());
     }
 
     private State state() {
@@ -128,11 +151,13 @@ final class RaftReport {
                 + (missing.isEmpty() ? "" : ", missing " + String.join(", ", missing));
         return switch (state) {
             case FORMING -> throw new AssertionError("a group that has formed");
-            case WHOLE -> whole(present);
-            case DEGRADED -> here + "; the next member to join or return fills the vacancy";
+            case WHOLE -> durable.isEmpty() ? whole(present) : wholeWithDirectories(present);
+            case DEGRADED -> here + "; the next member to join or return fills the vacancy" + durability();
             case PARKED ->
-                "too few members: " + here + "; nothing is granted until " + plan.majority()
-                        + " are present. Leases are kept";
+                !status.hasMajority() && !durable.isEmpty()
+                        ? "nothing is granted, renewed or released. " + awaitingDirectories(missing)
+                        : "too few members: " + here + "; nothing is granted until " + plan.majority()
+                                + " are present. Leases are kept";
             case SILENT -> "no leader at the moment, " + here + ": an election is in progress";
             case LOST ->
                 survivors.isEmpty() ? "no quorum, " + here + ": " + withoutQuorum() : waiting(survivors.get(0));
@@ -147,6 +172,11 @@ final class RaftReport {
         String out = status.out().isEmpty()
                 ? ""
                 : "The state of " + String.join(", ", addresses(status.out().stream())) + " is lost. ";
+        if (durable.stream()
+                .anyMatch(voter ->
+                        !status.present().contains(voter) && !status.out().contains(voter))) {
+            return "nothing is granted, renewed or released. " + out + awaitingDirectories(awaited);
+        }
         String step = awaited.isEmpty()
                 // Beside a member of format 3, only the voters themselves find out.
                 ? "The next step follows in a moment. If it does not, run carabiner cluster with the --url of a"
@@ -158,6 +188,37 @@ final class RaftReport {
         return "nothing is granted, renewed or released. " + out + step;
     }
 
+    private static String awaitingDirectories(List<String> awaited) {
+        return "The leases are kept by " + String.join(", ", awaited)
+                + ". Start or reconnect these members with their data"
+                + " directories, and service resumes by itself. If a directory is lost for good, start its member"
+                + " under the same name with an empty one";
+    }
+
+    private String wholeWithDirectories(int present) {
+        return switch (present) {
+            case 1 ->
+                "one member keeps the registers in its data directory; leases survive its restart, but not the loss of"
+                        + " its disk. Run three members";
+            case 2 -> "two members keep the registers" + durability() + ". Run three members";
+            default -> "all " + present + " voters are present" + durability();
+        };
+    }
+
+    /** Each commit is on the disk of one of any majority. Says nothing if no voter is durable. */
+    private String durability() {
+        long voters = generation.members().count();
+        String count = durable.size() == voters
+                ? "; each voter has a data directory"
+                : "; " + durable.size() + " of " + voters + " voters " + (durable.size() == 1 ? "has" : "have")
+                        + " a data directory";
+        return durable.isEmpty()
+                ? ""
+                : durable.size() >= generation.majority()
+                        ? count + ", so leases survive a restart of all members"
+                        : count + ", too few for leases to survive a restart of all members";
+    }
+
     private String whole(int present) {
         return switch (present) {
             case 1 -> "one member keeps the registers; if it dies, all leases are lost. Run three members";
@@ -167,7 +228,7 @@ final class RaftReport {
         };
     }
 
-    private static String id(String voter) {
-        return Life.of(voter).id();
+    private String id(String voter) {
+        return lives.apply(voter).id();
     }
 }

@@ -21,11 +21,13 @@ record Recovery(Consensus consensus, Timers timers, Promise<String> outcome) {
     private static final Duration PROOF_TIMEOUT = Duration.ofSeconds(1);
 
     /** Returns the id of the new group. */
-    static Future<String> run(Consensus consensus, Timers timers, String memberId) {
+    static Future<String> run(Consensus consensus, Timers timers, MemberIds ids, String memberId) {
         String voter = Stream.concat(
                         consensus.status().survivors().stream(),
                         consensus.generation().stream().flatMap(Generation::members))
-                .filter(life -> Life.of(life).id().equals(memberId))
+                .filter(id -> ids.lifeOf(id)
+                        .filter(life -> life.id().equals(memberId))
+                        .isPresent())
                 .findAny()
                 .orElse(memberId);
         Recovery recovery = new Recovery(consensus, timers, Promise.promise());

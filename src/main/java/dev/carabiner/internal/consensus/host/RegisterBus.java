@@ -21,14 +21,17 @@ final class RegisterBus implements MemberBus {
     private static final int LONG = 256 << 10;
 
     private final Mesh mesh;
+    private final MemberIds ids;
     /** How the consensus names the lives that are connected, by their ids. */
     private final Map<String, String> names = new HashMap<>();
 
     private final List<Consumer<String>> closeListeners = new ArrayList<>();
 
-    RegisterBus(Mesh mesh) {
+    RegisterBus(Mesh mesh, MemberIds ids) {
         this.mesh = mesh;
+        this.ids = ids;
         mesh.onClosed(id -> {
+            ids.closed(id);
             String name = names.remove(id);
             if (name != null) {
                 closeListeners.forEach(listener -> listener.accept(name));
@@ -40,8 +43,7 @@ final class RegisterBus implements MemberBus {
     void listen(BiConsumer<String, Buffer> receiver) {
         BiConsumer<String, Buffer> named = (id, packet) -> {
             // A member that has not said its address yet will repeat the packet.
-            Optional<String> from = Optional.ofNullable(names.get(id))
-                    .or(() -> mesh.addressOf(id).map(address -> new Life(id, address).toString()));
+            Optional<String> from = Optional.ofNullable(names.get(id)).or(() -> ids.of(id));
             from.ifPresent(name -> {
                 names.put(id, name);
                 receiver.accept(name, packet);
@@ -53,7 +55,11 @@ final class RegisterBus implements MemberBus {
 
     @Override
     public void send(String memberId, Buffer message) {
-        String id = Life.of(memberId).id();
+        // Nothing waits for a durable member that is not connected: its process is not known.
+        ids.lifeOf(memberId).ifPresent(life -> send(life.id(), memberId, message));
+    }
+
+    private void send(String id, String memberId, Buffer message) {
         names.put(id, memberId);
         Traffic traffic = message.length() > LONG ? Traffic.REGISTERS : Traffic.CONSENSUS;
         if (!mesh.send(id, traffic, message)) {

@@ -2,7 +2,8 @@
  * The registers of the cluster, as this member reaches them.
  *
  * <p>May use {@code dev.carabiner}, {@code config}, {@code ports}, {@code base.text},
- * {@code consensus}, {@code mesh}, {@code lock.rules}, {@code protocol}, {@code lock.messages},
+ * {@code consensus}, {@code consensus.journal},
+ * {@code mesh}, {@code lock.rules}, {@code protocol}, {@code lock.messages},
  * {@code vertx}, and Vert.x.
  *
  * <p>Entry classes: {@link MemberRegisters} runs the part of this member in the consensus, over the

@@ -6,11 +6,13 @@ import dev.carabiner.Warnings;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.consensus.ConsensusStatus;
 import dev.carabiner.internal.consensus.Generation;
+import dev.carabiner.internal.consensus.VoterIds;
 import dev.carabiner.internal.consensus.VoterPlan;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.RaftStatus.State;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,7 +31,7 @@ class RaftReportTest {
     private static RaftStatus status(VoterPlan plan, List<String> voters, String leader, String... present) {
         Generation generation = new Generation("1000/" + A, 1, voters);
         Optional<String> known = Optional.of(leader).filter(id -> !id.isEmpty());
-        return RaftReport.of(
+        return report(
                 new ConsensusStatus(
                         Optional.of(generation),
                         known,
@@ -81,7 +83,7 @@ class RaftReportTest {
 
     @Test
     void forming_forAMemberThatIsNotNamed_saysSo() {
-        assertThat(RaftReport.of(
+        assertThat(report(
                                 new ConsensusStatus(
                                         Optional.empty(),
                                         Optional.empty(),
@@ -97,7 +99,7 @@ class RaftReportTest {
                                 RaftReportTest::name)
                         .explanation())
                 .isEqualTo("waiting for 3 members, 2 here");
-        assertThat(RaftReport.of(ConsensusStatus.UNKNOWN, STRICT, JoinList.WITHOUT_THIS_MEMBER, RaftReportTest::name)
+        assertThat(report(ConsensusStatus.UNKNOWN, STRICT, JoinList.WITHOUT_THIS_MEMBER, RaftReportTest::name)
                         .explanation())
                 .contains("cluster.join");
     }
@@ -115,8 +117,8 @@ class RaftReportTest {
         CarabinerOptions options =
                 CarabinerOptions.defaults().with("cluster.raft", raft).with("cluster.join", join);
 
-        RaftStatus status = RaftReport.of(
-                ConsensusStatus.UNKNOWN, STRICT, JoinList.of(options.cluster(), loopback), RaftReportTest::name);
+        RaftStatus status =
+                report(ConsensusStatus.UNKNOWN, STRICT, JoinList.of(options.cluster(), loopback), RaftReportTest::name);
 
         assertThat(status.explanation().contains("--form"))
                 .as(status.explanation())
@@ -141,7 +143,7 @@ class RaftReportTest {
 
     /** What a member without a leader says; an empty list of voters stands for a member without a group. */
     private static RaftStatus lost(List<String> voters, List<String> out, List<String> survivors) {
-        return RaftReport.of(
+        return report(
                 new ConsensusStatus(
                         voters.isEmpty() ? Optional.empty() : Optional.of(new Generation("1000/" + A, 1, voters)),
                         Optional.empty(),
@@ -197,5 +199,12 @@ class RaftReportTest {
                 assertThat(warnings.with("--begin-anew member-a")).hasSize(1);
             }
         }
+    }
+
+    private static RaftStatus report(
+            ConsensusStatus status, VoterPlan plan, JoinList list, UnaryOperator<String> names) {
+        return RaftReport.of(status, plan, list, names, id -> Optional.of(id)
+                .filter(any -> !VoterIds.isDurable(id))
+                .map(Life::of));
     }
 }

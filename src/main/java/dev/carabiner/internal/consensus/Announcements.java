@@ -1,0 +1,43 @@
+package dev.carabiner.internal.consensus;
+
+import dev.carabiner.internal.ports.MemberBus;
+import io.vertx.core.buffer.Buffer;
+import java.util.Collection;
+import java.util.Optional;
+
+/** Tells other members the present generation, for those that have missed it or are new. */
+record Announcements(
+        String self,
+        MemberBus bus,
+        Contacts contacts,
+        GenerationTracker generations,
+        OtherMembers others,
+        Departure departure) {
+
+    /** Sends the news, if this member knows a generation. */
+    void send(Optional<Seat> seat, Optional<String> leader) {
+        generations.present().ifPresent(present -> {
+            Packet.News news = new Packet.News(
+                    present,
+                    generations.hasCommitted()
+                            && seat.filter(here -> here.isLeader() && !here.isConfirmed())
+                                    .isEmpty(),
+                    leader.orElse(""),
+                    departure.intent(),
+                    generations.isVoter() && seat.isEmpty(),
+                    generations.start().isPresent(),
+                    others.liveness().countHere(),
+                    others.namesakes().namesOf(present.voters()));
+            // Voters tell all others, and those tell the voters that they are here.
+            boolean all = seat.isPresent() || !generations.hasCommitted();
+            Collection<String> to =
+                    all ? contacts.connected() : present.members().toList();
+            Buffer bytes = PacketCodec.encode(news, contacts.format());
+            for (String id : to) {
+                if (!id.equals(self)) {
+                    bus.send(id, bytes);
+                }
+            }
+        });
+    }
+}

@@ -1,0 +1,39 @@
+package dev.carabiner.internal.consensus;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiPredicate;
+
+/** Gathers what one member knows into a {@link ConsensusStatus}. */
+record StatusReader(
+        String self,
+        VoterPlan plan,
+        Contacts contacts,
+        GenerationTracker generations,
+        OtherMembers others,
+        Joining joining) {
+
+    ConsensusStatus read(Optional<Seat> seat, Optional<String> leader) {
+        boolean led = leader.isPresent();
+        List<String> survivors = others.survivors().ids();
+        // A voter whose own generation may go on sends no operator to the remains of another one.
+        boolean mayServe = led || (seat.isPresent() && !survivors.contains(self));
+        return new ConsensusStatus(
+                generations.present(),
+                leader,
+                voters((present, id) ->
+                        id.equals(self) || (others.liveness().isHere(id) && !others.hasLeft(present, id))),
+                voters((present, id) -> !led && others.isOut(present, id)),
+                others.partners().size() + 1,
+                plan.founding(contacts.founders()),
+                others.fresh().size() - others.partners().size(),
+                joining.lastVoter(),
+                mayServe ? List.of() : survivors);
+    }
+
+    private List<String> voters(BiPredicate<Generation, String> isSo) {
+        return generations.present().stream()
+                .flatMap(present -> present.members().filter(id -> isSo.test(present, id)))
+                .toList();
+    }
+}

@@ -1,0 +1,241 @@
+package dev.carabiner.internal.consensus.host;
+
+import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.consensus.ConsensusEnvironment;
+import dev.carabiner.internal.consensus.JournalContent;
+import dev.carabiner.internal.consensus.JournalHead;
+import dev.carabiner.internal.consensus.JournalStorage;
+import dev.carabiner.internal.consensus.VoterIds;
+import dev.carabiner.internal.consensus.journal.JournalFile;
+import dev.carabiner.internal.mesh.Hello;
+import dev.carabiner.internal.ports.JournalStats;
+import dev.carabiner.internal.vertx.Buffers;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.Map;
+import java.util.Optional;
+
+/** The data directory of this member, from its lock to the end of the member. */
+public final class DataDirectory {
+    private static final Logger LOG = System.getLogger(DataDirectory.class.getName());
+
+    /** Followers of an earlier format apply an entry before the leader has synced it. */
+    private static final int FIRST_FORMAT = 4;
+
+    /** Several times what a member writes, and less than an array holds. */
+    private static final long JOURNAL_BYTES_LIMIT = 2_000_000_000;
+
+    private final Path path;
+    private final DirectoryLock lock;
+    private final Map<String, String> settings;
+    private final String id;
+    private final Optional<String> name;
+    private final boolean resumes;
+    private final JournalWatch watch;
+
+    // Owned by the coordination context, from start on.
+    private JournalContent found;
+    private Optional<FileDisk> disk = Optional.empty();
+    private Optional<JournalStorage> storage = Optional.empty();
+
+    private DataDirectory(Path path, DirectoryLock lock, Map<String, String> settings, JournalContent found) {
+        this.path = path;
+        this.lock = lock;
+        this.settings = settings;
+        this.found = found;
+        this.id = found.nextId(new SecureRandom());
+        this.name = found.head().map(JournalHead::name);
+        this.resumes = found.damage().isEmpty() && found.generation().isPresent();
+        this.watch = new JournalWatch(path);
+    }
+
+    /**
+     * Makes the directory if it is missing, locks it, and reads its journal, all on a worker. Changes no journal.
+     *
+     * @return empty if {@code data.dir} is not set; fails with one line for the operator if it cannot be used
+     */
+    public static Future<Optional<DataDirectory>> open(Vertx vertx, String clusterName, CarabinerOptions options) {
+        if (options.dataDir().isEmpty()
+                && options.cluster().isStrict()
+                && options.cluster().vote()) {
+            LOG.log(
+                    Level.WARNING,
+                    "data.dir is not set: if most voters stop at once, the cluster waits for an operator, and if"
+                            + " all do, every lease and counter is lost");
+        }
+        return options.dataDir()
+                .map(path -> vertx.executeBlocking(() -> Optional.of(open(path, clusterName, options)), false))
+                .orElseGet(() -> Future.succeededFuture(Optional.empty()));
+    }
+
+    private static DataDirectory open(Path path, String clusterName, CarabinerOptions options) {
+        Map<String, String> settings = Map.of(
+                "cluster.name", clusterName,
+                "locks.shards", Integer.toString(options.locks().shards()),
+                "ring.hash", options.ring().hash(),
+                "ring.virtualNodes", Integer.toString(options.ring().virtualNodes()));
+        try {
+            make(path.toAbsolutePath());
+            DirectoryLock lock = DirectoryLock.take(path)
+                    .orElseThrow(() -> refusal(path, "is in use by another member (expected: one directory for each)"));
+            try {
+                JournalContent found = read(path);
+                found.refusal(options.name(), settings).ifPresent(reason -> {
+                    throw refusal(path, reason);
+                });
+                return new DataDirectory(path, lock, settings, found);
+            } catch (IOException | RuntimeException | Error failure) {
+                lock.close();
+                throw failure;
+            }
+        } catch (IOException failure) {
+            throw unusable(path, failure);
+        } catch (IllegalArgumentException unknown) {
+            throw refusal(path, "has a journal that this release cannot read: " + unknown.getMessage());
+        }
+    }
+
+    private static void make(Path path) throws IOException {
+        if (Files.isDirectory(path)) {
+            return;
+        }
+        Path parent = path.getParent();
+        if (parent == null || Files.exists(path)) {
+            throw new FileSystemException(path.toString(), null, "Not a directory");
+        }
+        make(parent);
+        Files.createDirectories(path, FileDisk.permitting(path, "rwx------"));
+        FileDisk.syncNames(parent);
+    }
+
+    /**
+     * Reads the journal of a directory, whoever has locked it. Blocks, and changes nothing.
+     *
+     * @return {@link JournalContent#none} if there is no journal
+     * @throws IllegalArgumentException if a later release has written it
+     */
+    public static JournalContent read(Path directory) throws IOException {
+        Path file = directory.resolve(JournalFile.NAME);
+        try {
+            if (Files.size(file) > JOURNAL_BYTES_LIMIT) {
+                throw new IllegalArgumentException(
+                        "size: " + Files.size(file) + " bytes (expected: at most " + JOURNAL_BYTES_LIMIT + ")");
+            }
+            byte[] bytes = Files.readAllBytes(file);
+            return JournalContent.read(Buffers.wrap(bytes, bytes.length));
+        } catch (NoSuchFileException none) {
+            return JournalContent.none();
+        }
+    }
+
+    private static IllegalStateException refusal(Path path, String reason) {
+        return new IllegalStateException("data.dir: " + path + " " + reason);
+    }
+
+    private static IllegalStateException unusable(Path path, Throwable failure) {
+        return refusal(
+                path,
+                "cannot be used: " + describe(failure)
+                        + " (expected: a directory that this user can read and write, with free space)");
+    }
+
+    /** Returns what has failed, in the words of the operating system if it has any. */
+    public static String describe(Throwable failure) {
+        if (failure instanceof AccessDeniedException denied) {
+            return denied.getFile() + ": Permission denied";
+        }
+        boolean explained = failure instanceof FileSystemException refused
+                ? refused.getReason() != null
+                : failure instanceof IOException && failure.getMessage() != null;
+        return explained ? String.valueOf(failure.getMessage()) : failure.toString();
+    }
+
+    /** Returns the name of the member that has used this directory before. */
+    public Optional<String> name() {
+        return name;
+    }
+
+    /** Whether the member has been part of a cluster with this directory. */
+    public boolean resumes() {
+        return resumes;
+    }
+
+    /** Returns the hello of a member that has this directory. */
+    public Hello introduce(Hello hello) {
+        return hello.since(FIRST_FORMAT).noticing(MemberIds.DIRECTORY, id);
+    }
+
+    String voter(String memberName) {
+        return VoterIds.durable(id, memberName);
+    }
+
+    JournalStats stats() {
+        return watch.stats();
+    }
+
+    /** Writes the first file of this process. Call this on the coordination context. */
+    Future<JournalStorage> start(Context context, String memberName, ConsensusEnvironment environment) {
+        JournalContent content = found;
+        found = JournalContent.none(); // It would keep the first registers in memory for good.
+        FileDisk files = new FileDisk(path, task -> context.runOnContext(now -> task.run()));
+        disk = Optional.of(files);
+        JournalHead head = new JournalHead(
+                id,
+                memberName,
+                settings,
+                content.nextNumber(environment.ticker().wallMillis()));
+        return JournalStorage.open(files, head, content, environment, watch)
+                .recover(failure -> Future.failedFuture(unusable(path, failure)))
+                .onSuccess(opened -> {
+                    storage = Optional.of(opened);
+                    tell(content);
+                });
+    }
+
+    private void tell(JournalContent content) {
+        if (content.damage().isPresent()) {
+            LOG.log(
+                    Level.ERROR,
+                    "data.dir: the journal in {0} is damaged: {1}. It is kept as {2}, and this member starts with an"
+                            + " empty one. Check the disk",
+                    path,
+                    content.damage().get(),
+                    JournalFile.DAMAGED_NAME);
+        } else {
+            LOG.log(
+                    Level.INFO,
+                    "data.dir: {0} {1}",
+                    path,
+                    content.hasSeat()
+                            ? "has the state of a voter; resuming with it"
+                            : resumes ? "says which members have the state" : "has no state yet");
+        }
+    }
+
+    /** Gives up the lock of a directory that was never started. */
+    public void abandon() {
+        try {
+            lock.close();
+        } catch (IOException failure) {
+            LOG.log(Level.DEBUG, "data.dir: closing the lock has failed", failure);
+        }
+    }
+
+    /** Writes what waits, and gives up the lock. Call this on the coordination context, after {@link #start}. */
+    Future<Void> close() {
+        FileDisk files = disk.orElseThrow();
+        return storage.map(JournalStorage::close)
+                .orElseGet(Future::succeededFuture)
+                .transform(written -> files.close(lock));
+    }
+}

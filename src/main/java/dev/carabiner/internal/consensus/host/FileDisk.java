@@ -1,0 +1,152 @@
+package dev.carabiner.internal.consensus.host;
+
+import dev.carabiner.internal.consensus.journal.Disk;
+import dev.carabiner.internal.vertx.Buffers;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import org.jspecify.annotations.Nullable;
+
+/** A real directory. One thread of its own does all the waiting, so no event loop and no worker does. */
+final class FileDisk implements Disk {
+    private final Path directory;
+    private final Executor completions;
+    private final ExecutorService writer = Executors.newSingleThreadExecutor(task -> {
+        Thread thread = new Thread(task, "carabiner-journal");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    // Owned by the writer.
+    private @Nullable FileChannel file;
+
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    /** @param completions runs the completion of each operation */
+    FileDisk(Path directory, Executor completions) {
+        this.directory = directory;
+        this.completions = completions;
+    }
+
+    /** Returns the attributes that give permissions to a new file, where the file system has such. */
+    static FileAttribute<?>[] permitting(Path place, String permissions) {
+        return isPosix(place)
+                ? new FileAttribute<?>[] {
+                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(permissions))
+                }
+                : new FileAttribute<?>[0];
+    }
+
+    private static boolean isPosix(Path place) {
+        return place.getFileSystem().supportedFileAttributeViews().contains("posix");
+    }
+
+    /** Syncs the names in a directory, and blocks. Windows cannot open a directory for that. */
+    static void syncNames(Path directory) throws IOException {
+        if (isPosix(directory)) {
+            try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
+                names.force(true);
+            }
+        }
+    }
+
+    @Override
+    public Future<Void> create(String name) {
+        return run(() -> {
+            closeFile();
+            Path path = directory.resolve(name);
+            Files.deleteIfExists(path);
+            file = FileChannel.open(
+                    path,
+                    Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                    permitting(path, "rw-------"));
+        });
+    }
+
+    @Override
+    public Future<Void> append(Buffer bytes) {
+        ByteBuffer rest = Buffers.view(bytes);
+        return run(() -> {
+            FileChannel open = file;
+            if (open == null) {
+                throw new IOException("no file is open");
+            }
+            while (rest.hasRemaining()) {
+                open.write(rest);
+            }
+            open.force(false);
+        });
+    }
+
+    @Override
+    public Future<Void> rename(String from, String to) {
+        return run(() -> Files.move(directory.resolve(from), directory.resolve(to), StandardCopyOption.ATOMIC_MOVE));
+    }
+
+    @Override
+    public Future<Void> syncDirectory() {
+        return run(() -> syncNames(directory));
+    }
+
+    @Override
+    public Future<Void> delete(String name) {
+        return run(() -> {
+            closeFile(); // An open file keeps its room.
+            Files.deleteIfExists(directory.resolve(name));
+        });
+    }
+
+    /** Closes the file and then the lock, behind the operation that is in flight. Later operations fail. */
+    Future<Void> close(Closeable lock) {
+        Future<Void> closed = run(() -> {
+            try (lock) {
+                closeFile();
+            }
+        });
+        writer.shutdown();
+        return closed;
+    }
+
+    private void closeFile() throws IOException {
+        FileChannel open = file;
+        file = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+
+    private Future<Void> run(Step step) {
+        Promise<Void> done = Promise.promise();
+        try {
+            writer.execute(() -> {
+                try {
+                    step.run();
+                } catch (IOException | RuntimeException | OutOfMemoryError failure) {
+                    completions.execute(() -> done.fail(failure));
+                    return;
+                }
+                completions.execute(done::complete);
+            });
+        } catch (RejectedExecutionException closed) {
+            done.fail(closed);
+        }
+        return done.future();
+    }
+}

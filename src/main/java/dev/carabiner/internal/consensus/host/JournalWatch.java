@@ -1,0 +1,93 @@
+package dev.carabiner.internal.consensus.host;
+
+import dev.carabiner.internal.consensus.journal.JournalListener;
+import dev.carabiner.internal.ports.JournalStats;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.stream.IntStream;
+
+/** Counts what the journal does, and logs when its disk fails or is slow. Any thread may read the counts. */
+final class JournalWatch implements JournalListener {
+    private static final Logger LOG = System.getLogger(JournalWatch.class.getName());
+
+    /** Other voters take a leader for gone that waits so long. */
+    private static final Duration SLOW_SYNC = Duration.ofMillis(500);
+
+    private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
+
+    private final Path directory;
+    private final AtomicLongArray syncs = new AtomicLongArray(JournalStats.SYNC_BOUNDS.size() + 1);
+    private final AtomicLong syncNanos = new AtomicLong();
+    private final AtomicLong failures = new AtomicLong();
+    private volatile long bytes;
+    private volatile boolean failing;
+
+    // Owned by the coordination context.
+    private Optional<Long> warnedNanos = Optional.empty();
+
+    JournalWatch(Path directory) {
+        this.directory = directory;
+    }
+
+    @Override
+    public void synced(long nanos, long fileBytes) {
+        int bucket = 0;
+        while (bucket < JournalStats.SYNC_BOUNDS.size()
+                && nanos > JournalStats.SYNC_BOUNDS.get(bucket).toNanos()) {
+            bucket++;
+        }
+        syncs.incrementAndGet(bucket);
+        syncNanos.addAndGet(nanos);
+        bytes = fileBytes;
+        if (nanos >= SLOW_SYNC.toNanos()) {
+            warnOfSlowSync(nanos);
+        }
+    }
+
+    private void warnOfSlowSync(long nanos) {
+        long now = System.nanoTime();
+        if (warnedNanos.filter(last -> now - last < WARNING_INTERVAL.toNanos()).isEmpty()) {
+            warnedNanos = Optional.of(now);
+            LOG.log(
+                    Level.WARNING,
+                    "data.dir: a sync in {0} took {1} ms (expected: less than 100 ms); a leader on so slow a disk"
+                            + " gives way to another voter",
+                    directory,
+                    Long.toString(Duration.ofNanos(nanos).toMillis()));
+        }
+    }
+
+    @Override
+    public void failed(Throwable cause) {
+        failures.incrementAndGet();
+        if (!failing) {
+            failing = true;
+            LOG.log(
+                    Level.ERROR,
+                    "data.dir: this member cannot keep its state in {0}: {1}. Nothing is lost; it does not vote, and"
+                            + " retries every 5 s",
+                    directory,
+                    DataDirectory.describe(cause));
+        }
+    }
+
+    @Override
+    public void recovered() {
+        failing = false;
+        LOG.log(Level.INFO, "data.dir: {0} works again, and this member may vote", directory);
+    }
+
+    JournalStats stats() {
+        return new JournalStats(
+                bytes,
+                IntStream.range(0, syncs.length()).mapToObj(syncs::get).toList(),
+                syncNanos.get(),
+                failures.get(),
+                failing);
+    }
+}

@@ -1,0 +1,143 @@
+package dev.carabiner.internal.consensus.host;
+
+import dev.carabiner.internal.consensus.VoterIds;
+import dev.carabiner.internal.mesh.Endpoint;
+import dev.carabiner.internal.mesh.Mesh;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Translates between the ids of the mesh, which stand for processes, and those of the consensus. The id
+ * of a durable member has no address, for that may change. So members tell each other where they have
+ * met such members. Used on the coordination context.
+ */
+final class MemberIds {
+    /** The notice with the id of the sender's data directory. */
+    static final String DIRECTORY = "directory";
+
+    /** The notice with pairs {@code DIRECTORY@ADDRESS} of the durable members that the sender is connected to. */
+    private static final String MET = "met";
+
+    private static final Pattern DIRECTORY_ID = Pattern.compile("[0-9a-f]{16}");
+
+    /** A hello has room for this beside the other notices. Voters come first. */
+    private static final int MET_LENGTH_LIMIT = 1_500;
+
+    private static final Duration DIAL_INTERVAL = Duration.ofMillis(500);
+
+    private final Mesh mesh;
+    private final Life own;
+    private final String self;
+
+    /** The processes in which connected durable members run. */
+    private final Map<String, Life> durable = new HashMap<>();
+
+    /** Those in which durable voters ran until their connections closed. */
+    private final Map<String, Life> lastSeen = new HashMap<>();
+
+    private final Map<String, Long> dialledNanos = new HashMap<>();
+    private String met = "";
+
+    /** @param self the id of this member in the consensus */
+    MemberIds(Mesh mesh, Life own, String self) {
+        this.mesh = mesh;
+        this.own = own;
+        this.self = self;
+    }
+
+    String self() {
+        return self;
+    }
+
+    /** Returns how the consensus names a connected member; empty if it has not said who it is yet. */
+    Optional<String> of(String process) {
+        return mesh.helloOf(process).flatMap(hello -> mesh.addressOf(process).map(address -> {
+            Life life = new Life(process, address);
+            String directory = hello.notices().getOrDefault(DIRECTORY, "");
+            if (!DIRECTORY_ID.matcher(directory).matches()) {
+                return life.toString();
+            }
+            String id = VoterIds.durable(directory, hello.name());
+            durable.put(id, life);
+            return id;
+        }));
+    }
+
+    List<String> connected() {
+        return mesh.connected().stream()
+                .flatMap(process -> of(process).stream())
+                .toList();
+    }
+
+    /** Returns the process behind an id; empty for a durable member that is not connected. */
+    Optional<Life> lifeOf(String id) {
+        if (id.equals(self)) {
+            return Optional.of(own);
+        }
+        return VoterIds.isDurable(id) ? Optional.ofNullable(durable.get(id)) : Optional.of(Life.of(id));
+    }
+
+    /** Whether a member is one of these processes, or was when it was last connected. */
+    boolean isAmong(String id, List<Set<String>> processes) {
+        return lifeOf(id)
+                .or(() -> Optional.ofNullable(lastSeen.get(id)))
+                .filter(life -> processes.stream().anyMatch(some -> some.contains(life.id())))
+                .isPresent();
+    }
+
+    void closed(String process) {
+        durable.forEach((id, life) -> {
+            if (life.id().equals(process)) {
+                lastSeen.put(id, life);
+            }
+        });
+        durable.values().removeIf(life -> life.id().equals(process));
+    }
+
+    /** Tells the others where the durable members are. */
+    void look(List<String> voters) {
+        StringBuilder pairs = new StringBuilder();
+        durable.entrySet().stream()
+                .sorted(Comparator.comparing((Map.Entry<String, Life> each) -> !voters.contains(each.getKey()))
+                        .thenComparing(Map.Entry::getKey))
+                .map(each -> new Life(
+                                VoterIds.directoryOf(each.getKey()),
+                                each.getValue().address()) + ",")
+                .takeWhile(pair -> pairs.length() + pair.length() <= MET_LENGTH_LIMIT)
+                .forEach(pairs::append);
+        if (!met.contentEquals(pairs)) {
+            met = pairs.toString();
+            mesh.notice(MET, met);
+        }
+        lastSeen.keySet().retainAll(voters);
+        long now = System.nanoTime();
+        dialledNanos.values().removeIf(at -> now - at >= DIAL_INTERVAL.toNanos());
+    }
+
+    /** Dials a durable member where another member has met it, if there is no connection yet. */
+    void meet(String id) {
+        if (lifeOf(id).isEmpty() && !dialledNanos.containsKey(id)) {
+            mesh.connected().stream()
+                    .flatMap(process -> mesh.helloOf(process).stream())
+                    .flatMap(hello ->
+                            Stream.of(hello.notices().getOrDefault(MET, "").split(",", -1)))
+                    .map(Life::of)
+                    .filter(pair -> pair.id().equals(VoterIds.directoryOf(id)))
+                    .flatMap(pair -> pair.endpoint().stream())
+                    .findAny()
+                    .ifPresent(address -> dial(id, address));
+        }
+    }
+
+    private void dial(String id, Endpoint address) {
+        dialledNanos.put(id, System.nanoTime());
+        var unused = mesh.lifeAt(address); // If the member is there, the connection stays.
+    }
+}
