@@ -51,7 +51,7 @@ public final class Membership implements SharedRing {
     private Optional<Block> block = Optional.empty();
     private boolean closed;
 
-    private record Block(String holderId, long sinceNanos) {}
+    private record Block(String holderId, long sinceNanos, boolean warned) {}
 
     /**
      * @param self this member; its state and incarnation are ignored, for the register decides them
@@ -268,11 +268,13 @@ public final class Membership implements SharedRing {
         long now = ports.ticker().nanoTime();
         String taken = "name: " + self.name() + " is in use by the running member " + holder.id() + " at "
                 + holder.address() + " (expected: a unique name for each member)";
-        if (block.filter(known -> known.holderId().equals(holder.id())).isEmpty()) {
+        // A holder that is not connected has nearly always ended, and the leader removes it in a moment.
+ boolean warned = block.filter(known -> known.warned() && known.holderId().equals(holder.id())).isPresent();
+ if (!warned && liveness.isAlive(holder)) {
             LOG.log(System.Logger.Level.WARNING, "{0}; waiting for it to leave", taken);
         }
         long since = block.map(Block::sinceNanos).orElse(now);
-        block = Optional.of(new Block(holder.id(), since));
+        block = Optional.of(new Block(holder.id(), since, warned || liveness.isAlive(holder)));
         Duration rest = settings.nameWait().minusNanos(now - since);
         boolean patient = !rest.isZero() && !rest.isNegative();
         // A member that had joined, and whose name was taken while it was out, stays out and

@@ -45,7 +45,7 @@ final class MembershipReconciler {
 
         List<Member> next = new ArrayList<>();
         found.members().stream()
-                .filter(member -> isSelf(member) || !liveness.isGone(member))
+                .filter(member -> isSelf(member) || !(liveness.isGone(member) || isEarlierLife(member, liveness)))
                 .forEach(next::add);
         Optional<Member> holder = next.stream()
                 .filter(member -> member.name().equals(self.name()) && !isSelf(member))
@@ -106,6 +106,11 @@ final class MembershipReconciler {
 
     private boolean isSelf(Member member) {
         return member.id().equals(self.id());
+    }
+
+    /** Two lives cannot listen at one address. After a restart of all, no member has seen the old ones end. */
+    private boolean isEarlierLife(Member member, MembershipLiveness liveness) {
+        return member.name().equals(self.name()) && member.address().equals(self.address()) && !liveness.isAlive(member);
     }
 
     private boolean fits(RingDescriptor found) {

@@ -32,7 +32,7 @@ final class GroupHosts {
     private static final Duration LOOKUP_DELAY = Duration.ofSeconds(8);
 
     /** Each member that changes its group owes a floor. No register holds a token. */
-    private static final Tokens CLOCK_FLOORS = new Tokens() {
+    static final Tokens CLOCK_FLOORS = new Tokens() {
         @Override
         public long floorAbove(Map<String, Buffer> registers, long wallMillis) {
             return wallMillis;

@@ -1,0 +1,232 @@
+package dev.carabiner.internal.consensus;
+
+import dev.carabiner.internal.consensus.PowerHosts.Process;
+import dev.carabiner.sim.SimScheduler;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Sees what the processes of a {@link PowerSimulation} do, and checks across all of them:
+ *
+ * <ul>
+ *   <li><b>LostAnswer</b>: a count that was answered is in every later state of its group.
+ *   <li><b>ForeignAnswer</b>: an answer belongs to a call of this process, and no count applies twice.
+ *   <li><b>Fork</b>: one leader in a term, one entry at each place, one start of each generation.
+ *   <li><b>Unsynced</b>: see {@link SyncCheck}.
+ *   <li><b>Amnesia</b>: an id whose journal was damaged never comes back, and no other journal counts as
+ *       damaged.
+ *   <li><b>Dissolved</b>: no voter leaves the group that has been {@linkplain #keep kept}.
+ * </ul>
+ */
+final class PowerHistory implements ConsensusListener {
+    private static final String SHARED = "all";
+
+    private final SimScheduler scheduler;
+    private final PowerHosts hosts;
+    private final SyncCheck syncs = new SyncCheck();
+    private final Map<Object, Object> firsts = new HashMap<>();
+    private final Map<Long, Generation> generations = new HashMap<>();
+    private final Map<String, Counter> counters = new HashMap<>();
+    private final Set<String> damagedIds = new HashSet<>();
+    private final List<String> violations = new ArrayList<>();
+    private final Map<String, Integer> reached = new TreeMap<>();
+    private Optional<String> kept = Optional.empty();
+    private boolean keepsFirst;
+    private Optional<Ambush> ambush = Optional.empty();
+
+    /** What an ambush may wait for. */
+    enum Moment {
+        ANSWER,
+        LEADER,
+        GENERATION,
+        LEAVING
+    }
+
+    private record Ambush(Moment moment, Runnable strike) {}
+
+    /** One call. The value must be above {@code floor}, which had been answered when the call began. */
+    record Count(String counter, String group, long floor, long beganNanos) {}
+
+    private static final class Counter {
+        final Set<Long> answers = new HashSet<>();
+        long highest;
+
+        /** How many calls have begun since the highest answer, if one process makes them all. */
+        long open;
+    }
+
+    PowerHistory(SimScheduler scheduler, PowerHosts hosts) {
+        this.scheduler = scheduler;
+        this.hosts = hosts;
+    }
+
+    /** Returns each violation, with the name of its check in front. */
+    List<String> violations() {
+        return violations;
+    }
+
+    Map<String, Integer> reached() {
+        return reached;
+    }
+
+    void reach(String event) {
+        reached.merge(event, 1, Integer::sum);
+    }
+
+    void violate(String check, String what) {
+        scheduler.note(check + ": " + what);
+        violations.add(check + ": " + what);
+    }
+
+    /** From now on, this group must last, and no other one may answer. Empty lets groups end. */
+    void keep(Optional<String> group) {
+        kept = group;
+        keepsFirst = false;
+    }
+
+    /** Keeps the first group that answers. */
+    void keepTheFirst() {
+        keepsFirst = true;
+    }
+
+    /** Strikes right after the next such moment, in place of any other ambush. */
+    void ambush(Moment moment, Runnable strike) {
+        ambush = Optional.of(new Ambush(moment, strike));
+    }
+
+    void disarm() {
+        ambush = Optional.empty();
+    }
+
+    private void reaches(Moment moment) {
+        ambush.filter(waiting -> waiting.moment() == moment).ifPresent(waiting -> {
+            disarm();
+            waiting.strike().run();
+        });
+    }
+
+    /** A bit of the journal of this voter has been flipped. */
+    void damages(String voter) {
+        damagedIds.add(voter);
+    }
+
+    void opens(Process process, JournalContent found) {
+        if (damagedIds.contains(process.voter)) {
+            violate("Amnesia", process.voter + " comes back with a damaged journal");
+        }
+        found.damage().ifPresent(damage -> {
+            reach("damaged journals");
+            if (damagedIds.stream().noneMatch(id -> hosts.processOf(id).host == process.host)) {
+                violate("Amnesia", "nothing has damaged the journal of host " + process.host.number + ": " + damage);
+            }
+        });
+        if (found.file().tornBytes() > 0) {
+            reach("torn tails");
+        }
+        found.generation().ifPresent(generation -> generations.put(generation.number(), generation));
+    }
+
+    /** A process begins to count, on its own counter or on that of all. */
+    Count begins(Process process, boolean shared) {
+        String name = shared ? SHARED : process.id;
+        Counter counter = counter(process.group(), name);
+        counter.open++;
+        return new Count(name, process.group(), counter.highest, scheduler.nowNanos());
+    }
+
+    private Counter counter(String group, String name) {
+        return counters.computeIfAbsent(group + " " + name, first -> new Counter());
+    }
+
+    void answered(Process process, Count count, long value) {
+        String group = process.group();
+        scheduler.detail(() -> process.voter + " counts " + count.counter() + " to " + value);
+        if (keepsFirst) {
+            keep(Optional.of(group));
+        }
+        if (kept.isPresent() && !kept.get().equals(group)) {
+            violate("LostAnswer", process.voter + " is answered in " + group + ", not in " + kept.get());
+        }
+        // A call may begin in one group, and be answered by that one or by the next.
+        if (group.equals(count.group())) {
+            check(process, count, value, counter(group, count.counter()));
+        }
+        reaches(Moment.ANSWER);
+    }
+
+    private void check(Process process, Count count, long value, Counter counter) {
+        if (value <= count.floor() || !counter.answers.add(value)) {
+            violate("LostAnswer", process.voter + " gets " + value + " of " + count);
+        }
+        // Before its first answer, a process may have counted without knowing its group.
+        if (!count.counter().equals(SHARED) && counter.highest > 0 && value > counter.highest + counter.open) {
+            violate("ForeignAnswer", process.voter + " gets " + value + " after " + counter.open + " calls of " + count);
+        }
+        counter.highest = Math.max(counter.highest, value);
+        counter.open = 0;
+    }
+
+    void sends(Process process, String to, Buffer message) {
+        if (VoterIds.isDurable(process.voter)) {
+            syncs.violation(process, to, PacketCodec.decode(process.voter, message))
+                    .ifPresent(what -> violate("Unsynced", what));
+        }
+    }
+
+    private void isFirstOrSame(Object key, Object value) {
+        Object first = firsts.putIfAbsent(key, value);
+        if (first != null && !first.equals(value)) {
+            violate("Fork", key + ": " + first + ", and " + value);
+        }
+    }
+
+    @Override
+    public void begins(String member, Generation generation, Object registers) {
+        scheduler.note(member + " begins " + generation.number() + " " + generation.voters());
+        generations.put(generation.number(), generation);
+        isFirstOrSame(List.of(generation.group(), generation.number()), List.of(generation, registers));
+        reaches(Moment.GENERATION);
+    }
+
+    @Override
+    public void leads(String member, Generation generation, int term) {
+        scheduler.note(member + " leads " + generation.number() + " in term " + term);
+        isFirstOrSame(List.of(generation, term), member);
+        reaches(Moment.LEADER);
+    }
+
+    @Override
+    public void leaves(String member, Generation generation) {
+        scheduler.note(member + " leaves " + generation);
+        if (kept.equals(Optional.of(generation.group()))
+                && VoterIds.isDurable(member)
+                && !generation.isFirst()
+                && generation.voters().contains(member)) {
+            violate("Dissolved", member + " gives up its seat in " + generation);
+        }
+        reaches(Moment.LEAVING);
+    }
+
+    @Override
+    public void applied(String member, Version at, Operation operation, Answer answer) {
+        Process process = hosts.processOf(member);
+        // A single voter applies an entry before the sync, and tells nobody until then. Its answers are checked.
+        if (generations.get(at.generation()).voters().size() > 1) {
+            isFirstOrSame(at, operation);
+        }
+        if (operation instanceof Operation.Raise raise) {
+            process.floor = Math.max(process.floor, raise.floor());
+        }
+        if (process.failing) {
+            process.failing = false;
+            throw new OutOfMemoryError("simulated");
+        }
+    }
+}
