@@ -29,6 +29,7 @@ public final class SimDisk {
     /** The names as they are on the disk, and then after each change since the last sync. */
     private final List<Map<String, File>> names = new ArrayList<>(List.of(Map.of()));
 
+    private Duration quickest = QUICK.dividedBy(30);
     private Duration slowest = QUICK;
     private boolean full;
     private boolean failsNextSync;
@@ -52,7 +53,14 @@ public final class SimDisk {
 
     /** Lets each operation take up to so long. */
     public void slow(Duration most) {
+        quickest = most.dividedBy(30);
         slowest = most;
+    }
+
+    /** Lets each operation take exactly so long. */
+    public void steady(Duration each) {
+        quickest = each;
+        slowest = each;
     }
 
     /** While the disk is full, a write stores only a part of its bytes, and fails. */
@@ -66,7 +74,7 @@ public final class SimDisk {
 
     /** Ends all faults that last. */
     public void heal() {
-        slowest = QUICK;
+        slow(QUICK);
         full = false;
         failsNextSync = false;
     }
@@ -152,7 +160,7 @@ public final class SimDisk {
             public Future<Void> append(Buffer bytes) {
                 File file = open;
                 if (full) {
-                    file.cached.appendBuffer(bytes, 0, random.nextInt(bytes.length()));
+                    file.cached.appendBuffer(bytes, 0, random.nextInt(Math.max(1, bytes.length())));
                     return later(() -> {
                         throw new IOException("No space left on device");
                     });
@@ -183,7 +191,7 @@ public final class SimDisk {
 
             private Future<Void> later(Effect effect) {
                 Promise<Void> done = Promise.promise();
-                process.runAfter(scheduler.between(slowest.dividedBy(30), slowest), () -> {
+                process.runAfter(scheduler.between(quickest, slowest), () -> {
                     try {
                         effect.happen();
                     } catch (IOException failure) {

@@ -10,7 +10,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -79,7 +78,7 @@ public final class Consensus {
         this.joining = new Joining(self, plan, contacts, others, environment.ticker(), this::send, this::found);
         this.duties = new LeaderDuties(self, plan, others, operations, this::send);
         this.transfer = new StateTransfer(generations, environment, this::send);
-        this.floor = new TokenFloor(operations);
+        this.floor = new TokenFloor(operations, environment.tokens(), environment.ticker());
         Intent intent = votes ? Intent.STAYS : Intent.WATCHES;
         this.departure = new Departure(self, intent, generations, operations, counters, others, storage);
         this.restart = new RestartCheck(self, others, this::send, generation().isPresent(), now());
@@ -282,7 +281,7 @@ public final class Consensus {
     private void takeSeat(SeatState state, String first) {
         if (storage.isSound()) {
             Generation generation = state.generation();
-            Seat next = new Seat(state, self, environment, isParked(generation), new SeatCallbacks(generation));
+            Seat next = new Seat(state, self, environment, plan.parks(generation), new SeatCallbacks(generation));
             seat = Optional.of(next);
             restart.look(next, now());
             next.start(first);
@@ -324,9 +323,7 @@ public final class Consensus {
         rival.end();
         generations.leave(served);
         // Last, for it reads all values, and this member may be leaving for lack of memory.
-        left.ifPresent(last -> floor.left(
-                last.group(),
-                known.floorAbove(environment.tokens(), environment.ticker().wallMillis())));
+        left.ifPresent(last -> floor.left(last.group(), known));
     }
 
     private void hear(String from, Packet.News news) {
@@ -511,12 +508,7 @@ public final class Consensus {
 
     private QuorumLossPolicy.View view() {
         return new QuorumLossPolicy.View(
-                generation().orElseThrow(), generations.hasCommitted(), seat, begunNanos, leaderNanos, now());
-    }
-
-    /** Whether a generation has too few voters to serve. */
-    private boolean isParked(Generation generation) {
-        return plan.strict() && generation.voters().size() < plan.seats();
+                generation().orElseThrow(), generations.holdsLatest(), seat, begunNanos, leaderNanos, now());
     }
 
     /**
@@ -532,12 +524,7 @@ public final class Consensus {
                         ? "an operator told this member to start a new group from its own state"
                         : "all other voters are gone; this member continues alone");
         Generation first = Generation.first(wallMillis, self, List.of(self));
-        Registers raised = registers.copy();
-        raised.raise(
-                Version.NONE,
-                environment.tokens(),
-                Math.max(floor.take(), raised.floorAbove(environment.tokens(), wallMillis)),
-                forced);
+        Registers raised = floor.raised(registers, wallMillis, forced);
         // The others may have known another value under the same version.
         begin(new Packet.Start(first, self, raised.renewed(first)));
     }
@@ -586,7 +573,7 @@ public final class Consensus {
     }
 
     /** Does for one seat what it cannot do itself. */
-    private final class SeatCallbacks implements Seat.Callbacks {
+    private final class SeatCallbacks implements SeatListener {
         private final Generation generation;
 
         SeatCallbacks(Generation generation) {
@@ -623,11 +610,7 @@ public final class Consensus {
             LOG.log(Level.DEBUG, "registers: this member leads {0}", generation);
             duties.begin(now());
             if (restart.leadsUnconfirmed()) {
-                floor.left(
-                        "",
-                        environment
-                                .tokens()
-                                .floorAbove(Map.of(), environment.ticker().wallMillis()));
+                floor.left("", new Registers());
                 floor.look(generation);
             }
             announce();

@@ -45,10 +45,9 @@ final class GenerationTracker {
         present().ifPresent(present -> reached.put(present.group(), present.number()));
         holds = seat.isPresent();
         // A first generation gets its opening only when it has committed.
-        committed = followed.isPresent()
-                || seat.filter(state ->
-                                state.generation().isFirst() && state.entries().size() >= Seat.OPENING)
-                        .isPresent();
+        committed = seat.filter(
+                        state -> state.generation().isFirst() && state.entries().size() >= Seat.OPENING)
+                .isPresent();
     }
 
     LeftGroups leftGroups() {
@@ -170,6 +169,11 @@ final class GenerationTracker {
 
     boolean hasCommitted() {
         return committed;
+    }
+
+    /** Whether this member has the registers of a generation that has committed nothing, as far as it knows. */
+    boolean holdsLatest() {
+        return holds && !committed;
     }
 
     boolean isVoter() {

@@ -164,8 +164,9 @@ public final class JournalStorage extends Storage {
     @Override
     boolean save(GenerationTracker generations) {
         // Until the next generation has committed, its voters may not have stored the registers.
-        Optional<Generation> next =
-                generations.present().filter(present -> !generations.isVoter() && generations.hasCommitted());
+        Optional<Generation> next = generations
+                .present()
+                .filter(present -> !generations.isVoter() && (seat.isEmpty() || generations.hasCommitted()));
         if (next.isPresent() && !next.equals(follows)) {
             leave();
             follows = next;

@@ -48,7 +48,10 @@ final class LeaderDuties {
     /** Looks at what there is to do. Call this while this member leads. */
     void look(Generation present, Seat seat, long nowNanos) {
         livenessCheck.expire(nowNanos).forEach(id -> others.liveness().missed(id, nowNanos));
-        VoterSelection.next(present, others.candidates(nowNanos), plan)
+        Set<String> out = present.members()
+                .filter(id -> VoterIds.isDurable(id) && others.isOut(present, id))
+                .collect(Collectors.toSet());
+        VoterSelection.next(present, others.candidates(nowNanos), out, plan)
                 .filter(voters -> livenessCheck.isComplete(othersHere(voters), nowNanos))
                 .ifPresent(voters -> {
                     var unused = operations.once(new Operation.Seal(voters, voters.contains(self) ? self : ""));

@@ -37,14 +37,13 @@ final class QuorumLossPolicy {
     /**
      * How things stand for one member.
      *
-     * @param committed whether the present generation has committed an entry, as far as this
-     *     member knows
+     * @param holdsLatest see {@link GenerationTracker#holdsLatest}
      * @param begunNanos when this member has taken part in the present generation first
      * @param leaderNanos when it last knew of a leader
      */
     record View(
             Generation present,
-            boolean committed,
+            boolean holdsLatest,
             Optional<Seat> seat,
             long begunNanos,
             long leaderNanos,
@@ -82,7 +81,7 @@ final class QuorumLossPolicy {
         Predicate<String> isDead = id -> hasAbandoned(view, id)
                 || (plan.strict() ? others.isReplaced(id) : others.hasEnded(id) || isSilent(id, view.nowNanos()));
         if (others.count(present, isDead) == rest
-                && (seated ? !plan.strict() || hasEverything(view) : !plan.strict() && !view.committed())) {
+                && (seated ? !plan.strict() || hasEverything(view) : !plan.strict() && view.holdsLatest())) {
             return Decision.GOES_ON_ALONE;
         }
         long gone = others.count(present, isDead.or(id -> others.isGone(present, id)));

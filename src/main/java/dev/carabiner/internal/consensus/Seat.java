@@ -75,7 +75,7 @@ final class Seat {
     private final Timers timers;
     private final boolean parked;
     private final boolean durable;
-    private final Callbacks callbacks;
+    private final SeatListener callbacks;
     private final RaftNode node;
     private final RegisterStateMachine stateMachine;
     private final SeatLog log;
@@ -101,40 +101,11 @@ final class Seat {
     private boolean sealing;
     private boolean ended;
 
-    /** What a seat needs from its member. */
-    interface Callbacks {
-        void send(String to, RaftMessage message);
-
-        /** Tells another voter that this seat hears no leader. */
-        void tellSilence(String to);
-
-        /** An operation that this member sent to the leader has ended with this answer. */
-        void answered(long call, Answer answer);
-
-        /** Whether this seat may help a voter to lead, perhaps itself, whose log ends there. */
-        boolean mayVoteFor(Packet.LogEnd candidate);
-
-        /** The generation has committed its first entry. */
-        void committed();
-
-        /** This seat has become the leader. */
-        void leads();
-
-        /** The generation is sealed, and this is what the next one begins with. */
-        void sealed(Operation.Seal seal, Registers registers);
-
-        /** This seat leads, and its log should end. */
-        void full();
-
-        /** The registers of this seat cannot be trusted any more. */
-        void failed(Throwable cause);
-    }
-
     /**
      * @param parked whether the generation has too few voters to serve. It then takes only
      *     internal operations
      */
-    Seat(SeatState state, String self, ConsensusEnvironment environment, boolean parked, Callbacks callbacks) {
+    Seat(SeatState state, String self, ConsensusEnvironment environment, boolean parked, SeatListener callbacks) {
         LogLimits logLimits = environment.logLimits();
         this.generation = state.generation();
         this.durable = generation.hasDurableVoter();

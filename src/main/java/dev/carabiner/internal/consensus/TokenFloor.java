@@ -1,5 +1,6 @@
 package dev.carabiner.internal.consensus;
 
+import dev.carabiner.internal.ports.Ticker;
 import java.util.Optional;
 
 /**
@@ -8,6 +9,8 @@ import java.util.Optional;
  */
 final class TokenFloor {
     private final PendingOperations operations;
+    private final Tokens tokens;
+    private final Ticker ticker;
 
     private Optional<Owed> owed = Optional.empty();
     private boolean raising;
@@ -15,22 +18,35 @@ final class TokenFloor {
     /** @param group the one whose tokens are below the floor; empty if they are of several */
     private record Owed(String group, long floor) {}
 
-    TokenFloor(PendingOperations operations) {
+    TokenFloor(PendingOperations operations, Tokens tokens, Ticker ticker) {
+        this.tokens = tokens;
+        this.ticker = ticker;
         this.operations = operations;
     }
 
-    /** This member has left a group whose tokens are below this floor. */
-    void left(String group, long floor) {
+    /**
+     * This member has left a group, of which it knew these registers.
+     *
+     * @param group empty if the floor is due in any group, also in the present one
+     */
+    void left(String group, Registers known) {
+        long floor = known.floorAbove(tokens, ticker.wallMillis());
         owed = Optional.of(
                 owed.map(before -> new Owed(before.group().equals(group) ? group : "", Math.max(before.floor(), floor)))
                         .orElse(new Owed(group, floor)));
     }
 
-    /** Returns the floor, for a group that this member begins with it. */
-    long take() {
+    /**
+     * Returns a copy of registers with the floor in it, for a group that this member begins with them.
+     *
+     * @param incomplete whether they may lack writes that were committed
+     */
+    Registers raised(Registers registers, long wallMillis, boolean incomplete) {
         long floor = owed.map(Owed::floor).orElse(0L);
         owed = Optional.empty();
-        return floor;
+        Registers raised = registers.copy();
+        raised.raise(Version.NONE, tokens, Math.max(floor, raised.floorAbove(tokens, wallMillis)), incomplete);
+        return raised;
     }
 
     /** Whether this member must not use the registers yet.  */

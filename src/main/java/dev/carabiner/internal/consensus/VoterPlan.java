@@ -22,4 +22,9 @@ public record VoterPlan(int seats, boolean strict) {
     int founding(int founders) {
         return !strict ? 1 : Math.max(seats, founders - majority() + 1);
     }
+
+    /** Whether a generation has too few voters to serve. */
+    boolean parks(Generation generation) {
+        return strict && generation.voters().size() < seats;
+    }
 }

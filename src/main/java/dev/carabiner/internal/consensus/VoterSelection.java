@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -61,7 +62,7 @@ final class VoterSelection {
         }
 
         boolean lacksSeat() {
-            return here && unseated.compareTo(UNSEATED_TIMEOUT) >= 0;
+            return here && intent != Intent.WATCHES && unseated.compareTo(UNSEATED_TIMEOUT) >= 0;
         }
 
         boolean mayBegin() {
@@ -78,8 +79,10 @@ final class VoterSelection {
      * that, the generation becomes as small as they are few.
      *
      * @param members all that the leader knows, itself included
+     * @param out the durable voters that will never take part again
      */
-    static Optional<List<String>> next(Generation present, Collection<Candidate> members, VoterPlan plan) {
+    static Optional<List<String>> next(
+            Generation present, Collection<Candidate> members, Set<String> out, VoterPlan plan) {
         if (isSettled(present, members, plan)) {
             return Optional.empty();
         }
@@ -92,7 +95,8 @@ final class VoterSelection {
         if (holders < present.majority()) {
             return Optional.empty();
         }
-        List<String> next = choose(present, voters, newcomers(present, voters, members, plan), plan);
+        List<String> next = DurableQuorum.keptIn(
+                choose(present, voters, newcomers(present, voters, members, plan), plan), present, out);
         boolean begins = next.stream()
                         .filter(id -> known.containsKey(id) && known.get(id).here())
                         .count()

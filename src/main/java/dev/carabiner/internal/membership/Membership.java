@@ -269,8 +269,10 @@ public final class Membership implements SharedRing {
         String taken = "name: " + self.name() + " is in use by the running member " + holder.id() + " at "
                 + holder.address() + " (expected: a unique name for each member)";
         // A holder that is not connected has nearly always ended, and the leader removes it in a moment.
- boolean warned = block.filter(known -> known.warned() && known.holderId().equals(holder.id())).isPresent();
- if (!warned && liveness.isAlive(holder)) {
+        boolean warned = block.filter(
+                        known -> known.warned() && known.holderId().equals(holder.id()))
+                .isPresent();
+        if (!warned && liveness.isAlive(holder)) {
             LOG.log(System.Logger.Level.WARNING, "{0}; waiting for it to leave", taken);
         }
         long since = block.map(Block::sinceNanos).orElse(now);

@@ -45,7 +45,8 @@ final class MembershipReconciler {
 
         List<Member> next = new ArrayList<>();
         found.members().stream()
-                .filter(member -> isSelf(member) || !(liveness.isGone(member) || isEarlierLife(member, liveness)))
+                .filter(member -> isSelf(member) || !liveness.isGone(member))
+                .filter(member -> goal != DesiredMembership.ACTIVE || !isEarlierLife(member, liveness))
                 .forEach(next::add);
         Optional<Member> holder = next.stream()
                 .filter(member -> member.name().equals(self.name()) && !isSelf(member))
@@ -110,7 +111,10 @@ final class MembershipReconciler {
 
     /** Two lives cannot listen at one address. After a restart of all, no member has seen the old ones end. */
     private boolean isEarlierLife(Member member, MembershipLiveness liveness) {
-        return member.name().equals(self.name()) && member.address().equals(self.address()) && !liveness.isAlive(member);
+        return !isSelf(member)
+                && member.name().equals(self.name())
+                && member.address().equals(self.address())
+                && !liveness.isAlive(member);
     }
 
     private boolean fits(RingDescriptor found) {

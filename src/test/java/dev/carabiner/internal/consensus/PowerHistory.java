@@ -167,7 +167,9 @@ final class PowerHistory implements ConsensusListener {
         }
         // Before its first answer, a process may have counted without knowing its group.
         if (!count.counter().equals(SHARED) && counter.highest > 0 && value > counter.highest + counter.open) {
-            violate("ForeignAnswer", process.voter + " gets " + value + " after " + counter.open + " calls of " + count);
+            violate(
+                    "ForeignAnswer",
+                    process.voter + " gets " + value + " after " + counter.open + " calls of " + count);
         }
         counter.highest = Math.max(counter.highest, value);
         counter.open = 0;

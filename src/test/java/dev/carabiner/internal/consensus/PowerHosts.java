@@ -44,6 +44,9 @@ final class PowerHosts {
     /** The longest pause of a process between two counts. */
     Duration pace = Duration.ofMillis(600);
 
+    /** Whether a process that ends by itself is started again. */
+    boolean restarts = true;
+
     /** A machine. It outlasts its processes. */
     final class Host {
         final int number;
@@ -143,7 +146,8 @@ final class PowerHosts {
     }
 
     private void cutLinks() {
-        List<Process> all = hosts.stream().flatMap(host -> host.process.stream()).toList();
+        List<Process> all =
+                hosts.stream().flatMap(host -> host.process.stream()).toList();
         all.forEach(from -> all.stream()
                 .filter(to -> from.host.cutOff != to.host.cutOff)
                 .forEach(to -> network.cutOneWay(from.id, to.id)));
@@ -171,16 +175,22 @@ final class PowerHosts {
         private final JournalContent found;
         private final Random random = new Random(scheduler.random().nextLong());
         private final JournalHead head;
+        /** The process of each other member to which this one has a connection, as far as it knows. */
+        private final Map<String, Process> peers = new HashMap<>();
+
+        private Consumer<String> closed = other -> {};
         private Optional<Consensus> consensus = Optional.empty();
         private Optional<JournalStorage> storage = Optional.empty();
 
         private Process(Host host) {
             this.host = host;
-            this.found = host.disk.read(JournalFile.NAME).map(JournalContent::read).orElseGet(JournalContent::none);
+            this.found =
+                    host.disk.read(JournalFile.NAME).map(JournalContent::read).orElseGet(JournalContent::none);
             this.head = new JournalHead(
                     found.nextId(random), "n" + host.number, Map.of(), found.nextNumber(context.wallMillis()));
             this.voter = host.durable ? head.voter() : id + "@" + host.number;
-            scheduler.note("start " + id + " as " + voter + found.generation().map(at -> " in " + at).orElse(""));
+            scheduler.note("start " + id + " as " + voter
+                    + found.generation().map(at -> " in " + at).orElse(""));
             byId.put(id, this);
             byVoter.put(voter, this);
             history.opens(this, found);
@@ -230,7 +240,9 @@ final class PowerHosts {
             scheduler.world().run(() -> {
                 if (!context.isKilled()) {
                     kill(host);
-                    startWithin(host, RESTART_DELAY.multipliedBy(random.nextBoolean() ? 1 : 10));
+                    if (restarts) {
+                        startWithin(host, RESTART_DELAY.multipliedBy(random.nextBoolean() ? 1 : 10));
+                    }
                 }
             });
         }
@@ -255,7 +267,10 @@ final class PowerHosts {
         }
 
         String group() {
-            return consensus.flatMap(Consensus::generation).map(Generation::group).orElse("");
+            return consensus
+                    .flatMap(Consensus::generation)
+                    .map(Generation::group)
+                    .orElse("");
         }
 
         private boolean isConnectedTo(Process other) {
@@ -268,7 +283,8 @@ final class PowerHosts {
         @Override
         public Collection<String> connected() {
             List<String> connected = new ArrayList<>();
-            hosts.forEach(other -> other.process.filter(this::isConnectedTo).ifPresent(one -> connected.add(one.voter)));
+            hosts.forEach(
+                    other -> other.process.filter(this::isConnectedTo).ifPresent(one -> connected.add(one.voter)));
             return connected;
         }
 
@@ -309,16 +325,35 @@ final class PowerHosts {
         @Override
         public void send(String to, Buffer message) {
             history.sends(this, to, message);
-            Process receiver = processOf(to);
-            if (!receiver.context.isKilled()) {
-                network.mesh()
-                        .send(id, receiver.id, () -> receiver.consensus.ifPresent(one -> one.receive(voter, message)));
+            if (!processOf(to).context.isKilled()) {
+                peers.putIfAbsent(to, processOf(to));
+            }
+            Optional.ofNullable(peers.get(to))
+                    .ifPresent(receiver -> network.mesh().send(id, receiver.id, () -> receiver.receive(this, message)));
+        }
+
+        /** As the mesh does, a process ends its connection to an earlier process of a member before it hears a later one. */
+        private void receive(Process from, Buffer message) {
+            Process before = peers.getOrDefault(from.voter, from);
+            if (before.startedNanos <= from.startedNanos) {
+                peers.put(from.voter, from);
+                if (before != from) {
+                    closed.accept(from.voter);
+                }
+                consensus.ifPresent(one -> one.receive(from.voter, message));
             }
         }
 
         @Override
         public void onClosed(Consumer<String> listener) {
-            network.mesh().onClosed(id, other -> listener.accept(Objects.requireNonNull(byId.get(other)).voter));
+            closed = listener;
+            network.mesh().onClosed(id, other -> {
+                Process gone = Objects.requireNonNull(byId.get(other));
+                if (peers.getOrDefault(gone.voter, gone) == gone) {
+                    peers.remove(gone.voter);
+                    listener.accept(gone.voter);
+                }
+            });
         }
 
         @Override

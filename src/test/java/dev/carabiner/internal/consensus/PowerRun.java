@@ -8,7 +8,8 @@ public final class PowerRun implements LongFunction<String>, Runnable {
     @Override
     public String apply(long seed) {
         try {
-            return new PowerSimulation(seed).run().violations().stream().findFirst().orElse("");
+            return new PowerSimulation(seed)
+                    .run().violations().stream().findFirst().orElse("");
         } catch (AssertionError | RuntimeException violation) {
             return "Consensus: " + violation;
         }

@@ -63,7 +63,8 @@ final class PowerSimulation {
         this.scheduler = new SimScheduler(seed * 0x9E3779B97F4A7C15L);
         this.random = scheduler.random();
         this.network = new SimNetwork(scheduler);
-        this.hosts = new PowerHosts(setup, scheduler, network, new LogLimits(random.nextBoolean() ? 16 : 80, 1 << 14, 50));
+        this.hosts =
+                new PowerHosts(setup, scheduler, network, new LogLimits(random.nextBoolean() ? 16 : 80, 1 << 14, 50));
         this.history = hosts.history();
         this.mixed = setup.equals(new Setup(3, 3, THREE)) && random.nextInt(5) == 0;
         hosts.all().get(0).durable = !mixed;
@@ -99,6 +100,7 @@ final class PowerSimulation {
         if (!calmsDown() || !await("all members to vote", this::isWhole)) {
             return false;
         }
+        scheduler.runFor(Duration.ofSeconds(1)); // Until each has stored its seat, it may begin a group of its own.
         history.keep(Optional.of(hosts.running().get(0).group()));
         return true;
     }
@@ -125,14 +127,22 @@ final class PowerSimulation {
             case 6 -> killThenCutPower(someOrAll());
             case 7 -> hosts.partition(some());
             case 8 -> hosts.partition(List.of());
-            case 9 -> one.ifPresent(process -> hosts.pause(process, scheduler.between(Duration.ZERO, Duration.ofSeconds(3))));
-            case 10 -> some().forEach(host -> host.disk.slow(random.nextInt(4) == 0 ? Duration.ofSeconds(2) : SLUGGISH));
-            case 11 -> one.ifPresent(from -> any(hosts.running()).filter(to -> to != from).ifPresent(to -> network.cutOneWay(from.id, to.id)));
+            case 9 ->
+                one.ifPresent(process -> hosts.pause(process, scheduler.between(Duration.ZERO, Duration.ofSeconds(3))));
+            case 10 ->
+                some().forEach(host -> host.disk.slow(random.nextInt(4) == 0 ? Duration.ofSeconds(2) : SLUGGISH));
+            case 11 ->
+                one.ifPresent(from -> any(hosts.running())
+                        .filter(to -> to != from)
+                        .ifPresent(to -> network.cutOneWay(from.id, to.id)));
             case 12 -> stayAway(some());
             case 13 -> some().forEach(host -> host.disk.full(true));
             case 14 -> some().forEach(host -> host.disk.failNextSync());
             case 15 -> one.ifPresent(process -> process.failing = true);
-            case 16 -> someOrAll().forEach(host -> host.running().filter(process -> !process.leaving).ifPresent(Process::leave));
+            case 16 ->
+                someOrAll().forEach(host -> host.running()
+                        .filter(process -> !process.leaving)
+                        .ifPresent(Process::leave));
             default -> hosts.all().forEach(host -> host.disk.heal());
         }
     }
@@ -206,21 +216,33 @@ final class PowerSimulation {
 
     private boolean serves() {
         long sinceNanos = scheduler.nowNanos();
-        return await("service", () -> allRun()
-                && hosts.running().stream().map(Process::group).distinct().count() == 1
-                && hosts.running().stream().allMatch(process -> process.countedNanos >= sinceNanos));
+        return await(
+                "service",
+                () -> allRun()
+                        && hosts.running().stream()
+                                        .map(Process::group)
+                                        .distinct()
+                                        .count()
+                                == 1
+                        && hosts.running().stream().allMatch(process -> process.countedNanos >= sinceNanos));
     }
 
     /** Whether all members are in one generation, in which each seat is taken that can be. */
     private boolean isWhole() {
         return allRun()
                 && hosts.running().stream().allMatch(Process::isSound)
-                && hosts.running().stream().map(process -> process.consensus().generation()).distinct().count() == 1
+                && hosts.running().stream()
+                                .map(process -> process.consensus().generation())
+                                .distinct()
+                                .count()
+                        == 1
                 && voters().size() == Math.min(setup.hosts(), setup.plan().seats());
     }
 
     private List<Process> voters() {
-        return hosts.running().stream().filter(process -> process.consensus().hasSeat()).toList();
+        return hosts.running().stream()
+                .filter(process -> process.consensus().hasSeat())
+                .toList();
     }
 
     private void harmDirectories() {
@@ -266,7 +288,8 @@ final class PowerSimulation {
         Optional<Buffer> copy = host.disk.readSynced(JournalFile.NAME).map(Buffer::copy);
         boolean allStop = random.nextBoolean();
         if (allStop) {
-            hosts.partition(any(voters()).map(voter -> voter.host).filter(other -> other != host).stream().toList());
+            hosts.partition(any(voters()).map(voter -> voter.host).filter(other -> other != host).stream()
+                    .toList());
         }
         scheduler.runFor(scheduler.between(Duration.ZERO, Duration.ofMillis(2_500)));
         crash(allStop ? hosts.all() : List.of(host), true);
@@ -275,15 +298,18 @@ final class PowerSimulation {
         // The third voter may be needed for long.
         if (calmsDown() && !allStop) {
             scheduler.runFor(Duration.ofSeconds(1));
-            any(voters()).map(voter -> voter.host).filter(other -> other != host).ifPresent(this::servesWithout);
+            any(voters())
+                    .map(voter -> voter.host)
+                    .filter(other -> other != host)
+                    .ifPresent(this::servesWithout);
         }
     }
 
     private void servesWithout(Host away) {
         hosts.kill(away);
         long sinceNanos = scheduler.nowNanos();
-        boolean unused = await("service without host " + away.number,
-                () -> hosts.running().stream().allMatch(process -> process.countedNanos >= sinceNanos));
+        boolean unused = await("service without host " + away.number, () -> hosts.running().stream()
+                .allMatch(process -> process.countedNanos >= sinceNanos));
         hosts.start(away);
     }
 
@@ -291,15 +317,23 @@ final class PowerSimulation {
     private void loseTheMajorityBeside(Process survivor) {
         history.keep(Optional.empty());
         String lost = survivor.group();
-        List<Host> others = voters().stream().filter(voter -> voter != survivor).map(voter -> voter.host).toList();
+        List<Host> others = voters().stream()
+                .filter(voter -> voter != survivor)
+                .map(voter -> voter.host)
+                .toList();
         others.forEach(hosts::kill);
         others.forEach(host -> host.disk.put(JournalFile.NAME, Optional.empty()));
         others.forEach(hosts::start);
-        ambush(random.nextBoolean() ? Moment.LEAVING : Moment.LEADER, List.of(survivor.host));
+        // With more members than seats, the others are enough to form an empty group while it is away.
+        if (setup.hosts() == setup.plan().seats()) {
+            ambush(random.nextBoolean() ? Moment.LEAVING : Moment.LEADER, List.of(survivor.host));
+        }
         boolean unused = await("a new group with the registers of " + survivor.voter, () -> {
-            survivor.host.running().ifPresent(process -> process.context.enter(() -> {
-                Optional<String> refusal = process.consensus().beginAnew(process.voter);
-            }));
+            survivor.host
+                    .running()
+                    .ifPresent(process -> process.context.enter(() -> {
+                        Optional<String> refusal = process.consensus().beginAnew(process.voter);
+                    }));
             return hosts.running().stream()
                     .anyMatch(process -> process.group().endsWith(survivor.voter)
                             && !process.group().equals(lost)

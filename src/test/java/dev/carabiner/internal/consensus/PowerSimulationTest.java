@@ -48,7 +48,14 @@ class PowerSimulationTest {
         System.out.printf("power simulation: %d runs, %d failed, %s%n", SEEDS, failed.size(), reached);
         assertThat(failed).as("seeds, each for -Dcarabiner.seed=S").isEmpty();
         assertThat(reached)
-                .containsKeys("begun anew", "damaged journals", "deleted directories", "failed disks and applies", "losses of power", "old copies", "torn tails");
+                .containsKeys(
+                        "begun anew",
+                        "damaged journals",
+                        "deleted directories",
+                        "failed disks and applies",
+                        "losses of power",
+                        "old copies",
+                        "torn tails");
     }
 
     private static boolean fails(long seed, Map<String, Integer> reached) {

@@ -36,7 +36,7 @@ class SeatTest {
                 applied.add(at.index());
             }
         };
-        Seat.Callbacks callbacks = new Seat.Callbacks() {
+        SeatListener callbacks = new SeatListener() {
             @Override
             public void send(String to, RaftMessage message) {
                 sent.add(message);

@@ -47,6 +47,17 @@ class MembershipReconcilerTest {
     }
 
     @Test
+    void active_atTheAddressOfAnEarlierLife_replacesItWithoutAVerdict() {
+        Member former = life("self", "s0", MemberState.ACTIVE, 1);
+        liveness.look(() -> Set.of("s1"), List.of(former), 0);
+        assertThat(former.address()).isEqualTo(SELF.address());
+        assertThat(liveness.isGone(former)).isFalse();
+
+        assertWrites(plan(standing(former), DesiredMembership.ACTIVE), next -> assertThat(next.members())
+                .containsExactly(life("self", "s1", MemberState.ACTIVE, 2)));
+    }
+
+    @Test
     void active_whileTheNameIsHeld_isBlocked() {
         Member holder = life("self", "s0", MemberState.ACTIVE, 1);
         liveness.look(() -> Set.of("s1", "s0"), List.of(holder), 0);

@@ -70,7 +70,7 @@ final class ConsensusMutants {
                     "one of five commits what the leader and it have",
                     "An entry is committed when a majority has it.",
                     failing("internal.consensus.SeatTest#follower_oneOfFive_waitsForTheCommitOfTheLeader"),
-                    edit(SEAT, "= generation.majority() == 2", "= generation.majority() <= 3")),
+                    edit(SEAT, "return generation.majority() == 2", "return generation.majority() <= 3")),
             Mutant.of(
                     "a follower commits entries of an earlier term",
                     "Only entries of the present term are committed by counting.",
@@ -267,7 +267,7 @@ final class ConsensusMutants {
                     "Only while founders vote is it sure that no second group forms.",
                     failing(
                             "internal.consensus.VoterSelectionTest#founder_takesThePlaceOfAnotherMember_whenItHasBeenHereForLongAndAllIsWell"),
-                    edit(SELECTION, "return newcomer.founder() &&", "return false &&")),
+                    edit(SELECTION, "newcomer.founder() ||", "")),
             Mutant.of(
                     "a voter goes while the others are silent",
                     "A generation begins only with a majority that is here.",

@@ -9,6 +9,8 @@ final class MutantHunt {
     private static final String LOCKS = "dev.carabiner.internal.operations.SimulationRun";
     private static final String CONSENSUS = "dev.carabiner.internal.consensus.ConsensusRun";
 
+    private static final String POWER = "dev.carabiner.internal.consensus.PowerRun";
+
     private MutantHunt() {}
 
     /**
@@ -60,6 +62,9 @@ final class MutantHunt {
 
     /** Returns the smallest simulation that runs the code. */
     private static String simulationOf(Mutant mutant) {
+        if (JournalMutants.ALL.contains(mutant)) {
+            return POWER;
+        }
         return mutant.edits().get(0).type().startsWith("internal.consensus.") ? CONSENSUS : LOCKS;
     }
 

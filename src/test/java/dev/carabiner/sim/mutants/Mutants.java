@@ -20,7 +20,8 @@ final class Mutants {
                         MemberMutants.ALL,
                         ConsensusMutants.ALL,
                         GroupMutants.ALL,
-                        ProofMutants.ALL)
+                        ProofMutants.ALL,
+                        JournalMutants.ALL)
                 .flatMap(List::stream)
                 .toList();
     }

@@ -1,6 +1,7 @@
 package dev.carabiner.sim.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import dev.carabiner.internal.operations.SimulationRun;
 import dev.carabiner.sim.SimThreads;
@@ -45,8 +46,8 @@ class MutantsTest {
     void everyMutant_applies() {
         List<Mutant> mutants = Mutants.all();
         assertThat(mutants).extracting(Mutant::name).doesNotHaveDuplicates().hasSizeGreaterThanOrEqualTo(25);
-        assertThat(mutants)
-                .allSatisfy(mutant -> assertThat(MutantCompiler.sources(mutant)).isNotEmpty());
+        assertAll(mutants.stream()
+                .map(mutant -> () -> assertThat(MutantCompiler.sources(mutant)).isNotEmpty()));
     }
 
     @Test

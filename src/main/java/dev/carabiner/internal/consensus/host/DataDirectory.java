@@ -69,7 +69,7 @@ public final class DataDirectory {
                 && options.cluster().isStrict()
                 && options.cluster().vote()) {
             LOG.log(
-                    Level.WARNING,
+                    Level.INFO,
                     "data.dir is not set: if most voters stop at once, the cluster waits for an operator, and if"
                             + " all do, every lease and counter is lost");
         }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.consensus.journal.JournalNoise;
 import dev.carabiner.internal.gateway.Chance;
 import dev.carabiner.internal.gateway.ClientSide;
 import dev.carabiner.internal.gateway.JsonText;
@@ -66,7 +67,8 @@ class DecoderFuzzTest {
         TARGET,
         HEADERS,
         ARGUMENTS,
-        FRAGMENTS
+        FRAGMENTS,
+        JOURNAL
     }
 
     @Test
@@ -103,6 +105,7 @@ class DecoderFuzzTest {
                 case HEADERS -> headers(chance);
                 case ARGUMENTS -> arguments(chance);
                 case FRAGMENTS -> fragments(chance);
+                case JOURNAL -> JournalNoise.isRead(chance);
             };
         } catch (OperationFailure refused) {
             assertThat(refused.code()).isIn(REFUSALS);

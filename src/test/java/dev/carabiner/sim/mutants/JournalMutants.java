@@ -1,0 +1,183 @@
+package dev.carabiner.sim.mutants;
+
+import static dev.carabiner.sim.mutants.Mutant.edit;
+import static dev.carabiner.sim.mutants.Mutant.failing;
+
+import java.util.List;
+
+/** Mutants that speak before the disk has it, or trust it too much. Those without a unit test are for the power simulation. */
+final class JournalMutants {
+    private static final String CONSENSUS = "internal.consensus.Consensus";
+    private static final String SEAT = "internal.consensus.Seat";
+    private static final String LOG = "internal.consensus.SeatLog";
+    private static final String STORAGE = "internal.consensus.JournalStorage";
+    private static final String CONTENT = "internal.consensus.JournalContent";
+    private static final String JOURNAL = "internal.consensus.journal.Journal";
+    private static final String CLUSTER_TEST = "internal.consensus.DurableClusterTest#";
+    private static final String CONTENT_TEST = "internal.consensus.JournalContentTest#";
+    private static final String SEND = "log.afterStored(() -> callbacks.send(to, message));";
+
+    static final List<Mutant> ALL = List.of(
+            Mutant.of(
+                    "a follower applies early beside disks",
+                    "The leader may not have synced the entry.",
+                    edit(SEAT, "== 2 && !durable", "== 2")),
+            sendsAtOnce("an acknowledgement", "message instanceof AppendEntriesSuccessResponse"),
+            Mutant.of(
+                    "a repeated acknowledgement does not wait for the disk",
+                    "The first one may still be waiting.",
+                    edit(SEAT, "private int heardTerm;", "private int heardTerm; private long told;"),
+                    edit(
+                            SEAT,
+                            SEND,
+                            "boolean again = message instanceof AppendEntriesSuccessResponse ok && ok.getLastLogIndex() == told;"
+                                    + " if (message instanceof AppendEntriesSuccessResponse ok) { told = ok.getLastLogIndex(); }"
+                                    + " if (again) { callbacks.send(to, message); } else { " + SEND + " }")),
+            sendsAtOnce("a vote", "message instanceof VoteResponse"),
+            sendsAtOnce("a vote request", "message instanceof io.microraft.model.message.VoteRequest"),
+            Mutant.of(
+                    "a leader does not wait for its disk",
+                    "It counts itself among those that have an entry.",
+                    edit(
+                            SEAT,
+                            "log.afterStored(appended.getLastLogIndex(), () -> handle(from, message));",
+                            "handle(from, message);")),
+            Mutant.of(
+                    "answers do not wait for the disk",
+                    "A single voter applies an entry before its sync.",
+                    edit(
+                            SEAT,
+                            "log.afterStored(index, () -> executor.afterwards(task));",
+                            "executor.afterwards(task);")),
+            Mutant.of(
+                    "term and vote are not written",
+                    "A voter could vote twice in a term.",
+                    edit(
+                            LOG,
+                            "storage.append(state, out -> JournalRecords.term(out, state.term(), state.vote()));",
+                            "")),
+            Mutant.of(
+                    "a cut is not written",
+                    "The entries behind it would come back at other places.",
+                    edit(LOG, "storage.append(state, out -> JournalRecords.cut(out, index));", "")),
+            Mutant.of(
+                    "reads are not synced",
+                    "Another entry could take the place of one that was applied.",
+                    failing(CLUSTER_TEST + "read_thatWasAnswered_isOnTheDisksOfAQuorum"),
+                    edit(
+                            LOG,
+                            "storage.append(state, out -> JournalRecords.entry(out, entry));",
+                            "if (!(((Operation) entry.getOperation()).plain() instanceof Operation.Read)) {"
+                                    + " storage.append(state, out -> JournalRecords.entry(out, entry)); }")),
+            Mutant.of(
+                    "calls are numbered from 0 in each process",
+                    "The log would answer new calls.",
+                    edit(CONSENSUS, "this::carry, storage.firstNumber()", "this::carry, 0")),
+            Mutant.of(
+                    "counts are numbered from 0 in each process",
+                    "The group would take them for repeats.",
+                    edit(CONSENSUS, "operations, storage.firstNumber()", "operations, 0")),
+            Mutant.of(
+                    "a seat is dropped before the next generation has committed",
+                    "Its voters may not have stored the registers.",
+                    failing(CONTENT_TEST + "seat_thatTheNextGenerationLacks_isKeptUntilThatHasCommitted"),
+                    edit(STORAGE, "seat.isEmpty() || generations.hasCommitted()", "true")),
+            Mutant.of(
+                    "the directory is not synced",
+                    "A loss of power would bring the old file back.",
+                    edit(JOURNAL, ".compose(renamed -> disk.syncDirectory())", "")),
+            Mutant.of(
+                    "a start speaks before it has rewritten its journal",
+                    "It may have read the cache.",
+                    edit(
+                            STORAGE,
+                            "storage.afterAllBut(0, () -> storage.opened.tryComplete(storage));",
+                            "storage.checkpoint = 0; storage.opened.tryComplete(storage);")),
+            Mutant.of(
+                    "a corrupt middle is taken for a torn tail",
+                    "Entries that were acknowledged would be forgotten.",
+                    edit(
+                            "internal.consensus.journal.JournalFile",
+                            "return hasSuccessor(bytes, at, salt, bad)",
+                            "return false")),
+            Mutant.of(
+                    "a damaged journal keeps its id",
+                    "The voter has forgotten what it promised.",
+                    edit(CONTENT, "found -> damage().isEmpty()", "found -> true")),
+            Mutant.of(
+                    "a failed sync is repeated",
+                    "The second one succeeds without the data.",
+                    edit(
+                            JOURNAL,
+                            "return disk.append(bytes)",
+                            "return disk.append(bytes).recover(failure -> disk.append(Buffer.buffer(new byte[0])))")),
+            Mutant.of(
+                    "a member is fresh before its journal says so",
+                    "A restart would bring its seat back.",
+                    edit(
+                            CONSENSUS,
+                            "if (storage.save(generations) && generation().isEmpty())",
+                            "if ((storage.save(generations) || true) && generation().isEmpty())")),
+            Mutant.of(
+                    "seats that were given up are forgotten",
+                    "The same id could take one again.",
+                    edit(
+                            "internal.consensus.GenerationTracker",
+                            "new LeftGroups(givenUp, served, left)",
+                            "LeftGroups.NONE")),
+            Mutant.of(
+                    "going on alone takes two files",
+                    "A loss of power in between would take the registers.",
+                    edit(
+                            CONSENSUS,
+                            "Generation first = Generation.first(",
+                            "boolean unused = storage.save(generations); Generation first = Generation.first(")),
+            Mutant.of(
+                    "a refused dial ends a durable voter",
+                    "It comes back with its seat.",
+                    edit(
+                            "internal.consensus.OtherMembers",
+                            "!VoterIds.isDurable(id) && contacts.hasEnded(id)",
+                            "contacts.hasEnded(id)")),
+            Mutant.of(
+                    "silence ends a durable voter",
+                    "It may have commits that the others lack.",
+                    edit("internal.consensus.QuorumLossPolicy", "!VoterIds.isDurable(id) &&", "")),
+            Mutant.of(
+                    "settings are not compared",
+                    "Locks would be looked for in other shards.",
+                    failing(CONTENT_TEST + "refusal_namesTheSettingThatDiffers"),
+                    edit(CONTENT, "return found.equals(own)", "return true")),
+            Mutant.of(
+                    "a restarted member votes at once",
+                    "Its journal may be an old copy.",
+                    edit("internal.consensus.RestartCheck", "return !isWary(nowNanos)", "return true")),
+            Mutant.of(
+                    "a leader believes a follower that has forgotten entries",
+                    "That follower would never catch up.",
+                    edit(SEAT, "refusal.getTerm() == term &&", "false &&")),
+            Mutant.of(
+                    "a restart raises no token floor",
+                    "Most journals may be old copies.",
+                    failing(CLUSTER_TEST + "all_thatLosePower_serveWithinASecond_underAHigherTokenFloor"),
+                    edit(CONSENSUS, "restart.leadsUnconfirmed()", "false")),
+            Mutant.of(
+                    "elections do not wait for slow disks",
+                    "Each would end before its votes are synced.",
+                    failing(CLUSTER_TEST + "voters_whoseSyncsAllTakeLongerThanAnElection_stillElectALeader"),
+                    edit(SEAT, "PATIENCE_LIMIT = 8", "PATIENCE_LIMIT = 1")),
+            Mutant.of(
+                    "durable voters hand their seats to any member",
+                    "The last one to stop would take the registers with it.",
+                    failing(CLUSTER_TEST + "members_thatStopBeforeThoseWithoutDirectories_keepTheRegisters"),
+                    edit("internal.consensus.DurableQuorum", "|| has(next)", "|| true")));
+
+    private JournalMutants() {}
+
+    private static Mutant sendsAtOnce(String what, String condition) {
+        return Mutant.of(
+                what + " does not wait for the disk",
+                "The journal must have what a message implies.",
+                edit(SEAT, SEND, "if (" + condition + ") { callbacks.send(to, message); } else { " + SEND + " }"));
+    }
+}
