@@ -14,8 +14,9 @@
  * which the next generation begins, and the entry names its voters. In this way voters are
  * replaced, the leader moves, and the log becomes short again ({@link GenerationTracker}).
  *
- * <p>In a generation of two or three voters, a follower applies an entry as soon as it has it: the
- * leader and it are a majority. So a member that votes and sends an operation to the leader sees
+ * <p>In a generation of two or three voters without data directories, a follower applies an entry as
+ * soon as it has it: the leader and it are a majority.
+ * So a member that votes and sends an operation to the leader sees
  * its outcome in its own log, and needs no answer of the leader ({@link Seat}). The other follower
  * gets the entry a moment later, together with others ({@link Replication}).
  *
@@ -37,14 +38,19 @@
  *       all members name the same voter to the operator ({@link Survivors}).
  * </ul>
  *
+ * <p>A <b>durable</b> member has a data directory, and the directory is the voter ({@link VoterIds}). To
+ * the others, its restart is a long pause. It keeps its seat in a journal ({@link JournalStorage}), and
+ * all that leaves the seat waits for the disk ({@link SeatLog}). After a start it looks around before it
+ * votes ({@link RestartCheck}). It has ended only when a member of its name answers with another id.
+ *
  * <p>Two things are left out on purpose. An entry concerns one register: an append already carries
  * all entries of a turn, and a common compare-and-set would let one lost shard fail the others. And
  * a new voter fetches the registers after the seal, not before: the other voters serve meanwhile.
  * Only a single voter that gets company has to wait for that. A transfer begins anew with each
  * generation, so the network must carry the registers faster than the load fills a log.
  *
- * <p>Glossary: a <b>seat</b> is one node of MicroRaft, the part of one life of a member in one
- * generation ({@link Seat}). It is never used again, and is <b>vacant</b> if a voter has left
+ * <p>Glossary: a <b>seat</b> is the part of one member in one generation, run by a node of MicroRaft
+ * ({@link Seat}). It never begins twice, and is <b>vacant</b> if a voter has left
  * without a successor. A generation is <b>sealed</b> when the seal is applied. It has
  * <b>committed</b> when its first entry is. It is <b>parked</b> if it has too few voters to serve,
  * and only keeps the registers. A member is <b>fresh</b> if it knows of no group.
@@ -65,6 +71,10 @@
  *       {@code cluster.join} does not list must come back at its address.
  *   <li>An operation is applied at most once. An outcome that is not known is never taken for
  *       a failure.
+ *   <li>What a durable member says is implied by the synced part of its journal, except for the appends of
+ *       a leader. So an operation that was answered is on the disks of a majority of durable voters.
+ *   <li>A seal does not end a quorum of durable voters, unless their directories are lost
+ *       ({@link DurableQuorum}).
  *   <li>A message reaches only the seat for which it was meant.
  *   <li>A new kind of packet is sent when all connected members know its format. A new kind of entry
  *       has to wait until the ring has that format, because a voter that is away reads it later.
@@ -104,8 +114,8 @@
  *       round. Each can cost an election, but no safety.
  * </ul>
  *
- * <p>Raft needs term, vote and log to survive a restart (3.8). Here they do not, so a member that
- * starts anew has a new id, and never gets its old seat.
+ * <p>Raft needs term, vote and log to survive a restart (3.8). Without a data directory they do not, so
+ * such a member starts with a new id, and never gets its old seat.
  */
 @NullMarked
 @CheckReturnValue

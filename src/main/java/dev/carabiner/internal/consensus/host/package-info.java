@@ -9,6 +9,7 @@
  * <p>Entry classes: {@link MemberRegisters} runs the part of this member in the consensus, over the
  * mesh. {@link VertxRegisters} opens the registers through Vert.x SharedData, where applications
  * can read them as the async map {@code carabiner.registers}, but not write them.
+ * {@link DataDirectory} locks and reads the directory of a durable member, and gives it its disk.
  *
  * <p>Invariants:
  *
@@ -17,10 +18,12 @@
  *       on theirs.
  *   <li>A life counts as ended only if its address refuses connections, or another life answers
  *       there or under its name at an entry of {@code cluster.join}. Silence proves nothing.
+ *   <li>No event loop waits for the disk. A worker reads the journal, and one thread writes it.
  * </ul>
  *
  * <p>Glossary: a <b>life</b> is one start of a member. In the consensus it is known by its id and
- * its address, so that others can see whether it has ended even if they never met it.
+ * its address, so that others can see whether it has ended even if they never met it. A durable
+ * member is known by its directory instead ({@link MemberIds}).
  */
 @NullMarked
 @CheckReturnValue

@@ -1,0 +1,115 @@
+package dev.carabiner.released;
+
+import static java.util.concurrent.TimeUnit.SECONDS;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.Carabiner;
+import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.base.binary.Format;
+import dev.carabiner.internal.consensus.journal.JournalNoise;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.json.JsonObject;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Every release opens the journals of all earlier ones: see {@code src/test/resources/journals}. */
+class StoredJournalIT {
+    private static final long FIRST_TOKEN = 1885636590043137L;
+    private static final long LAST_TOKEN = 1885636600528898L;
+
+    @Test
+    void format1_isNeverWrittenAgain() throws Exception {
+        assertThat(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(JournalNoise.real())))
+                .isEqualTo("8ba8996332ac24d87451d9ad4238588099c1ff2312231778a31eb2cb1a087fe5");
+    }
+
+    /** A shard keeps its format until it is written again, which may be after its voters got directories. */
+    @Test
+    void registers_ofFormat3_stayReadable() {
+        assertThat(Format.isKnown(3)).isTrue();
+    }
+
+    @Test
+    void format1_hasItsLeasesAndCounters(@TempDir Path directory) throws Exception {
+        Files.write(directory.resolve("journal"), JournalNoise.real());
+        CarabinerOptions options = CarabinerOptions.defaults()
+                .with(Map.of(
+                        "cluster.name",
+                        "stored",
+                        "locks.shards",
+                        "4",
+                        "data.dir",
+                        directory.toString(),
+                        "cluster.port",
+                        "0",
+                        "cluster.meshPort",
+                        "0",
+                        "http.port",
+                        "0"));
+
+        Carabiner member = Carabiner.join(new VertxOptions(), options).await(60, SECONDS);
+        try {
+            assertThat(member.name()).isEqualTo("one");
+            assertThat(leases(member, "orders"))
+                    .containsExactly(
+                            "exclusive lease-orders " + FIRST_TOKEN + " 1/1 3600000 Zoë {\"job\":\"nightly\"}");
+            assertThat(leases(member, "catalog"))
+                    .hasSize(2)
+                    .anyMatch(lease -> lease.startsWith("shared lease-reader-1 " + FIRST_TOKEN))
+                    .anyMatch(lease -> lease.startsWith("shared lease-reader-2 " + LAST_TOKEN));
+            assertThat(leases(member, "pool"))
+                    .containsExactly("permit lease-permits " + LAST_TOKEN + " 2/5 3600000  {}");
+            assertThat(leases(member, "released")).isEmpty();
+            assertThat(counter(member, "invoices")).isEqualTo(42);
+            assertThat(counter(member, "balance")).isEqualTo(-7);
+            assertThat(member.locks().acquire("released").await(60, SECONDS).token())
+                    .isGreaterThan(LAST_TOKEN);
+        } finally {
+            member.close().await(60, SECONDS);
+        }
+    }
+
+    private static long counter(Carabiner member, String name) throws Exception {
+        return member.vertx()
+                .sharedData()
+                .getCounter(name)
+                .compose(counter -> counter.get())
+                .await(60, SECONDS);
+    }
+
+    private static List<String> leases(Carabiner member, String name) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(member.http() + "/v1/locks/" + name))
+                .timeout(Duration.ofSeconds(60))
+                .build();
+        HttpResponse<String> response = HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        JsonObject lock = new JsonObject(response.body());
+        List<String> leases = new ArrayList<>();
+        for (Object each : lock.getJsonArray("holders")) {
+            JsonObject lease = (JsonObject) each;
+            leases.add("%s %s %s %s/%s %s %s %s"
+                    .formatted(
+                            lock.getValue("mode"),
+                            lease.getValue("leaseId"),
+                            lease.getValue("token"),
+                            lease.getValue("permits"),
+                            lock.getValue("limit"),
+                            lease.getValue("ttl"),
+                            lease.getValue("holder"),
+                            lease.getValue("metadata")));
+        }
+        return leases;
+    }
+}
