@@ -424,7 +424,7 @@ public final class Consensus {
 
     /** Sends an operation to the leader. Returns where it went; empty if no leader is known. */
     private Optional<String> carry(long id, Operation operation) {
-        Optional<String> to = leader();
+        Optional<String> to = leader().filter(others::takesPackets);
         Optional<Generation> generation = generation();
         if (to.isEmpty() || generation.isEmpty() || (floor.isDueIn(generation.get()) && !operation.isInternal())) {
             return Optional.empty();

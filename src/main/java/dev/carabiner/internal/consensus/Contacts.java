@@ -12,6 +12,11 @@ public interface Contacts {
     /** Returns the ids of all members that are connected. */
     Collection<String> connected();
 
+    /** Whether this is the id of this member, or of a connected one. */
+    default boolean isHere(String id) {
+        return locationOf(id).isPresent();
+    }
+
     /** Connects to a member, if there is no connection yet. */
     void meet(String id);
 

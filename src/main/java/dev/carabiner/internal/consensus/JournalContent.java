@@ -144,15 +144,17 @@ public final class JournalContent {
      * @param name of the member; empty if it takes that of the journal
      */
     public Optional<String> refusal(Optional<String> name, Map<String, String> settings) {
-        return head.flatMap(found -> new TreeMap<>(settings)
-                .entrySet().stream()
-                        .flatMap(own -> mismatch(
-                                own.getKey(),
-                                found.settings().getOrDefault(own.getKey(), own.getValue()),
-                                own.getValue())
-                                .stream())
-                        .findFirst()
-                        .or(() -> mismatch("name", found.name(), name.orElse(found.name()))));
+        // A start that the cluster has refused leaves a head, and must not bind the next one.
+        return head.filter(found -> generation().isPresent() || damage().isPresent())
+                .flatMap(found -> new TreeMap<>(settings)
+                        .entrySet().stream()
+                                .flatMap(own -> mismatch(
+                                        own.getKey(),
+                                        found.settings().getOrDefault(own.getKey(), own.getValue()),
+                                        own.getValue())
+                                        .stream())
+                                .findFirst()
+                                .or(() -> mismatch("name", found.name(), name.orElse(found.name()))));
     }
 
     private static Optional<String> mismatch(String key, String found, String own) {

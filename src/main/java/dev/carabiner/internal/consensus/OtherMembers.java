@@ -176,6 +176,11 @@ final class OtherMembers {
         return namesakes.isReplaced(id) || (!VoterIds.isDurable(id) && contacts.isReplaced(id));
     }
 
+    /** Whether a packet for this member is sent, or waits for a connection. None waits for a durable member. */
+    boolean takesPackets(String id) {
+        return !VoterIds.isDurable(id) || contacts.isHere(id);
+    }
+
     boolean hasEnded(String id) {
         return namesakes.isReplaced(id) || (!VoterIds.isDurable(id) && contacts.hasEnded(id));
     }

@@ -73,7 +73,7 @@ final class MemberMesh {
         Port port = options.cluster().meshPort();
         MeshSettings.Sockets sockets;
         try {
-            sockets = tls.sockets(options.name().orElse(announcedHost), announcedHost);
+            sockets = tls.sockets(name.orElse(announcedHost), announcedHost);
         } catch (IllegalArgumentException refused) {
             return Future.failedFuture(refused);
         }
@@ -150,13 +150,21 @@ final class MemberMesh {
     /** Fails if a member of a release without data directories is there. */
     Future<Void> refuseOutdated(Vertx vertx) {
         Mesh mesh = get();
-        return CallerPromise.call(vertx, mesh.context(), () -> mesh.outdated()
-                .map(
-                        member -> Future.<Void>failedFuture(
-                                new IllegalStateException(
-                                        "data.dir: set, but member " + member
-                                                + " runs an older release (expected: this release on all members first; then give each one its directory)")))
-                .orElseGet(Future::succeededFuture));
+        return CallerPromise.call(vertx, mesh.context(), () -> refuseOutdated(vertx, mesh));
+    }
+
+    private static Future<Void> refuseOutdated(Vertx vertx, Mesh mesh) {
+        Optional<String> outdated = mesh.outdated();
+        if (outdated.isPresent()) {
+            return Future.failedFuture(
+                    new IllegalStateException(
+                            "data.dir: set, but member " + outdated.get()
+                                    + " runs an older release (expected: this release on all members first; then give each one its directory)"));
+        }
+        return mesh.hasSearched()
+                ? Future.succeededFuture()
+                : vertx.timer(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)
+                        .compose(later -> refuseOutdated(vertx, mesh));
     }
 
     /** Returns the stable name of this member. */

@@ -136,7 +136,11 @@ class JournalContentTest {
 
     @Test
     void refusal_namesTheSettingThatDiffers() {
-        JournalStorage unused = open(JournalContent.none(), LogLimits.DEFAULT);
+        JournalStorage storage = open(JournalContent.none(), LogLimits.DEFAULT);
+        assertThat(stored().refusal(Optional.of("b"), Map.of("locks.shards", "8")))
+                .as("without state")
+                .isEmpty();
+        storage.begin(new SeatState(new Packet.Start(GENERATION, "", new Registers())), LeftGroups.NONE);
         JournalContent content = stored();
 
         assertThat(content.refusal(Optional.empty(), HEAD.settings())).isEmpty();

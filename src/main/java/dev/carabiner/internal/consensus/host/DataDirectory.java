@@ -16,6 +16,8 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
@@ -24,6 +26,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** The data directory of this member, from its lock to the end of the member. */
 public final class DataDirectory {
@@ -34,6 +37,11 @@ public final class DataDirectory {
 
     /** Several times what a member writes, and less than an array holds. */
     private static final long JOURNAL_BYTES_LIMIT = 2_000_000_000;
+
+    /** The JDK keeps a native buffer for the thread, as large as its largest read. */
+    private static final int READ_BYTES_LIMIT = 1 << 20;
+
+    private static final long CLOSE_TIMEOUT_SECONDS = 2;
 
     private final Path path;
     private final DirectoryLock lock;
@@ -125,14 +133,18 @@ public final class DataDirectory {
      * @throws IllegalArgumentException if a later release has written it
      */
     public static JournalContent read(Path directory) throws IOException {
-        Path file = directory.resolve(JournalFile.NAME);
-        try {
-            if (Files.size(file) > JOURNAL_BYTES_LIMIT) {
+        try (FileChannel file = FileChannel.open(directory.resolve(JournalFile.NAME))) {
+            long size = file.size();
+            if (size > JOURNAL_BYTES_LIMIT) {
                 throw new IllegalArgumentException(
-                        "size: " + Files.size(file) + " bytes (expected: at most " + JOURNAL_BYTES_LIMIT + ")");
+                        "size: " + size + " bytes (expected: at most " + JOURNAL_BYTES_LIMIT + ")");
             }
-            byte[] bytes = Files.readAllBytes(file);
-            return JournalContent.read(Buffers.wrap(bytes, bytes.length));
+            byte[] bytes = new byte[(int) size];
+            int length = 0;
+            for (int read = 0; read >= 0 && length < size; length += Math.max(0, read)) {
+                read = file.read(ByteBuffer.wrap(bytes, length, Math.min(READ_BYTES_LIMIT, bytes.length - length)));
+            }
+            return JournalContent.read(Buffers.wrap(bytes, length));
         } catch (NoSuchFileException none) {
             return JournalContent.none();
         }
@@ -231,11 +243,15 @@ public final class DataDirectory {
         }
     }
 
-    /** Writes what waits, and gives up the lock. Call this on the coordination context, after {@link #start}. */
+    /**
+     * Writes what waits, and gives up the lock. Ends within seconds; on a disk that hangs, the lock stays until the
+     * disk responds. Call this on the coordination context, after {@link #start}.
+     */
     Future<Void> close() {
         FileDisk files = disk.orElseThrow();
         return storage.map(JournalStorage::close)
                 .orElseGet(Future::succeededFuture)
-                .transform(written -> files.close(lock));
+                .timeout(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                .transform(written -> files.close(lock).timeout(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS));
     }
 }

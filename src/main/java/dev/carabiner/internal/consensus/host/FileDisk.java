@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A real directory. One thread of its own does all the waiting, so no event loop and no worker does. */
 final class FileDisk implements Disk {
+    private static final System.Logger LOG = System.getLogger(FileDisk.class.getName());
+
     private final Path directory;
     private final Executor completions;
     private final ExecutorService writer = Executors.newSingleThreadExecutor(task -> {
@@ -139,14 +141,22 @@ final class FileDisk implements Disk {
                 try {
                     step.run();
                 } catch (IOException | RuntimeException | OutOfMemoryError failure) {
-                    completions.execute(() -> done.fail(failure));
+                    complete(() -> done.fail(failure));
                     return;
                 }
-                completions.execute(done::complete);
+                complete(done::complete);
             });
         } catch (RejectedExecutionException closed) {
             done.fail(closed);
         }
         return done.future();
+    }
+
+    private void complete(Runnable completion) {
+        try {
+            completions.execute(completion);
+        } catch (RejectedExecutionException closed) {
+            LOG.log(System.Logger.Level.DEBUG, "data.dir: an operation has outlasted Vert.x", closed);
+        }
     }
 }

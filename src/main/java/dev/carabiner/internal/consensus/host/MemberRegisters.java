@@ -222,6 +222,13 @@ public final class MemberRegisters implements LiveMembers {
         }
 
         @Override
+        public boolean isHere(String id) {
+            return VoterIds.isDurable(id)
+                    ? ids.lifeOf(id).isPresent()
+                    : locationOf(id).isPresent();
+        }
+
+        @Override
         public void meet(String id) {
             if (VoterIds.isDurable(id)) {
                 ids.meet(id);
@@ -233,8 +240,14 @@ public final class MemberRegisters implements LiveMembers {
 
         @Override
         public boolean hasSearched() {
-            // A member of an older release may keep a group that a durable one cannot hear.
-            return mesh.hasSearched() && (directory.isEmpty() || mesh.outdated().isEmpty());
+            return mesh.hasSearched() && (directory.isEmpty() || !isRefused());
+        }
+
+        /** Such a member is about to fail its start. It must not leave a group of its own in its directory. */
+        private boolean isRefused() {
+            return mesh.outdated().isPresent()
+                    || (mesh.connected().isEmpty()
+                            && (!mesh.neighbours().isEmpty() || mesh.stranger().isPresent()));
         }
 
         @Override

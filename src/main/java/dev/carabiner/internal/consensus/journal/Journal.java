@@ -26,6 +26,9 @@ public final class Journal {
     /** A frame takes no further record when it has so many bytes. */
     public static final int FRAME_BYTES_LIMIT = 1 << 20;
 
+    /** How much of a checkpoint one turn of the event loop encodes, and one sync covers. */
+    private static final int CHECKPOINT_WRITE_BYTES = 4 << 20;
+
     private static final Duration TICK_INTERVAL = Duration.ofMillis(100);
 
     /** After so many ticks without progress, the disk has failed. Ticks do not count a pause of this process. */
@@ -211,7 +214,7 @@ public final class Journal {
     private Future<Void> writeCheckpoint(Buffer before, Iterator<Supplier<Buffer>> rest) {
         do {
             before.appendBuffer(JournalFile.frame(salt, ++frames, rest.next().get()));
-        } while (rest.hasNext() && before.length() < FRAME_BYTES_LIMIT);
+        } while (rest.hasNext() && before.length() < CHECKPOINT_WRITE_BYTES);
         return write(before)
                 .compose(done -> rest.hasNext() ? writeCheckpoint(Buffer.buffer(), rest) : Future.succeededFuture());
     }

@@ -71,7 +71,7 @@ class JournalTest {
     void replace_behindRecords_writesTheseToTheOldFileFirst() {
         replace("old");
         append('a');
-        replace("new", "x".repeat(Journal.FRAME_BYTES_LIMIT), "end");
+        replace("new", "x".repeat(5 * Journal.FRAME_BYTES_LIMIT), "end");
         journal.append(out -> out.tag('b'));
         pass(50);
 
