@@ -11,6 +11,7 @@ import dev.carabiner.internal.consensus.LogLimits;
 import dev.carabiner.internal.consensus.OpenContacts;
 import dev.carabiner.internal.consensus.Operation;
 import dev.carabiner.internal.consensus.Version;
+import dev.carabiner.internal.consensus.VoterIds;
 import dev.carabiner.internal.consensus.VoterPlan;
 import dev.carabiner.internal.mesh.StallTimeout;
 import dev.carabiner.internal.ports.LiveMembers;
@@ -38,12 +39,13 @@ import java.util.stream.Stream;
 /**
  * Keeps registers by consensus among the simulated members, with the code of production. Moves the
  * leader from time to time. Three hosts or more are a strict cluster; two have the defaults.
+ * Members go by the ids of their processes here. Only the consensus knows those of data directories.
  */
 public final class SimGroup {
     private static final int VOTERS = 3;
 
     /** So small that logs end, and registers are handed over in pieces. */
-    private static final LogLimits LOG_LIMITS = new LogLimits(300, 64 << 10, 100);
+    static final LogLimits LOG_LIMITS = new LogLimits(300, 64 << 10, 100);
 
     private static final Duration SEARCH = Duration.ofMillis(100);
     private static final Duration GOVERN = Duration.ofMillis(400);
@@ -54,6 +56,13 @@ public final class SimGroup {
     private final SimNetwork network;
     private final int hosts;
     private final Map<String, Seat> members = new LinkedHashMap<>();
+
+    /** The same members, by their ids in the consensus. */
+    private final Map<String, Seat> byVoter = new LinkedHashMap<>();
+
+    /** The id in the consensus of each process that ever ran. */
+    private final Map<String, String> voterByProcess = new HashMap<>();
+
     private final VoterPlan plan;
     private final Events events;
     private final SimGroupValues values;
@@ -87,6 +96,8 @@ public final class SimGroup {
     /** One member's part. */
     private final class Seat implements MemberBus, OpenContacts {
         private final String id;
+        private final String voter;
+        private final Optional<SimJournal> journal;
         private final SimContext context;
         private final Consensus consensus;
         private final long startedNanos = scheduler.nowNanos();
@@ -96,24 +107,23 @@ public final class SimGroup {
         private final StallTimeout stalls;
         private Duration timeout = StallTimeout.SHORTEST;
 
-        Seat(String id, SimContext context) {
+        Seat(String id, SimContext context, Optional<SimJournal> journal) {
             this.stalls = new StallTimeout(context.nanoTime());
             this.id = id;
             this.context = context;
-            this.consensus = new Consensus(
-                    id,
-                    this,
-                    this,
-                    new ConsensusEnvironment(
+            this.journal = journal;
+            this.voter = journal.map(SimJournal::voter).orElse(id);
+            voterByProcess.put(id, voter);
+            ConsensusEnvironment environment = new ConsensusEnvironment(
                             context,
                             context,
                             new Random(scheduler.random().nextLong()),
                             LOG_LIMITS,
-                            new History(),
+                            new History(id, journal),
                             values,
-                            () -> timeout),
-                    plan,
-                    true);
+                            () -> timeout);
+            this.consensus = new Consensus(voter, this, this,
+                    journal.map(own -> environment.with(own.storage())).orElse(environment), plan, true);
             context.run(this::beat);
         }
 
@@ -142,7 +152,7 @@ public final class SimGroup {
 
         @Override
         public Optional<Location> locationOf(String other) {
-            boolean known = other.equals(id) || reachable().anyMatch(seat -> seat.id.equals(other));
+            boolean known = other.equals(voter) || reachable().anyMatch(seat -> seat.voter.equals(other));
             return known ? Optional.of(new Location(host(other), "", "")) : Optional.empty();
         }
 
@@ -153,8 +163,8 @@ public final class SimGroup {
 
         @Override
         public Collection<String> connected() {
-            List<String> others = new ArrayList<>(members.keySet());
-            others.remove(id);
+            List<String> others = new ArrayList<>(byVoter.keySet());
+            others.remove(voter);
             return others;
         }
 
@@ -165,35 +175,53 @@ public final class SimGroup {
 
         @Override
         public boolean hasSearched() {
-            return scheduler.nowNanos() - startedNanos > SEARCH.toNanos() && !isSoleKeeperAwayFrom(id);
+            return scheduler.nowNanos() - startedNanos > SEARCH.toNanos() && (journal.isPresent() || !isSoleKeeperAwayFrom(id));
         }
 
         @Override
         public boolean hasEnded(String other) {
-            return !members.containsKey(other) && !moved.contains(other) && network.connects(id, other);
+            return !VoterIds.isDurable(other) && !members.containsKey(other) && !moved.contains(other) && network.connects(id, other);
         }
 
         @Override
         public void send(String to, Buffer message) {
+            if (VoterIds.isDurable(to)) {
+                // Nothing waits for the next process of a directory.
+                Optional.ofNullable(byVoter.get(to)).ifPresent(other -> sendToProcess(other.id, message));
+            } else {
+                sendToProcess(to, message);
+            }
+        }
+
+        private void sendToProcess(String to, Buffer message) {
             network.mesh()
                     .send(id, to, () -> Optional.ofNullable(members.get(to)).ifPresent(other -> {
                         other.heardNanos.put(id, scheduler.nowNanos());
-                        other.consensus.receive(id, message);
+                        other.consensus.receive(voter, message);
                     }));
         }
 
         @Override
         public void onClosed(Consumer<String> listener) {
-            network.mesh().onClosed(id, listener);
+            network.mesh().onClosed(id, process -> listener.accept(voterByProcess.getOrDefault(process, process)));
         }
     }
 
     private final class History implements ConsensusListener {
+        private final String id;
+        private final Optional<SimJournal> journal;
+
+        History(String id, Optional<SimJournal> journal) {
+            this.id = id;
+            this.journal = journal;
+        }
+
         @Override
         public void applied(String member, Version at, Operation operation, Answer answer) {
-            values.applied(at, operation.plain(), answer);
+            Runnable commit = values.applied(at, operation.plain(), answer);
+            journal.ifPresentOrElse(own -> own.applied(at, operation.plain(), answer, commit), commit);
             // While voters leave, a seal may be under way that makes this member the only one.
-            if (failing.remove(member) && voters().stream().noneMatch(leaving::contains) && spares()) {
+            if (failing.remove(id) && (journal.isPresent() || (voters().stream().noneMatch(leaving::contains) && spares()))) {
                 scheduler.note(member + " fails to apply " + at);
                 events.reached("a failed apply");
                 throw new OutOfMemoryError("simulated");
@@ -203,6 +231,7 @@ public final class SimGroup {
         @Override
         public void begins(String member, Generation generation, Object state) {
             scheduler.detail(() -> member + " begins " + generation + " " + generation.voters());
+            journal.ifPresent(own -> own.begins(generation));
             if (values.begins(generation, survivorLags)) {
                 scheduler.note(member + " goes on alone");
                 majorityLost = false;
@@ -223,7 +252,7 @@ public final class SimGroup {
                 lastLed = generation.number();
                 events.led(plan.strict() && generation.voters().size() < plan.seats());
             }
-            firstFloor.ifPresent(floor -> raise(member, floor));
+            firstFloor.ifPresent(floor -> raise(id, floor));
             firstFloor = OptionalLong.empty();
         }
     }
@@ -258,6 +287,11 @@ public final class SimGroup {
         failing.add(id);
     }
 
+    /** Takes back each {@link #failNextApply} that has not struck yet. */
+    public void failNoApply() {
+        failing.clear();
+    }
+
     /** Returns the leader; empty unless exactly one member believes that it leads. */
     public Optional<String> leader() {
         List<String> leaders = members.values().stream()
@@ -289,16 +323,22 @@ public final class SimGroup {
     }
 
     /** Adds a member. The first ones form the group. */
-    void join(String id, SimContext context) {
-        members.put(id, new Seat(id, context));
+    void join(String id, SimContext context, Optional<SimJournal> journal) {
+        Seat seat = new Seat(id, context, journal);
+        members.put(id, seat);
+        byVoter.put(seat.voter, seat);
     }
 
     private static String host(String id) {
-        return id.split("#", -1)[0];
+        return VoterIds.nameOf(id).orElseGet(() -> id.split("#", -1)[0]);
     }
 
     private Seat seat(String id) {
         return Optional.ofNullable(members.get(id)).orElseThrow();
+    }
+
+    Consensus consensus(String id) {
+        return seat(id).consensus;
     }
 
     Register register(String id, String key) {
@@ -322,7 +362,7 @@ public final class SimGroup {
     }
 
     void killed(String id) {
-        members.remove(id);
+        Optional.ofNullable(members.remove(id)).ifPresent(seat -> byVoter.remove(seat.voter));
     }
 
     /**
@@ -337,7 +377,13 @@ public final class SimGroup {
         return may;
     }
 
-    private Optional<Generation> latest() {
+    /** Whether all hosts run and stay, and have reached one generation with three of them that has committed. */
+    public boolean isComplete() {
+        return members.size() == hosts && hosts >= VOTERS && members.keySet().stream().noneMatch(leaving::contains) && isWhole();
+    }
+
+    /** Returns the latest generation that a running member has reached. */
+    public Optional<Generation> latest() {
         return reached().max(Comparator.comparingLong(Generation::number));
     }
 
@@ -354,7 +400,7 @@ public final class SimGroup {
         return all.size() == members.size()
                 && all.stream().distinct().count() == 1
                 && all.get(0).number() > lastDeath
-                && all.get(0).members().filter(members::containsKey).count() == Math.min(hosts, VOTERS)
+                && all.get(0).members().filter(byVoter::containsKey).count() == Math.min(hosts, VOTERS)
                 && values.hasCommitted(all.get(0));
     }
 
@@ -401,7 +447,7 @@ public final class SimGroup {
     /** Now and then lets another voter lead, which also makes the log short again. */
     private void govern(Seat leader) {
         List<String> voters = leader.consensus.generation().orElseThrow().voters();
-        List<String> living = voters.stream().filter(members::containsKey).toList();
+        List<String> living = voters.stream().filter(byVoter::containsKey).toList();
         if (scheduler.random().nextInt(8) == 0) {
             String first = living.get(scheduler.random().nextInt(living.size()));
             leader.context.run(() -> {
@@ -416,6 +462,17 @@ public final class SimGroup {
         Seat seat = seat(id);
         Promise<Void> left = Promise.promise();
         seat.context.run(() -> seat.consensus.leave().onComplete(left));
-        return left.future();
+        return seat.journal
+                .map(own -> left.future().compose(released -> close(seat, own)))
+                .orElseGet(left::future);
+    }
+
+    private static Future<Void> close(Seat seat, SimJournal journal) {
+        Promise<Void> closed = Promise.promise();
+        seat.context.run(() -> {
+            seat.consensus.close();
+            journal.storage().close().onComplete(closed);
+        });
+        return closed.future();
     }
 }

@@ -67,7 +67,14 @@ final class SimGroupValues implements Tokens {
         return applied.contains(new Version(generation.number(), 1));
     }
 
-    void applied(Version at, Operation operation, Answer answer) {
+    /** A member has applied an entry. Returns the task that tells the registers of it, once for all members. */
+    Runnable applied(Version at, Operation operation, Answer answer) {
+        Map<String, Raised> byEntry = Map.copyOf(raised);
+        raised.clear();
+        return () -> committed(at, operation, answer, byEntry);
+    }
+
+    private void committed(Version at, Operation operation, Answer answer, Map<String, Raised> byEntry) {
         if (applied.add(at)
                 && answer instanceof Answer.Applied done
                 && !replacedGroups.contains(groupByGeneration.get(at.generation()))) {
@@ -78,18 +85,17 @@ final class SimGroupValues implements Tokens {
                 SimRegister register = register(extend.register());
                 register.written(Objects.requireNonNull(register.value()).copy().appendBuffer(extend.more()));
             } else if (operation instanceof Operation.Raise raise) {
-                writeRaised();
+                writeRaised(byEntry);
                 events.raised(raise.floor());
             }
         }
-        raised.clear();
     }
 
-    private void writeRaised() {
+    private void writeRaised(Map<String, Raised> values) {
         // Without the floor among them, the values are those of a member that raises a single shard.
-        if (raised.containsKey(FLOOR)) {
+        if (values.containsKey(FLOOR)) {
             registers.forEach((key, register) ->
-                    Optional.ofNullable(raised.get(key)).flatMap(Raised::after).ifPresent(register::written));
+                    Optional.ofNullable(values.get(key)).flatMap(Raised::after).ifPresent(register::written));
         }
     }
 
@@ -131,7 +137,7 @@ final class SimGroupValues implements Tokens {
             events.commitsLost();
             registers.values().forEach(SimRegister::lose);
         }
-        writeRaised();
+        writeRaised(raised);
         raised.forEach((key, value) -> {
             if (value.after().isEmpty() && !key.equals(FLOOR)) {
                 register(key).replace(value.before());

@@ -29,6 +29,7 @@ public final class SimMembers {
     /** Members that start before this time are of the release before. */
     private final Duration upgrade;
 
+    private int processes;
     private double drift = 0.01;
     private Optional<SimGroup> group = Optional.empty();
 
@@ -125,11 +126,21 @@ public final class SimMembers {
     }
 
     public SimMember start(String name, MembershipSettings settings) {
-        String id = name + "#" + (members.size() + 1);
+        return start(name, settings, process(name), Optional.empty());
+    }
+
+    /** Starts a process that is no member yet. The name of its context is its id. */
+    SimContext process(String name) {
+        String id = name + "#" + ++processes;
         SimContext context = scheduler.context(id, drift);
         scheduler.note("start " + id);
+        return context;
+    }
+
+    SimMember start(String name, MembershipSettings settings, SimContext context, Optional<SimJournal> journal) {
+        String id = context.name();
         LiveMembers seen = engine.join(id, context);
-        group.ifPresent(here -> here.join(id, context));
+        group.ifPresent(here -> here.join(id, context, journal));
         LiveMembers live = group.map(here -> here.asLeader(id, seen)).orElse(seen);
         Member self = new Member(
                 name,
@@ -141,7 +152,7 @@ public final class SimMembers {
                 Optional.empty(),
                 context.wallMillis() / 1000,
                 0,
-                scheduler.elapsed().compareTo(upgrade) < 0 ? Format.OLDEST : Format.NEWEST,
+                journal.isEmpty() && scheduler.elapsed().compareTo(upgrade) < 0 ? Format.OLDEST : Format.NEWEST,
                 "simulated",
                 true);
         Membership membership = new Membership(

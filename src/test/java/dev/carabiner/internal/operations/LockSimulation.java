@@ -114,7 +114,7 @@ final class LockSimulation {
         for (int i = 0; i < profile.members(); i++) {
             cluster.start("n" + i);
         }
-        scheduler.runUntil("the cluster forms", Duration.ofSeconds(20), () -> cluster.running().stream()
+        scheduler.runUntil("the cluster forms", Duration.ofSeconds(20), () -> allRun() && cluster.running().stream()
                 .allMatch(SimulationNode::hasJoined));
         for (int i = 0; i < profile.clients(); i++) {
             SimulationClient client = new SimulationClient(cluster, profile, "c" + i);
@@ -135,6 +135,10 @@ final class LockSimulation {
         return judge();
     }
 
+    private boolean allRun() {
+        return cluster.running().size() >= profile.members();
+    }
+
     /** The events of a run, to show that the run was worth something. */
     record Summary(long grants, long calls, long claims, Map<String, Integer> reached) {}
 
@@ -142,6 +146,9 @@ final class LockSimulation {
     private void serves() {
         Duration grace = profile.has(Fault.LOSS) ? profile.coldStartGrace() : Duration.ZERO;
         long end = scheduler.nowNanos() + HEALING.plus(grace).toNanos();
+        if (profile.hasDirectories()) {
+            await("the start of all members", end, this::allRun);
+        }
         for (LockName lock : SimulationClient.LOCKS) {
             for (SimulationNode node : serving()) {
                 Probe probe = new Probe(node, new LeaseKey(lock, new LeaseId("probe")));
@@ -275,6 +282,7 @@ final class LockSimulation {
         for (LockCheck check : checks) {
             check.violation(history).ifPresent(what -> violations.put(check.invariant(), what));
         }
+        cluster.directories().ifPresent(all -> violations.putAll(all.violations()));
         if (!violations.isEmpty()) {
             throw new Violation(
                     List.copyOf(violations.keySet()),

@@ -55,7 +55,7 @@ class LockSimulationTest {
             tell(one);
             return;
         }
-        SimulationTally tally = SimulationTally.of(FIRST, SEEDS);
+        SimulationTally tally = SimulationTally.of(SimulationTally.Kind.ANY, FIRST, SEEDS);
         System.out.println(tally);
         assertThat(tally.failures()).as("each with the command that replays it").isEmpty();
         // Otherwise the faults are so strong, or so weak, that the run proves nothing.

@@ -14,6 +14,7 @@ import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.operations.SimulationProfile.Fault;
 import dev.carabiner.sim.SimBus;
 import dev.carabiner.sim.SimContext;
+import dev.carabiner.sim.SimDirectories;
 import dev.carabiner.sim.SimGroup;
 import dev.carabiner.sim.SimMembers;
 import dev.carabiner.sim.SimMembers.SimMember;
@@ -42,6 +43,7 @@ final class SimulationCluster {
     private final LockLimits limits;
     private final SimulationApplications applications;
     private final List<SimRegister> registers = new ArrayList<>();
+    private final Optional<SimDirectories> directories;
 
     // Owned by the simulation, which has one thread.
     private final List<SimulationNode> running = new ArrayList<>();
@@ -74,6 +76,7 @@ final class SimulationCluster {
             }
             registers.forEach(register -> register.keptBy(group));
         }
+        this.directories = profile.hasDirectories() ? Optional.of(new SimDirectories(members, history)) : Optional.empty();
     }
 
     /** Draws the token floor of another group, whose clock was up to an hour ahead. */
@@ -101,6 +104,11 @@ final class SimulationCluster {
 
     SimulationApplications applications() {
         return applications;
+    }
+
+    /** The data directories of the hosts, if the profile has them. */
+    Optional<SimDirectories> directories() {
+        return directories;
     }
 
     /** The registers of all shards. */
@@ -135,9 +143,12 @@ final class SimulationCluster {
                 : Optional.of(running.get(scheduler().random().nextInt(running.size())));
     }
 
-    /** Starts a new life under this name. */
+    /** Starts a new life under this name. With a data directory, it runs only when it has opened that. */
     void start(String name) {
-        SimMember member = members.start(name);
+        directories.ifPresentOrElse(all -> all.start(name, this::serve), () -> serve(members.start(name)));
+    }
+
+    private void serve(SimMember member) {
         SimContext context = member.context();
         LockPorts ports = new LockPorts(member.id(), context, context, bus.port(member.id()), shard -> registers
                 .get(shard)

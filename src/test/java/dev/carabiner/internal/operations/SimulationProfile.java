@@ -106,11 +106,19 @@ record SimulationProfile(
         /** All voters but the leader die, and return, also at new addresses. An operator begins anew. */
         LOST_MAJORITY,
         /** The voter that survives a lost majority is a follower that has missed the last commits. */
-        LOST_COMMITS
+        LOST_COMMITS,
+        /** Members have data directories. Any number of them are killed or lose power at once, and return. */
+        POWER,
+        /** Disks are slow or full, or fail a sync, for a while. */
+        SICK_DISK,
+        /** One data directory is deleted, or a bit of it flips, while the other voters are sound. */
+        LOST_DIRECTORY,
+        /** Any number of members with data directories stop in order, and return. */
+        SHUTDOWN
     }
 
     /** These need the real consensus. */
-    private static final Set<Fault> OF_GROUPS = EnumSet.range(Fault.FAILED_APPLY, Fault.LOST_COMMITS);
+    private static final Set<Fault> OF_GROUPS = EnumSet.range(Fault.FAILED_APPLY, Fault.SHUTDOWN);
 
     /**
      * Each of these aims a run at one kind of coincidence that is rare otherwise. A run has at most
@@ -149,12 +157,11 @@ record SimulationProfile(
     }
 
     /**
-     * Whether the seed has the fault that {@code -Dcarabiner.fault=NAME} selects, if any, and runs
+     * Whether the run has the fault that {@code -Dcarabiner.fault=NAME} selects, if any, and runs
      * on the real consensus, if {@code -Dcarabiner.consensus=true} asks for that.
      */
-    static boolean isWanted(long seed) {
-        SimulationProfile profile = of(seed);
-        return ONLY.map(profile::has).orElse(true) && (profile.consensus() || !CONSENSUS_ONLY);
+    boolean isWanted() {
+        return ONLY.map(this::has).orElse(true) && (consensus || !CONSENSUS_ONLY);
     }
 
     private static SimulationProfile of(Random random) {
@@ -223,6 +230,32 @@ record SimulationProfile(
         return new SimulationProfile(all, drift, grace, all.contains(Fault.PAIR) ? 2 : members, clients, true, true);
     }
 
+    /** Draws a run in which each member has a data directory. These runs have seeds of their own. */
+    static SimulationProfile withDirectories(long seed) {
+        Random random = new Random(~seed * 0x9E3779B97F4A7C15L);
+        SimulationProfile any = of(random);
+        Set<Fault> all = EnumSet.copyOf(any.faults);
+        all.removeAll(OF_GROUPS);
+        all.removeAll(EnumSet.of(Fault.REGISTER, Fault.OUTAGE, Fault.RESTART, Fault.LOSS, Fault.DRAIN));
+        if (random.nextBoolean()) {
+            // A loss shows best if the service works in between.
+            all.retainAll(CLIENTS_ONLY);
+        }
+        all.add(Fault.POWER);
+        for (Fault fault : List.of(Fault.SICK_DISK, Fault.LOST_DIRECTORY, Fault.SHUTDOWN)) {
+            if (random.nextInt(5) < 2) {
+                all.add(fault);
+            }
+        }
+        for (Fault fault : List.of(Fault.FAILED_APPLY, Fault.FLOOR, Fault.PAIR)) {
+            if (random.nextInt(8) == 0) {
+                all.add(fault);
+            }
+        }
+        int members = all.contains(Fault.PAIR) ? 2 : random.nextBoolean() ? 3 : any.members;
+        return new SimulationProfile(all, any.drift, Duration.ofSeconds(2), members, any.clients, true, true);
+    }
+
     /** This profile with no fault of members but graceful shutdowns, which must cost no lease. */
     private SimulationProfile withShutdownsOnly() {
         Set<Fault> all = EnumSet.copyOf(CLIENTS_ONLY);
@@ -283,6 +316,10 @@ record SimulationProfile(
         return new SimulationProfile(faults, 0.01, LONG_GRACE, 3, 6, seed % 3 != 0, false);
     }
 
+    boolean hasDirectories() {
+        return has(Fault.POWER);
+    }
+
     boolean isStrict() {
         return !has(Fault.PAIR);
     }
@@ -324,7 +361,7 @@ record SimulationProfile(
      * that is lost.
      */
     boolean registersWork() {
-        return hasNone(Fault.REGISTER, Fault.OUTAGE, Fault.FAILED_APPLY)
+        return hasNone(Fault.REGISTER, Fault.OUTAGE, Fault.FAILED_APPLY, Fault.POWER)
                 && (!consensus || hasNone(Fault.BUS, Fault.ONE_WAY, Fault.CRASH, Fault.CLOSING, Fault.HALF_OPEN));
     }
 

@@ -73,7 +73,7 @@ public final class SimulationRun implements LongFunction<String>, AutoCloseable,
      */
     @Override
     public String apply(long seed) {
-        if (!SimulationProfile.isWanted(seed)) {
+        if (!SimulationProfile.of(seed).isWanted()) {
             return "";
         }
         try {

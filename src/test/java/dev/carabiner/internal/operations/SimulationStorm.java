@@ -34,6 +34,7 @@ final class SimulationStorm {
     private final List<SimulationClient> clients;
     private final SimScheduler scheduler;
     private final Random random;
+    private final Optional<SimulationOutages> outages;
 
     // Owned by the simulation, which has one thread.
     private boolean storming;
@@ -44,6 +45,7 @@ final class SimulationStorm {
         this.clients = clients;
         this.scheduler = cluster.scheduler();
         this.random = scheduler.random();
+        this.outages = cluster.directories().map(all -> new SimulationOutages(cluster, all, profile.members(), this::disconnect));
     }
 
     /** Causes faults again and again for a while; they remain in effect until {@link #end}. */
@@ -141,6 +143,10 @@ final class SimulationStorm {
                     cluster.anyRunning().filter(SimulationNode::hasJoined).ifPresent(this::drain);
                 }
             }
+            case POWER -> outages.orElseThrow().cutPower();
+            case SICK_DISK -> outages.orElseThrow().sickenDisks();
+            case LOST_DIRECTORY -> outages.orElseThrow().loseDirectory();
+            case SHUTDOWN -> outages.orElseThrow().shutDown();
             case RESTART -> restart(true);
             case LOSS -> restart(false);
             case HALF_OPEN ->
@@ -179,7 +185,7 @@ final class SimulationStorm {
 
     private void crash(SimulationNode node) {
         boolean last = profile.consensus() && cluster.running().size() < 2;
-        if (last || !cluster.members().sparesOne()) {
+        if (outages.isEmpty() && (last || !cluster.members().sparesOne())) {
             return; // The registers would be gone, for the others are about to leave.
         }
         killAndRestart(node);
@@ -273,7 +279,7 @@ final class SimulationStorm {
     /** Outside strict mode a pause may count as a death, and two of them in a row make two groups. */
     private boolean mayPause(SimulationNode node) {
         return !node.context().isPaused()
-                && (profile.isStrict() || cluster.members().sparesOne());
+                && (profile.isStrict() || outages.isPresent() || cluster.members().sparesOne());
     }
 
     private void resume(SimulationNode node) {
@@ -361,6 +367,10 @@ final class SimulationStorm {
     }
 
     private void drain(SimulationNode node) {
+        if (outages.isPresent()) {
+            outages.get().shutDown(node);
+            return;
+        }
         if (profile.consensus() && cluster.running().size() < 2) {
             return; // If all members leave, the registers are gone.
         }
@@ -417,6 +427,7 @@ final class SimulationStorm {
                 .filter(context -> context.isPaused())
                 .forEach(context -> context.resume());
         cluster.members().engine().heal();
+        outages.ifPresent(SimulationOutages::end);
         // An operator replaces members of the release before that the others have left behind.
         cluster.running().stream()
                 .filter(node -> cluster.members().isLeftBehind(node.member()))

@@ -30,10 +30,27 @@ record SimulationTally(
         failures = List.copyOf(failures);
     }
 
-    static SimulationTally of(long first, int seeds) {
+    /** The kinds of runs. Each has seeds of its own. */
+    enum Kind {
+        ANY("LockSimulationTest#anyFaults_allPromisesHold"),
+        DIRECTORIES("DirectorySimulationTest");
+
+        private final String test;
+
+        Kind(String test) {
+            this.test = test;
+        }
+
+        SimulationProfile profile(long seed) {
+            return this == ANY ? SimulationProfile.of(seed) : SimulationProfile.withDirectories(seed);
+        }
+    }
+
+    /** Runs these seeds, and prints each failure as it occurs. */
+    static SimulationTally of(Kind kind, long first, int seeds) {
         long start = System.nanoTime();
         AtomicLong next = new AtomicLong(first);
-        Callable<SimulationTally> part = () -> part(next, first + seeds);
+        Callable<SimulationTally> part = () -> part(kind, next, first + seeds);
         SimulationTally sum = NOTHING;
         for (SimulationTally one : SimThreads.run(Collections.nCopies(SimThreads.COUNT, part))) {
             sum = sum.plus(one);
@@ -41,33 +58,33 @@ record SimulationTally(
         return sum.in((System.nanoTime() - start) / 1e9);
     }
 
-    private static SimulationTally part(AtomicLong next, long end) {
+    private static SimulationTally part(Kind kind, AtomicLong next, long end) {
         SimulationTally sum = NOTHING;
         try (SimulationRun run = new SimulationRun()) {
             for (long seed = next.getAndIncrement(); seed < end; seed = next.getAndIncrement()) {
-                if (SimulationProfile.isWanted(seed)) {
-                    sum = sum.plus(one(run, seed));
+                if (kind.profile(seed).isWanted()) {
+                    sum = sum.plus(one(run, kind, seed));
                 }
             }
         }
         return sum;
     }
 
-    private static SimulationTally one(SimulationRun run, long seed) {
-        LockSimulation simulation = new LockSimulation(seed);
+    private static SimulationTally one(SimulationRun run, Kind kind, long seed) {
+        LockSimulation simulation = new LockSimulation(seed, kind.profile(seed));
         LockSimulation.Summary summary = new LockSimulation.Summary(0, 0, 0, Map.of());
         List<String> failures = List.of();
         try {
             summary = run.run(simulation);
         } catch (LockSimulation.Violation violation) {
             failures = List.of("seed " + seed + ", " + violation.getMessage()
-                    + "\nreplay: mvn -q test -Dtest=LockSimulationTest#anyFaults_allPromisesHold -Dcarabiner.seed="
-                    + seed);
+                    + "\nreplay: mvn -q test -Dtest=" + kind.test + " -Dcarabiner.seed=" + seed);
+            System.out.println(failures.get(0));
         }
         Duration simulated = simulation.scheduler().elapsed();
         return new SimulationTally(
                 1,
-                SimulationProfile.of(seed).consensus() ? 1 : 0,
+                kind.profile(seed).consensus() ? 1 : 0,
                 SimThreads.COUNT,
                 0,
                 simulated,

@@ -1,0 +1,119 @@
+package dev.carabiner.sim;
+
+import dev.carabiner.internal.consensus.Answer;
+import dev.carabiner.internal.consensus.ConsensusEnvironment;
+import dev.carabiner.internal.consensus.Generation;
+import dev.carabiner.internal.consensus.JournalContent;
+import dev.carabiner.internal.consensus.JournalHead;
+import dev.carabiner.internal.consensus.JournalStorage;
+import dev.carabiner.internal.consensus.Operation;
+import dev.carabiner.internal.consensus.Version;
+import dev.carabiner.internal.consensus.journal.JournalFile;
+import dev.carabiner.internal.consensus.journal.JournalListener;
+import io.vertx.core.Future;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Random;
+
+/**
+ * The journal of one process. Decides when an entry that the process has applied is committed. Among
+ * several voters it is so already. A single voter applies it first, and may lose it until it is synced.
+ */
+final class SimJournal implements JournalListener {
+    private final SimDisk disk;
+    private final SimLedger ledger;
+    private final JournalHead head;
+    private final Future<JournalStorage> opened;
+    private final Deque<Unsynced> unsynced = new ArrayDeque<>();
+    private boolean sound = true;
+
+    private record Unsynced(Version at, Runnable commit) {}
+
+    /** Reads the directory and begins to write it anew, as production does. Call this on the process. */
+    SimJournal(String name, SimContext process, SimDisk disk, SimLedger ledger, Random random) {
+        this.disk = disk;
+        this.ledger = ledger;
+        JournalContent found =
+                disk.read(JournalFile.NAME).map(JournalContent::read).orElseGet(JournalContent::none);
+        ledger.found(name, found);
+        this.head = new JournalHead(found.nextId(random), name, Map.of(), found.nextNumber(process.wallMillis()));
+        ConsensusEnvironment environment = new ConsensusEnvironment(process, process, random, SimGroup.LOG_LIMITS);
+        this.opened = JournalStorage.open(disk.openFor(process), head, found, environment, this);
+    }
+
+    Future<JournalStorage> opened() {
+        return opened;
+    }
+
+    /** Returns the storage, once it has {@link #opened}. */
+    JournalStorage storage() {
+        return opened.result();
+    }
+
+    String voter() {
+        return head.voter();
+    }
+
+    boolean isSound() {
+        return sound && opened.succeeded();
+    }
+
+    void begins(Generation generation) {
+        ledger.begins(generation);
+    }
+
+    /** The process has applied an entry. Runs {@code commit} when no loss of power may undo that. */
+    void applied(Version at, Operation operation, Answer answer, Runnable commit) {
+        Runnable both = () -> {
+            ledger.committed(at, operation, answer);
+            commit.run();
+        };
+        if (ledger.hasSingleVoter(at)) {
+            unsynced.add(new Unsynced(at, both));
+            commitSynced();
+        } else {
+            both.run();
+        }
+    }
+
+    @Override
+    public void synced(long nanos, long fileBytes) {
+        commitSynced();
+    }
+
+    /** Looks at the disk itself, because the word of the storage is what is tested. */
+    private void commitSynced() {
+        if (unsynced.isEmpty()) {
+            return;
+        }
+        JournalContent kept =
+                disk.readSynced(JournalFile.NAME).map(JournalContent::read).orElseGet(JournalContent::none);
+        long generation = kept.generation().map(Generation::number).orElse(0L);
+        while (!unsynced.isEmpty()) {
+            Version at = unsynced.element().at();
+            if (at.generation() > generation || (at.generation() == generation && at.index() > kept.entries())) {
+                return;
+            }
+            unsynced.remove().commit().run();
+        }
+    }
+
+    /** Whether the process has applied an entry that it may still lose. */
+    boolean hasUnsynced() {
+        return !unsynced.isEmpty();
+    }
+
+    @Override
+    public void failed(Throwable cause) {
+        sound = false;
+        ledger.failed(head.name(), cause, cause instanceof IOException || cause instanceof OutOfMemoryError);
+    }
+
+    @Override
+    public void recovered() {
+        sound = true;
+        ledger.recovered(head.name());
+    }
+}
