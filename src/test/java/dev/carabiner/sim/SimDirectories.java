@@ -56,18 +56,19 @@ public final class SimDirectories {
             SimJournal journal = new SimJournal(name, process, disk(name), ledger, random);
             holders.put(name, new Holder(process, journal));
             // A task of its own, because a future would swallow what the start throws.
-            journal.opened().onComplete(opened -> process.run(() -> {
-                if (opened.succeeded()) {
-                    ledger.opened(name);
-                    started.accept(members.start(name, SimMembers.settings(), process, Optional.of(journal)));
-                    count(process, members.group().consensus(process.name()));
-                } else {
-                    events.reached("a start that its disk has failed");
-                    ledger.failed(name, opened.cause(), opened.cause() instanceof IOException);
-                    process.kill();
-                    scheduler.world().runAfter(START_DELAY, () -> start(name, started));
-                }
-            }));
+            journal.opened()
+                    .onComplete(opened -> process.run(() -> {
+                        if (opened.succeeded()) {
+                            ledger.opened(name);
+                            started.accept(members.start(name, SimMembers.settings(), process, Optional.of(journal)));
+                            count(process, members.group().consensus(process.name()));
+                        } else {
+                            events.reached("a start that its disk has failed");
+                            ledger.failed(name, opened.cause(), opened.cause() instanceof IOException);
+                            process.kill();
+                            scheduler.world().runAfter(START_DELAY, () -> start(name, started));
+                        }
+                    }));
         });
     }
 

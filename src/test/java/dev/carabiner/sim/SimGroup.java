@@ -115,15 +115,20 @@ public final class SimGroup {
             this.voter = journal.map(SimJournal::voter).orElse(id);
             voterByProcess.put(id, voter);
             ConsensusEnvironment environment = new ConsensusEnvironment(
-                            context,
-                            context,
-                            new Random(scheduler.random().nextLong()),
-                            LOG_LIMITS,
-                            new History(id, journal),
-                            values,
-                            () -> timeout);
-            this.consensus = new Consensus(voter, this, this,
-                    journal.map(own -> environment.with(own.storage())).orElse(environment), plan, true);
+                    context,
+                    context,
+                    new Random(scheduler.random().nextLong()),
+                    LOG_LIMITS,
+                    new History(id, journal),
+                    values,
+                    () -> timeout);
+            this.consensus = new Consensus(
+                    voter,
+                    this,
+                    this,
+                    journal.map(own -> environment.with(own.storage())).orElse(environment),
+                    plan,
+                    true);
             context.run(this::beat);
         }
 
@@ -175,12 +180,16 @@ public final class SimGroup {
 
         @Override
         public boolean hasSearched() {
-            return scheduler.nowNanos() - startedNanos > SEARCH.toNanos() && (journal.isPresent() || !isSoleKeeperAwayFrom(id));
+            return scheduler.nowNanos() - startedNanos > SEARCH.toNanos()
+                    && (journal.isPresent() || !isSoleKeeperAwayFrom(id));
         }
 
         @Override
         public boolean hasEnded(String other) {
-            return !VoterIds.isDurable(other) && !members.containsKey(other) && !moved.contains(other) && network.connects(id, other);
+            return !VoterIds.isDurable(other)
+                    && !members.containsKey(other)
+                    && !moved.contains(other)
+                    && network.connects(id, other);
         }
 
         @Override
@@ -221,7 +230,8 @@ public final class SimGroup {
             Runnable commit = values.applied(at, operation.plain(), answer);
             journal.ifPresentOrElse(own -> own.applied(at, operation.plain(), answer, commit), commit);
             // While voters leave, a seal may be under way that makes this member the only one.
-            if (failing.remove(id) && (journal.isPresent() || (voters().stream().noneMatch(leaving::contains) && spares()))) {
+            if (failing.remove(id)
+                    && (journal.isPresent() || (voters().stream().noneMatch(leaving::contains) && spares()))) {
                 scheduler.note(member + " fails to apply " + at);
                 events.reached("a failed apply");
                 throw new OutOfMemoryError("simulated");
@@ -379,7 +389,10 @@ public final class SimGroup {
 
     /** Whether all hosts run and stay, and have reached one generation with three of them that has committed. */
     public boolean isComplete() {
-        return members.size() == hosts && hosts >= VOTERS && members.keySet().stream().noneMatch(leaving::contains) && isWhole();
+        return members.size() == hosts
+                && hosts >= VOTERS
+                && members.keySet().stream().noneMatch(leaving::contains)
+                && isWhole();
     }
 
     /** Returns the latest generation that a running member has reached. */

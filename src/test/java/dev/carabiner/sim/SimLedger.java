@@ -69,7 +69,8 @@ final class SimLedger {
         Entry before = entries.putIfAbsent(at, entry);
         if (before != null) {
             if (!before.equals(entry)) {
-                violated("OneLog", at + " was " + before + ", and is now " + entry);
+                // Values are binary.
+                violated("OneLog", (at + " was " + before + ", and is now " + entry).replaceAll("[^ -~]", "."));
             }
         } else if (answer instanceof Answer.Applied applied) {
             if (operation instanceof Operation.Write && served.isEmpty()) {
@@ -113,7 +114,9 @@ final class SimLedger {
         if (content.damage().isPresent()) {
             events.reached("a damaged journal");
             if (!damaged.contains(name)) {
-                violated("SoundJournal", name + " finds damage: " + content.damage().get());
+                violated(
+                        "SoundJournal",
+                        name + " finds damage: " + content.damage().get());
             }
         }
     }

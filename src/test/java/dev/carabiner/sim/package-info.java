@@ -9,7 +9,8 @@
  * {@link dev.carabiner.sim.SimMesh} connects them. Members share
  * {@link dev.carabiner.sim.SimRegister}, {@link dev.carabiner.sim.SimBus},
  * {@link dev.carabiner.sim.SimHints} and {@link dev.carabiner.sim.SimEngine}, each with its
- * own faults.
+ * own faults. {@link dev.carabiner.sim.SimDirectories} gives each host a
+ * {@link dev.carabiner.sim.SimDisk}, from which its next member starts.
  */
 @NullMarked
 package dev.carabiner.sim;

@@ -40,8 +40,8 @@ class DirectorySimulationTest {
         assertThat(tally.failures()).as("each with the command that replays it").isEmpty();
         // Otherwise the faults are so strong, or so weak, that the run proves nothing.
         assertThat(tally.grantsPerMinute()).isBetween(20L, 300L);
-        assertThat(tally.reached().get(SimulationOutages.ON_MAJORITY)).isGreaterThan(tally.seeds() / 2);
-        assertThat(tally.reached().get(SimulationOutages.ON_ALL)).isGreaterThan(tally.seeds() / 2);
+        assertThat(tally.reached().get(SimulationOutages.ON_MAJORITY)).isGreaterThan(tally.seeds() / 4);
+        assertThat(tally.reached().get(SimulationOutages.ON_ALL)).isGreaterThan(tally.seeds() / 4);
         assertThat(tally.reached()).containsKeys("an answered count", "a torn journal");
     }
 

@@ -23,6 +23,7 @@ import dev.carabiner.sim.locks.IdleLockCheck;
 import dev.carabiner.sim.locks.LateEndCheck;
 import dev.carabiner.sim.locks.LockCheck;
 import dev.carabiner.sim.locks.LockHistory;
+import dev.carabiner.sim.locks.NoSecondGraceCheck;
 import dev.carabiner.sim.locks.OrderCheck;
 import dev.carabiner.sim.locks.Outcome;
 import dev.carabiner.sim.locks.PlaceCheck;
@@ -114,8 +115,10 @@ final class LockSimulation {
         for (int i = 0; i < profile.members(); i++) {
             cluster.start("n" + i);
         }
-        scheduler.runUntil("the cluster forms", Duration.ofSeconds(20), () -> allRun() && cluster.running().stream()
-                .allMatch(SimulationNode::hasJoined));
+        scheduler.runUntil(
+                "the cluster forms",
+                Duration.ofSeconds(20),
+                () -> allRun() && cluster.running().stream().allMatch(SimulationNode::hasJoined));
         for (int i = 0; i < profile.clients(); i++) {
             SimulationClient client = new SimulationClient(cluster, profile, "c" + i);
             clients.add(client);
@@ -279,6 +282,9 @@ final class LockSimulation {
         checks.add(new EarlyEndCheck(profile.shutdownsOnly()));
         checks.add(new LateEndCheck());
         checks.add(new GraceCheck(profile.coldStartGrace()));
+        if (profile.hasDirectories()) {
+            checks.add(new NoSecondGraceCheck());
+        }
         for (LockCheck check : checks) {
             check.violation(history).ifPresent(what -> violations.put(check.invariant(), what));
         }

@@ -76,7 +76,8 @@ final class SimulationCluster {
             }
             registers.forEach(register -> register.keptBy(group));
         }
-        this.directories = profile.hasDirectories() ? Optional.of(new SimDirectories(members, history)) : Optional.empty();
+        this.directories =
+                profile.hasDirectories() ? Optional.of(new SimDirectories(members, history)) : Optional.empty();
     }
 
     /** Draws the token floor of another group, whose clock was up to an hour ahead. */

@@ -23,6 +23,10 @@ import java.util.function.Consumer;
 final class SimulationStorm {
     private static final Duration STORM = Duration.ofSeconds(Integer.getInteger("carabiner.storm", 40));
 
+    /** Time for a few outages. The cost of a run grows with its simulated time, and with little else. */
+    private static final Duration STORM_WITH_DIRECTORIES =
+            Duration.ofSeconds(Integer.getInteger("carabiner.storm", 20));
+
     /**
      * Within this time of a grant from the queue, the push is on its way to the coordinator, or the
      * confirmation on its way back.
@@ -45,7 +49,8 @@ final class SimulationStorm {
         this.clients = clients;
         this.scheduler = cluster.scheduler();
         this.random = scheduler.random();
-        this.outages = cluster.directories().map(all -> new SimulationOutages(cluster, all, profile.members(), this::disconnect));
+        this.outages = cluster.directories()
+                .map(all -> new SimulationOutages(cluster, all, profile.members(), this::disconnect));
     }
 
     /** Causes faults again and again for a while; they remain in effect until {@link #end}. */
@@ -55,7 +60,7 @@ final class SimulationStorm {
             cluster.history().onGrantFromQueue(this::grantedFromQueue);
         }
         weather();
-        long end = scheduler.nowNanos() + STORM.toNanos();
+        long end = scheduler.nowNanos() + (outages.isPresent() ? STORM_WITH_DIRECTORIES : STORM).toNanos();
         List<Fault> faults = List.copyOf(profile.faults());
         while (scheduler.nowNanos() < end) {
             scheduler.runFor(scheduler.between(Duration.ofMillis(5), Duration.ofMillis(1_500)));
@@ -279,7 +284,9 @@ final class SimulationStorm {
     /** Outside strict mode a pause may count as a death, and two of them in a row make two groups. */
     private boolean mayPause(SimulationNode node) {
         return !node.context().isPaused()
-                && (profile.isStrict() || outages.isPresent() || cluster.members().sparesOne());
+                && (profile.isStrict()
+                        || outages.isPresent()
+                        || cluster.members().sparesOne());
     }
 
     private void resume(SimulationNode node) {

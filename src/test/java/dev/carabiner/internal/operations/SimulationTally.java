@@ -22,6 +22,9 @@ record SimulationTally(
         long claims,
         Map<String, Integer> reached,
         List<String> failures) {
+    /** A long run says after so many seeds how far it is. */
+    private static final int PROGRESS_INTERVAL = 500;
+
     private static final SimulationTally NOTHING =
             new SimulationTally(0, 0, SimThreads.COUNT, 0, Duration.ZERO, 0, 0, 0, Map.of(), List.of());
 
@@ -65,6 +68,9 @@ record SimulationTally(
                 if (kind.profile(seed).isWanted()) {
                     sum = sum.plus(one(run, kind, seed));
                 }
+                if (seed % PROGRESS_INTERVAL == 0) {
+                    System.out.println("lock simulation: at seed " + seed);
+                }
             }
         }
         return sum;
@@ -77,8 +83,8 @@ record SimulationTally(
         try {
             summary = run.run(simulation);
         } catch (LockSimulation.Violation violation) {
-            failures = List.of("seed " + seed + ", " + violation.getMessage()
-                    + "\nreplay: mvn -q test -Dtest=" + kind.test + " -Dcarabiner.seed=" + seed);
+            failures = List.of("seed " + seed + ", " + violation.getMessage() + "\nreplay: mvn -q test -Dtest="
+                    + kind.test + " -Dcarabiner.seed=" + seed);
             System.out.println(failures.get(0));
         }
         Duration simulated = simulation.scheduler().elapsed();
