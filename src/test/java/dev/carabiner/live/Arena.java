@@ -38,9 +38,11 @@ final class Arena {
         this.allLost = allLost;
     }
 
-    /** Notes that all members have ended, and with them all leases. */
-    void noteAllLost() {
-        allLost.run();
+    /** Notes that all members have ended, and with them all leases, unless directories keep those. */
+    void noteAllEnded() {
+        if (!cluster.hasDirectories()) {
+            allLost.run();
+        }
     }
 
     /**
@@ -85,6 +87,14 @@ final class Arena {
         return members().stream().filter(member -> !some.contains(member)).toList();
     }
 
+    MemberDirectory directoryOf(LiveMember member) {
+        return cluster.directoryOf(member);
+    }
+
+    Random random() {
+        return random;
+    }
+
     boolean chance() {
         return random.nextBoolean();
     }
@@ -104,6 +114,19 @@ final class Arena {
                 .filter(member -> raft.leader().filter(member.name()::equals).isPresent())
                 .findFirst()
                 .orElseGet(this::any);
+    }
+
+    LiveMember voter() {
+        return shuffled().stream()
+                .filter(member -> raft.voters().contains(member.name()))
+                .findFirst()
+                .orElseGet(this::any);
+    }
+
+    /** Names a member and its part in the Raft group, for people. */
+    String withRole(LiveMember member) {
+        boolean leads = raft.leader().filter(member.name()::equals).isPresent();
+        return member + (leads ? " (leader)" : raft.voters().contains(member.name()) ? " (voter)" : " (no voter)");
     }
 
     private Map<Integer, LiveMember> askOwners() {

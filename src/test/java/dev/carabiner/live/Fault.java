@@ -25,7 +25,10 @@ enum Fault {
     FULL_CRASH("kill -9 of all at once, and start", 3, false, Kills::all),
     KILL_AND_CUT("kill -9 while another is cut off", 3, true, Combined::killAndCut),
     PAUSE_AND_JUMP("pause while another's clock jumps", 3, false, Combined::pauseAndJump),
-    DRAIN_AND_KILL("kill -9 while another drains", 5, false, Combined::drainAndKill);
+    DRAIN_AND_KILL("kill -9 while another drains", 5, false, Combined::drainAndKill),
+    KILL_SUBSET("kill -9 of any subset at once", 3, false, DirectoryFaults::killSubset),
+    DELETE_DIRECTORY("one data directory deleted", 3, false, DirectoryFaults::delete),
+    DAMAGE_FILE("one journal damaged", 3, false, DirectoryFaults::damage);
 
     /** Causes the fault, and describes what it did. */
     @Immutable
@@ -48,6 +51,10 @@ enum Fault {
 
     String label() {
         return label;
+    }
+
+    boolean needsDirectories() {
+        return this == KILL_SUBSET || this == DELETE_DIRECTORY || this == DAMAGE_FILE;
     }
 
     /** Whether this fault can be caused in such a cluster. */

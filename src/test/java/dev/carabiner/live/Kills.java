@@ -36,8 +36,8 @@ final class Kills {
     }
 
     /**
-     * Kills all members, so that all their state is lost: leases end, and tokens still go
-     * on rising.
+     * Kills all members. Without directories all their state is lost: leases end, and tokens still
+     * go on rising.
      */
     static Blow all(Arena arena) {
         arena.members().forEach(LiveMember::kill);
@@ -46,7 +46,7 @@ final class Kills {
 
     /**
      * Kills two members without which a majority of Raft members is left, because a killed majority
-     * cannot be recovered.
+     * cannot be recovered without directories.
      */
     static Blow two(Arena arena) {
         List<LiveMember> order = arena.shuffled();

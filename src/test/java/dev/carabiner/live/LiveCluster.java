@@ -26,11 +26,13 @@ final class LiveCluster implements AutoCloseable {
 
     private final Network network;
     private final List<LiveMember> members;
+    private final List<MemberDirectory> directories;
     private final Thread hook = new Thread(this::end, "live-cluster-end");
 
-    private LiveCluster(Network network, List<LiveMember> members) {
+    private LiveCluster(Network network, List<LiveMember> members, List<MemberDirectory> directories) {
         this.network = network;
         this.members = List.copyOf(members);
+        this.directories = List.copyOf(directories);
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
@@ -43,15 +45,12 @@ final class LiveCluster implements AutoCloseable {
         String join =
                 String.join(",", addresses.stream().map(MemberAddress::mesh).toList());
         MemberCommand command = new MemberCommand(settings.directory(), jar);
-        // Only the beliefs of holders outlive the loss of all members, so a new cluster grants
-        // nothing until those have ended.
-        Map<String, String> environment = Map.of(
-                "CARABINER_CLUSTER_NAME", "live-" + ProcessHandle.current().pid(),
-                "CARABINER_LOCKS_COLD_START_GRACE", LivePlan.LONGEST_TTL_MILLIS + "ms");
+        Map<String, String> environment = environment(settings);
         TestAuthority authority = TestAuthority.named("live");
         List<LiveMember> members = new ArrayList<>();
+        List<MemberDirectory> directories = new ArrayList<>();
         for (MemberAddress address : addresses) {
-            List<String> arguments = List.of(
+            List<String> arguments = new ArrayList<>(List.of(
                     "node",
                     "--name=" + address.name(),
                     "--host=" + address.host(),
@@ -60,7 +59,13 @@ final class LiveCluster implements AutoCloseable {
                     "--cluster-port=" + address.clusterPort(),
                     "--join=" + join,
                     "--raft=" + settings.raft(),
-                    "--insecure"); // Only this test is on this network.
+                    "--insecure")); // Only this test is on this network.
+            if (settings.directories()) {
+                MemberDirectory data = new MemberDirectory(settings.directory().resolve(address.name() + "-data"));
+                data.delete(); // An earlier run may have left it.
+                directories.add(data);
+                arguments.add("--data-dir=" + data.path());
+            }
             members.add(new LiveMember(
                     members.size(),
                     address,
@@ -71,7 +76,18 @@ final class LiveCluster implements AutoCloseable {
                     settings.tls() ? secured(environment, authority, address, settings.directory()) : environment,
                     orphans));
         }
-        return new LiveCluster(network, members);
+        return new LiveCluster(network, members, directories);
+    }
+
+    private static Map<String, String> environment(LiveSettings settings) {
+        Map<String, String> environment = new HashMap<>();
+        environment.put("CARABINER_CLUSTER_NAME", "live-" + ProcessHandle.current().pid());
+        if (!settings.directories()) {
+            // Only the beliefs of holders outlive the loss of all members, so a new cluster grants
+            // nothing until those have ended.
+            environment.put("CARABINER_LOCKS_COLD_START_GRACE", LivePlan.LONGEST_TTL_MILLIS + "ms");
+        }
+        return Map.copyOf(environment);
     }
 
     private static Map<String, String> secured(
@@ -129,18 +145,26 @@ final class LiveCluster implements AutoCloseable {
         return members;
     }
 
+    boolean hasDirectories() {
+        return !directories.isEmpty();
+    }
+
+    MemberDirectory directoryOf(LiveMember member) {
+        return directories.get(member.number());
+    }
+
     Stream<LiveMember> running() {
         return members.stream().filter(LiveMember::isRunning);
     }
 
     /**
      * The errors that members have logged, except what libraries log about lost connections and
-     * Raft members.
+     * Raft members, and the damage that {@link MemberDirectory#review} counts.
      */
     List<String> errors() {
         return members.stream()
                 .flatMap(member -> member.log().stream()
-                        .filter(line -> ERROR.matcher(line).find())
+                        .filter(line -> ERROR.matcher(line).find() && !line.contains(MemberDirectory.DAMAGE_LINE))
                         .limit(MOST_ERRORS)
                         .map(line -> member + " logged " + line))
                 .toList();

@@ -24,8 +24,22 @@ class LiveIT {
             200,
             false,
             true,
+            false,
             List.of(Fault.KILL_OWNER, Fault.PAUSE, Fault.DRAIN),
             Path.of("target", "live-it"));
+
+    private static final LiveSettings WITH_DIRECTORIES = new LiveSettings(
+            1,
+            Duration.ZERO,
+            3,
+            3,
+            20,
+            200,
+            false,
+            false,
+            true,
+            List.of(Fault.FULL_CRASH, Fault.DAMAGE_FILE),
+            Path.of("target", "live-it-directories"));
 
     @Test
     @Tag("alone")
@@ -43,5 +57,18 @@ class LiveIT {
         assertThat(outcome.history().checking().tally().accepted())
                 .as("writes under a lock")
                 .isGreaterThan(100);
+    }
+
+    @Test
+    @Tag("alone")
+    void killAllAndDamageAJournal_withDirectories_noLeaseIsLost()
+            throws InterruptedException, IOException, TimeoutException {
+        LiveOutcome outcome = LiveRun.once(WITH_DIRECTORIES);
+
+        assertThat(outcome.violations()).as("violations").isEmpty();
+        assertThat(outcome.strikes()).as("faults: %s", outcome.notes()).hasSize(2);
+        assertThat(outcome.durability().orElseThrow().confirmed())
+                .as("sentinels found unchanged")
+                .isPositive();
     }
 }

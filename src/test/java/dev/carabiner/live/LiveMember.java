@@ -96,6 +96,17 @@ final class LiveMember {
         }
     }
 
+    /** Kills the processes before it waits for any, so that none has time to react to another's end. */
+    static void killAtOnce(List<LiveMember> members) {
+        for (LiveMember member : members) {
+            Process running = member.process;
+            if (running != null) {
+                running.destroyForcibly();
+            }
+        }
+        members.forEach(LiveMember::kill);
+    }
+
     /** Kills the process for good; it is never started again. */
     synchronized void retire() {
         retired = true;

@@ -4,8 +4,10 @@ import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.live.StarvationMonitor.Stretch;
 import dev.carabiner.sim.locks.Call;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -13,6 +15,7 @@ import java.util.TreeMap;
  *
  * @param network how the members were connected
  * @param shards the shard of each lock that was used
+ * @param durability what was found of the promises of data directories; empty without those
  * @param restarts of members that had ended by themselves
  * @param notes remarkable events, one line each
  */
@@ -22,12 +25,15 @@ record LiveOutcome(
         LiveHistory history,
         Map<LockName, Integer> shards,
         List<Strike> strikes,
+        Optional<DirectoryWatch.Findings> durability,
         List<Stretch> starved,
         int restarts,
         List<String> notes,
         Duration lasted) {
     List<String> violations() {
-        return Referee.violations(history, strikes);
+        List<String> violations = new ArrayList<>(Referee.violations(history, strikes));
+        durability.ifPresent(found -> violations.addAll(found.violations()));
+        return violations;
     }
 
     Map<Integer, List<Grant>> grants() {

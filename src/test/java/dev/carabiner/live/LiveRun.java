@@ -81,6 +81,10 @@ final class LiveRun {
             if (recovery.awaitServing().isEmpty()) {
                 throw new AssertionError("the load never got going: " + recovery.notes());
             }
+            storm.directories()
+                    .ifPresent(watch -> watch.begin(oneOfEachShard(cluster, "sentinel/").values().stream()
+                            .map(LockName::value)
+                            .toList()));
             course.accept(storm);
             Recovery.sleep(CALM_MILLIS);
             load.stop();
@@ -91,6 +95,7 @@ final class LiveRun {
                     history,
                     shards,
                     storm.strikes(),
+                    storm.directories().map(DirectoryWatch::findings),
                     monitor.stretches(),
                     recovery.restarts(),
                     recovery.notes(),
@@ -119,11 +124,16 @@ final class LiveRun {
         for (int i = 0; i < LiveClient.LOCKS; i++) {
             learn(cluster, LiveClient.lock(i));
         }
-        for (int i = 0; probed.size() < SHARDS; i++) {
-            LockName lock = new LockName("probe/" + i);
-            int shard = learn(cluster, lock);
-            probed.putIfAbsent(shard, lock);
+        probed.putAll(oneOfEachShard(cluster, "probe/"));
+    }
+
+    private Map<Integer, LockName> oneOfEachShard(LiveCluster cluster, String prefix) {
+        Map<Integer, LockName> locks = new HashMap<>();
+        for (int i = 0; locks.size() < SHARDS; i++) {
+            LockName lock = new LockName(prefix + i);
+            locks.putIfAbsent(learn(cluster, lock), lock);
         }
+        return locks;
     }
 
     private int learn(LiveCluster cluster, LockName lock) {

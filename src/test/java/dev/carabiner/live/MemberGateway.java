@@ -30,6 +30,11 @@ final class MemberGateway {
             return status == 200;
         }
 
+        /** Whether the request may or may not have been carried out. */
+        boolean isUnknown() {
+            return status == 0 || status >= 500;
+        }
+
         /** The result: {@code ok}, the code of the error, or {@code silent}. */
         String code() {
             JsonObject error = body.getJsonObject("error", new JsonObject());
@@ -50,7 +55,12 @@ final class MemberGateway {
 
     /** Asks for a lock. The future never fails. */
     CompletableFuture<Answer> acquire(MemberAddress member, String lock, JsonObject args) {
-        String path = "/v1/locks/" + encoded(lock) + "/acquire";
+        return post(member, lock, "acquire", args);
+    }
+
+    /** Sends an operation on a lock, such as {@code renew}. The future never fails. */
+    CompletableFuture<Answer> post(MemberAddress member, String lock, String operation, JsonObject args) {
+        String path = "/v1/locks/" + encoded(lock) + "/" + operation;
         return send(request(member, path)
                 .header("content-type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(args.encode()))

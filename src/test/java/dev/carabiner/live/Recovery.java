@@ -21,6 +21,7 @@ final class Recovery {
     static final Duration WHOLE_BOUND = Duration.ofSeconds(150);
 
     private static final int POLL_MILLIS = 100;
+    private static final long OPERATOR_INTERVAL_NANOS = 1_000_000_000;
 
     private final LiveCluster cluster;
     private final LiveLoad load;
@@ -28,6 +29,8 @@ final class Recovery {
     private final TrueTime time;
     private final List<String> notes = new ArrayList<>();
     private final Map<LiveMember, Integer> restarts = new HashMap<>();
+    private final Map<LiveMember, String> callsForOperator = new HashMap<>();
+    private long listenedNanos;
 
     Recovery(LiveCluster cluster, LiveLoad load, MemberGateway gateway, TrueTime time) {
         this.cluster = cluster;
@@ -62,8 +65,8 @@ final class Recovery {
     }
 
     /**
-     * Waits until every member reports that all Raft members are present; empty if not within
-     * {@link #WHOLE_BOUND}.
+     * Waits until every member reports that all Raft members are present, each with its directory if
+     * the run has those; empty if not within {@link #WHOLE_BOUND}.
      */
     Optional<Long> awaitWhole() {
         return await("whole", WHOLE_BOUND, this::notWhole);
@@ -74,6 +77,7 @@ final class Recovery {
         Optional<String> why = obstacle.get();
         while (why.isPresent() && time.nanos() < end) {
             supervise();
+            listenForCalls();
             sleep(POLL_MILLIS);
             why = obstacle.get();
         }
@@ -93,6 +97,29 @@ final class Recovery {
                 member.start();
             }
         }
+    }
+
+    private void listenForCalls() {
+        if (!cluster.hasDirectories() || time.nanos() - listenedNanos < OPERATOR_INTERVAL_NANOS) {
+            return;
+        }
+        for (LiveMember member : cluster.members()) {
+            String state = raftState(member);
+            if (state.contains("--begin-anew")) {
+                callsForOperator.putIfAbsent(member, member + " says " + state);
+            }
+        }
+        listenedNanos = time.nanos();
+    }
+
+    /**
+     * The requests for an operator that members with directories have made since the last call. One
+     * that passes by itself counts too, because an operator might have followed it.
+     */
+    List<String> takeCallsForOperator() {
+        List<String> calls = List.copyOf(callsForOperator.values());
+        callsForOperator.clear();
+        return calls;
     }
 
     private Optional<String> notServing(long since) {
@@ -130,13 +157,20 @@ final class Recovery {
 
     private Optional<String> notWhole() {
         for (LiveMember member : cluster.members()) {
-            JsonObject raft =
-                    gateway.get(member.address(), "/v1/cluster").body().getJsonObject("raft", new JsonObject());
-            if (!raft.getString("state", "no answer").startsWith("whole")) {
-                return Optional.of(member + " says " + raft.getString("state", "nothing"));
+            String state = raftState(member);
+            if (!state.startsWith("whole")
+                    || (cluster.hasDirectories() && !state.contains("each voter has a data directory"))) {
+                return Optional.of(member + " says " + state);
             }
         }
         return Optional.empty();
+    }
+
+    private String raftState(LiveMember member) {
+        return gateway.get(member.address(), "/v1/cluster")
+                .body()
+                .getJsonObject("raft", new JsonObject())
+                .getString("state", "nothing");
     }
 
     static void sleep(long millis) {

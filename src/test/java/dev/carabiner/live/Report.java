@@ -36,6 +36,11 @@ final class Report {
                 "",
                 "![grants each second, and faults](timeline.svg)",
                 "");
+        outcome.durability()
+                .ifPresent(found -> add(
+                        "Each member has a data directory. Sentinels, leases that must outlast every fault, were found"
+                                + " unchanged " + found.confirmed() + " times.",
+                        ""));
         for (String violation : violations) {
             add("- VIOLATION " + violation.replace("\n", " / "));
         }

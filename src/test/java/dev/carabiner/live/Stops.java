@@ -39,7 +39,7 @@ final class Stops {
 
     /** Starts all members, after all have ended. */
     static Blow started(Arena arena, String what) {
-        arena.noteAllLost();
+        arena.noteAllEnded();
         return new Blow(what + " all", Set.copyOf(arena.members()), Set.of(), Duration.ZERO, () -> arena.members()
                 .forEach(LiveMember::start));
     }

@@ -22,6 +22,7 @@ final class Storm {
     private final int shards;
     private final List<Fault> faults;
     private final Random random;
+    private final Optional<DirectoryWatch> directories;
     private final List<Strike> strikes = new ArrayList<>();
     private final Deque<Fault> bag = new ArrayDeque<>();
 
@@ -40,6 +41,14 @@ final class Storm {
         this.shards = shards;
         this.faults = faults;
         this.random = random;
+        this.directories = cluster.hasDirectories()
+                ? Optional.of(new DirectoryWatch(cluster, arena.recovery(), gateway, time))
+                : Optional.empty();
+    }
+
+    /** Empty if the members have no directories. */
+    Optional<DirectoryWatch> directories() {
+        return directories;
     }
 
     List<Strike> strikes() {
@@ -71,7 +80,20 @@ final class Storm {
 
     /** Causes one fault, heals it and waits; returns whether the cluster has recovered. */
     boolean strike(Fault fault) {
+        int number = strikes.size() + 1;
+        if (!directories.map(watch -> watch.awaitWhole(number)).orElse(true)) {
+            return false;
+        }
         arena.look();
+        if (!directories.map(watch -> watch.beforeBlow(number)).orElse(true)) {
+            return false;
+        }
+        Strike strike = cause(number, fault);
+        strikes.add(strike);
+        return directories.map(watch -> watch.after(strike)).orElseGet(strike::isOver);
+    }
+
+    private Strike cause(int number, Fault fault) {
         Map<Integer, String> owners = arena.ownerNames();
         long from = time.nanos();
         Blow blow = fault.strike(arena);
@@ -83,8 +105,8 @@ final class Storm {
         blow.mend().run();
         Optional<Long> served = arena.recovery().awaitServing();
         Optional<Long> whole = arena.recovery().awaitWhole();
-        strikes.add(new Strike(
-                strikes.size() + 1,
+        return new Strike(
+                number,
                 fault,
                 blow.what(),
                 shardsOf(blow, owners),
@@ -94,8 +116,7 @@ final class Storm {
                 served,
                 whole,
                 blow.minority().stream().map(LiveMember::name).collect(Collectors.toSet()),
-                watch.answers()));
-        return served.isPresent() && whole.isPresent();
+                watch.answers());
     }
 
     private Set<Integer> shardsOf(Blow blow, Map<Integer, String> owners) {

@@ -42,6 +42,11 @@ record Strike(
         return servedNanos.orElse(healedNanos + Recovery.SERVING_BOUND.toNanos());
     }
 
+    /** Whether all served again and all Raft members were back, within the bounds. */
+    boolean isOver() {
+        return servedNanos.isPresent() && wholeNanos.isPresent();
+    }
+
     /** Locks that were granted by a member while it was cut off. */
     List<MinorityWatch.Answer> minorityGrants() {
         return minority.stream()
