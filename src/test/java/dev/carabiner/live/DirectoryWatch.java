@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -67,7 +68,6 @@ final class DirectoryWatch {
         if (!back) {
             violations.add("NoRecovery: " + when + ": the cluster has not come back by itself");
         }
-        recovery.takeCallsForOperator().forEach(call -> violations.add("OperatorNeeded: " + when + ": " + call));
         for (LiveMember member : cluster.members()) {
             cluster.directoryOf(member)
                     .review(member.log())
@@ -79,14 +79,22 @@ final class DirectoryWatch {
     Findings findings() {
         List<String> all = new ArrayList<>(sentinels.violations());
         all.addAll(violations);
+        cluster.members().forEach(member -> callForOperator(member.log())
+                .ifPresent(line -> all.add("OperatorNeeded: " + member + " logged " + line)));
         return new Findings(sentinels.confirmed(), all);
+    }
+
+    /** A request that passes by itself counts too, because an operator might have followed it. */
+    private static Optional<String> callForOperator(List<String> log) {
+        return log.stream().filter(line -> line.contains("--begin-anew")).findFirst();
     }
 
     /** Asks one member after the other until the outcome is known, or the time is over. */
     private MemberGateway.Answer ask(String lock, String operation, JsonObject args) {
         long end = time.nanos() + ANSWER_TIMEOUT.toNanos();
         while (true) {
-            LiveMember member = cluster.members().get(asked++ % cluster.members().size());
+            LiveMember member =
+                    cluster.members().get(asked++ % cluster.members().size());
             MemberGateway.Answer answer =
                     gateway.post(member.address(), lock, operation, args).join();
             if (!answer.isUnknown() || time.nanos() > end) {

@@ -81,7 +81,8 @@ final class LiveCluster implements AutoCloseable {
 
     private static Map<String, String> environment(LiveSettings settings) {
         Map<String, String> environment = new HashMap<>();
-        environment.put("CARABINER_CLUSTER_NAME", "live-" + ProcessHandle.current().pid());
+        environment.put(
+                "CARABINER_CLUSTER_NAME", "live-" + ProcessHandle.current().pid());
         if (!settings.directories()) {
             // Only the beliefs of holders outlive the loss of all members, so a new cluster grants
             // nothing until those have ended.

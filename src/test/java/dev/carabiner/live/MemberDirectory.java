@@ -97,7 +97,8 @@ final class MemberDirectory {
      */
     List<String> review(List<String> log) {
         List<String> wrong = new ArrayList<>();
-        int lines = (int) log.stream().filter(line -> line.contains(DAMAGE_LINE)).count();
+        int lines =
+                (int) log.stream().filter(line -> line.contains(DAMAGE_LINE)).count();
         if (lines - seenLines != unseenDamages) {
             wrong.add("logged damage " + (lines - seenLines) + " times (expected: " + unseenDamages + ")");
         }

@@ -21,7 +21,6 @@ final class Recovery {
     static final Duration WHOLE_BOUND = Duration.ofSeconds(150);
 
     private static final int POLL_MILLIS = 100;
-    private static final long OPERATOR_INTERVAL_NANOS = 1_000_000_000;
 
     private final LiveCluster cluster;
     private final LiveLoad load;
@@ -29,8 +28,6 @@ final class Recovery {
     private final TrueTime time;
     private final List<String> notes = new ArrayList<>();
     private final Map<LiveMember, Integer> restarts = new HashMap<>();
-    private final Map<LiveMember, String> callsForOperator = new HashMap<>();
-    private long listenedNanos;
 
     Recovery(LiveCluster cluster, LiveLoad load, MemberGateway gateway, TrueTime time) {
         this.cluster = cluster;
@@ -77,7 +74,6 @@ final class Recovery {
         Optional<String> why = obstacle.get();
         while (why.isPresent() && time.nanos() < end) {
             supervise();
-            listenForCalls();
             sleep(POLL_MILLIS);
             why = obstacle.get();
         }
@@ -97,29 +93,6 @@ final class Recovery {
                 member.start();
             }
         }
-    }
-
-    private void listenForCalls() {
-        if (!cluster.hasDirectories() || time.nanos() - listenedNanos < OPERATOR_INTERVAL_NANOS) {
-            return;
-        }
-        for (LiveMember member : cluster.members()) {
-            String state = raftState(member);
-            if (state.contains("--begin-anew")) {
-                callsForOperator.putIfAbsent(member, member + " says " + state);
-            }
-        }
-        listenedNanos = time.nanos();
-    }
-
-    /**
-     * The requests for an operator that members with directories have made since the last call. One
-     * that passes by itself counts too, because an operator might have followed it.
-     */
-    List<String> takeCallsForOperator() {
-        List<String> calls = List.copyOf(callsForOperator.values());
-        callsForOperator.clear();
-        return calls;
     }
 
     private Optional<String> notServing(long since) {

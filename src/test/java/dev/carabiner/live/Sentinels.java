@@ -90,7 +90,8 @@ final class Sentinels {
             confirmed++;
             return true;
         }
-        violations.add("SentinelLost: " + which + ", and is now " + (answer.succeeded() ? lease(answer) : answer.code()));
+        violations.add(
+                "SentinelLost: " + which + ", and is now " + (answer.succeeded() ? lease(answer) : answer.code()));
         return take(lock, when);
     }
 
