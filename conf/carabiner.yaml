@@ -87,6 +87,13 @@ cluster:
     # alone.
     # names: [worker-1, worker-2, 10.0.0.9]
 
+data:
+  # The directory in which this member keeps its journal. With one on each voter, leases and counters survive a crash or
+  # restart of any members, even all at once. Use one directory for each member, on a local disk. It is created if
+  # missing; a relative path starts at the working directory. Never copy it or restore it from a backup. Default: none,
+  # so a restart of all members loses every lease and counter. Cost: each change waits for a disk sync on a quorum.
+  # dir: /var/lib/carabiner
+
 http:
   # Address of the HTTP and WebSocket gateway. Default: 127.0.0.1. While auth.mode is none, only loopback is allowed,
   # unless you pass --insecure to admit unauthenticated clients. With 0.0.0.0 or ::, the gateway listens on all

@@ -71,9 +71,7 @@ public final class CarabinerOptions {
         this.zone = settings.optionalWord(OptionKey.ZONE, 128);
         this.weight = settings.decimal(OptionKey.WEIGHT, 0.001, RingMember.MAX_WEIGHT);
         this.cluster = cluster(settings);
-        this.dataDir = settings.text(OptionKey.DATA_DIR).isEmpty()
-                ? Optional.empty()
-                : Optional.of(settings.path(OptionKey.DATA_DIR));
+        this.dataDir = settings.directory(OptionKey.DATA_DIR);
         this.insecure = settings.flag(OptionKey.INSECURE);
         this.auth = AuthOptions.of(settings);
         this.http = http(settings, auth, insecure);

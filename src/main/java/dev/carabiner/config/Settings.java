@@ -191,11 +191,17 @@ final class Settings {
      * opens files by their names.
      */
     Path path(OptionKey key) {
+        return path(key, "the path of a file");
+    }
+
+    /** Returns the directory that the setting names, or empty if the text is empty. */
+    Optional<Path> directory(OptionKey key) {
+        return text(key).isEmpty() ? Optional.empty() : Optional.of(path(key, "the path of a directory"));
+    }
+
+    private Path path(OptionKey key, String expected) {
         boolean known = PlatformText.isKeptByTheJdk(text(key));
-        return read(
-                key,
-                known ? "the path of a file" : "only characters that the locale has; set LC_ALL=C.UTF-8",
-                Path::of);
+        return read(key, known ? expected : "only characters that the locale has; set LC_ALL=C.UTF-8", Path::of);
     }
 
     int integer(OptionKey key, int min, int max) {

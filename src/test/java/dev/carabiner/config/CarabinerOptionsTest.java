@@ -369,6 +369,28 @@ class CarabinerOptionsTest {
     }
 
     @Test
+    void dataDir_fromAFileOrAVariable_isThatPath_andEmptyMeansNone() throws IOException {
+        Map<String, String> file = Map.of("config", write("data: {dir: /srv/a}").toString());
+        CarabinerOptions options = CarabinerOptions.load(Map.of(), file);
+
+        assertThat(options.dataDir()).contains(Path.of("/srv/a"));
+        assertThat(CarabinerOptions.load(Map.of("CARABINER_DATA_DIR", "b"), file)
+                        .dataDir())
+                .contains(Path.of("b"));
+        assertThat(options).isNotEqualTo(CarabinerOptions.defaults());
+        assertThat(options.with("data.dir", "").dataDir()).isEmpty();
+        assertThat(CarabinerOptions.defaults().dataDir()).isEmpty();
+    }
+
+    @Test
+    void dataDir_thatIsNoPath_asksForADirectory() {
+        assertThatThrownBy(() -> CarabinerOptions.defaults().with("data.dir", "a\0b"))
+                .isInstanceOf(InvalidOptionException.class)
+                .hasMessageStartingWith("data.dir: ")
+                .hasMessageContaining("(expected: the path of a directory)");
+    }
+
+    @Test
     void with_oneValue_changesNothingElse() {
         CarabinerOptions options = CarabinerOptions.defaults().with("locks.shards", "4");
 

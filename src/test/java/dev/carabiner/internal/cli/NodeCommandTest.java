@@ -8,6 +8,7 @@ import dev.carabiner.internal.cli.terminal.Terminal;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
@@ -46,6 +47,8 @@ class NodeCommandTest {
                 "h",
                 "--raft",
                 "3",
+                "--data-dir",
+                "/srv/n",
                 "--zone",
                 "z",
                 "--weight",
@@ -65,6 +68,7 @@ class NodeCommandTest {
         assertThat(options.cluster().port().number()).isEqualTo(2);
         assertThat(options.cluster().join()).hasToString("[h]");
         assertThat(options.cluster().raft()).hasValue(3);
+        assertThat(options.dataDir()).contains(Path.of("/srv/n"));
         assertThat(options.zone()).contains("z");
         assertThat(options.weight()).isEqualTo(2.5);
         assertThat(options.log()).isEqualTo(new CarabinerOptions.Log("json", "debug"));
