@@ -32,7 +32,11 @@ final class RaftReport {
             Function<String, Life> lives) {
         this.plan = plan;
         this.lives = lives;
-        this.durable = generation.members().filter(VoterIds::isDurable).toList();
+        // A voter that is out has lost its directory, or what was in it.
+        this.durable = generation
+                .members()
+                .filter(voter -> VoterIds.isDurable(voter) && !status.out().contains(voter))
+                .toList();
         this.generation = generation;
         this.status = status;
         this.survivors = survivors;
@@ -172,10 +176,10 @@ final class RaftReport {
         String out = status.out().isEmpty()
                 ? ""
                 : "The state of " + String.join(", ", addresses(status.out().stream())) + " is lost. ";
-        if (durable.stream()
-                .anyMatch(voter ->
-                        !status.present().contains(voter) && !status.out().contains(voter))) {
-            return "nothing is granted, renewed or released. " + out + awaitingDirectories(awaited);
+        List<String> stored =
+                addresses(durable.stream().filter(voter -> !status.present().contains(voter)));
+        if (!stored.isEmpty() && status.present().size() + stored.size() >= generation.majority()) {
+            return "nothing is granted, renewed or released. " + out + awaitingDirectories(stored);
         }
         String step = awaited.isEmpty()
                 // Beside a member of format 3, only the voters themselves find out.
@@ -184,15 +188,17 @@ final class RaftReport {
                 : "Waiting for " + String.join(", ", awaited) + ". If a member still runs there, reconnect it, and"
                         + " service resumes by itself. If not, start it again, at that address or under its name in"
                         + " cluster.join; this message then names the next step. As a last resort, stop all"
-                        + " members, then start them: that loses all leases";
+                        + " members, then start them"
+                        + (durable.isEmpty() ? "" : " with empty data directories")
+                        + ": that loses all leases";
         return "nothing is granted, renewed or released. " + out + step;
     }
 
     private static String awaitingDirectories(List<String> awaited) {
-        return "The leases are kept by " + String.join(", ", awaited)
-                + ". Start or reconnect these members with their data"
-                + " directories, and service resumes by itself. If a directory is lost for good, start its member"
-                + " under the same name with an empty one";
+        return "The leases are on disk. Start or reconnect " + String.join(", ", awaited)
+                + (awaited.size() == 1 ? " with its data directory" : " with their data directories")
+                + ", and service resumes by itself. If a directory is lost for good, start its member under the"
+                + " same name with an empty one";
     }
 
     private String wholeWithDirectories(int present) {
@@ -200,7 +206,9 @@ final class RaftReport {
             case 1 ->
                 "one member keeps the registers in its data directory; leases survive its restart, but not the loss of"
                         + " its disk. Run three members";
-            case 2 -> "two members keep the registers" + durability() + ". Run three members";
+            case 2 ->
+                "two members keep the registers" + durability()
+                        + ". Nothing is granted while a member with a data directory is down. Run three members";
             default -> "all " + present + " voters are present" + durability();
         };
     }

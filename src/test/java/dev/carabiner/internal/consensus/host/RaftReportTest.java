@@ -23,9 +23,12 @@ class RaftReportTest {
     private static final String A = "a@10.0.0.1:5901";
     private static final String B = "b@10.0.0.2:5901";
     private static final String C = "c@10.0.0.3:5901";
+    private static final String X = VoterIds.durable("000000000000000a", "x");
+    private static final String Y = VoterIds.durable("000000000000000b", "y");
+    private static final String Z = VoterIds.durable("000000000000000c", "z");
 
     private static String name(String life) {
-        return "member-" + Life.of(life).id();
+        return VoterIds.nameOf(life).orElseGet(() -> "member-" + Life.of(life).id());
     }
 
     private static RaftStatus status(VoterPlan plan, List<String> voters, String leader, String... present) {
@@ -199,6 +202,86 @@ class RaftReportTest {
                 assertThat(warnings.with("--begin-anew member-a")).hasSize(1);
             }
         }
+    }
+
+    @Test
+    void directories_ofAQuorum_surviveARestartOfAll() {
+        RaftStatus all = status(STRICT, List.of(X, Y, Z), X, X, Y, Z);
+        RaftStatus two = status(STRICT, List.of(X, Y, A), X, X, Y, A);
+
+        assertThat(all.explanation())
+                .isEqualTo(
+                        "all 3 voters are present; each voter has a data directory, so leases survive a restart of all members");
+        assertThat(two.explanation()).contains("2 of 3 voters have a data directory, so leases survive");
+        assertThat(two.group().orElseThrow().durable()).containsExactly("x", "y");
+        assertThat(two.survives()).isEqualTo(1);
+    }
+
+    @Test
+    void directories_ofAMinority_areTooFew_andOfNoVoterAreNotMentioned() {
+        assertThat(status(STRICT, List.of(X, A, B), X, X, A, B).explanation())
+                .contains("1 of 3 voters has a data directory, too few");
+        assertThat(status(STRICT, List.of(A, B, C), A, A, B, C).explanation()).isEqualTo("all 3 voters are present");
+    }
+
+    @Test
+    void durableVoter_thatIsAway_isMissingByItsName_andStillCounts() {
+        RaftStatus status = status(STRICT, List.of(X, Y, A), X, X, A);
+
+        assertThat(status.state()).isEqualTo(State.DEGRADED);
+        assertThat(status.group().orElseThrow().missing()).containsExactly("y");
+        assertThat(status.explanation()).contains("missing y;", "so leases survive");
+    }
+
+    @Test
+    void oneMember_withADirectory_survivesItsRestart() {
+        assertThat(status(LAX, List.of(X), X, X).explanation())
+                .contains("leases survive its restart, but not the loss of its disk");
+    }
+
+    @Test
+    void twoMembers_withDirectories_needBoth() {
+        RaftStatus status = status(LAX, List.of(X, Y, "vacant-1"), X, X, Y);
+
+        assertThat(status.survives()).isZero();
+        assertThat(status.explanation()).contains("so leases survive", "Nothing is granted while");
+        assertThat(status(LAX, List.of(A, B, "vacant-1"), A, A, B).survives()).isEqualTo(1);
+    }
+
+    @Test
+    void loss_ofDurableVoters_asksOnlyForTheirStart() {
+        assertThat(status(STRICT, List.of(X, Y, Z), "", X).explanation())
+                .contains("Start or reconnect y, z with their data directories, and service resumes by itself")
+                .doesNotContain("--begin-anew", "loses all leases");
+    }
+
+    @Test
+    void loss_ofADurableVoterAndAnother_asksForTheDirectoryThatExists() {
+        assertThat(status(STRICT, List.of(X, Y, A), "", X).explanation())
+                .contains("Start or reconnect y with its data directory,");
+    }
+
+    @Test
+    void loss_thatTheDirectoriesCannotEnd_doesNotPromiseThat() {
+        assertThat(status(new VoterPlan(5, true), List.of(X, Y, A, B, C), "", X).explanation())
+                .contains("Waiting for 10.0.0.1:5901, 10.0.0.2:5901, 10.0.0.3:5901, y.", "with empty data directories")
+                .doesNotContain("on disk");
+    }
+
+    @Test
+    void loss_ofADirectory_noLongerCountsIt() {
+        RaftStatus status = lost(List.of(A, X, Y), List.of(X), List.of());
+
+        assertThat(status.group().orElseThrow().durable()).containsExactly("y");
+        assertThat(status.explanation()).contains("The state of x is lost.", "Start or reconnect y with");
+    }
+
+    @Test
+    void parked_withTheLastVoterAway_waitsForItsDirectory() {
+        RaftStatus status = status(STRICT, List.of(X), "");
+
+        assertThat(status.state()).isEqualTo(State.PARKED);
+        assertThat(status.explanation()).contains("Start or reconnect x with its data directory");
     }
 
     private static RaftStatus report(
