@@ -8,6 +8,7 @@ import dev.carabiner.internal.cli.terminal.TextTable;
 import io.vertx.core.json.JsonObject;
 import java.io.File;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Option;
         name = "cluster",
         mixinStandardHelpOptions = true,
         versionProvider = ManifestVersion.class,
-        description = {"Shows the cluster and the state of its voters.", ""})
+        description = {"Shows the cluster, the state of its voters, and what it survives.", ""})
 final class ClusterCommand implements Callable<Integer> {
     @Option(
             names = "--begin-anew",
@@ -71,6 +72,7 @@ final class ClusterCommand implements Callable<Integer> {
         String voter = raft.getString("survivor");
         if (voter == null) {
             terminal.out().println("raft: " + TextTable.printable(state));
+            directories(raft).forEach(line -> terminal.out().println(TextTable.printable(line)));
             return;
         }
         // The member ends its text with the command, but cannot know how this user reaches it.
@@ -84,6 +86,28 @@ final class ClusterCommand implements Callable<Integer> {
         if (client.credential().isPresent()) {
             terminal.out().println("It needs a token with the admin scope in " + ClientFlags.CREDENTIAL_VARIABLE + ".");
         }
+    }
+
+    /** Says nothing if the member knows no voters yet, or is of a release without data directories. */
+    static List<String> directories(JsonObject raft) {
+        if (!raft.containsKey("durable") || !raft.containsKey("group")) {
+            return List.of();
+        }
+        List<String> voters = names(raft, "voters");
+        List<String> durable = names(raft, "durable");
+        List<String> others =
+                voters.stream().filter(voter -> !durable.contains(voter)).toList();
+        // Vacant seats count towards a quorum, but a parked group has given them up.
+        int seats = raft.getString("state", "").startsWith("parked") ? voters.size() : raft.getInteger("required");
+        return List.of(
+                "voters with a data directory: " + (durable.isEmpty() ? "none" : String.join(", ", durable))
+                        + (durable.isEmpty() || others.isEmpty() ? "" : "; without: " + String.join(", ", others)),
+                "leases survive a restart of all members: "
+                        + (durable.size() > seats / 2 ? "yes" : "no; that needs data.dir on a quorum of voters"));
+    }
+
+    private static List<String> names(JsonObject raft, String field) {
+        return raft.getJsonArray(field).stream().map(String::valueOf).sorted().toList();
     }
 
     /** Returns the words that start this program. */

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -34,36 +35,39 @@ record VoterOperations(ClusterMember cluster, Supplier<Optional<RingView>> ring,
 
     @Override
     public Future<ClusterDocument> get() {
-        return ring.get()
-                .map(view -> Future.succeededFuture(document(view.members().size(), view.format())))
-                .orElseGet(this::getWithoutRing);
+        RaftStatus status = cluster.raftStatus();
+        return names(status).compose(name -> {
+            ClusterDocument.Raft raft = raftDocument(status, name);
+            return ring.get()
+                    .map(view -> Future.succeededFuture(document(view.members().size(), raft, view.format())))
+                    .orElseGet(() -> askMesh(mesh -> document(0, raft, mesh.format())));
+        });
     }
 
     @Override
     public Future<String> beginAnew(BeginAnewArgs args) {
         RaftStatus status = cluster.raftStatus();
-        UnaryOperator<String> name = names(status);
         String asked = "member: " + args.member();
-        return voters(status).stream()
+        return names(status).compose(name -> voters(status).stream()
                 .filter(id -> name.apply(id).equals(args.member()))
                 .findFirst()
                 .map(id -> cluster.registers().beginAnew(id).recover(failure -> naming(asked, failure)))
                 .orElseGet(() -> Future.failedFuture(new OperationFailure(
-                        ErrorCode.NOT_FOUND, asked + " (expected: " + expected(status, name) + ")")));
+                        ErrorCode.NOT_FOUND, asked + " (expected: " + expected(status, name) + ")"))));
     }
 
-    private Future<ClusterDocument> getWithoutRing() {
+    private <T> Future<T> askMesh(Function<Mesh, T> question) {
         Mesh mesh = cluster.mesh();
         return CallerPromise.call(
-                mesh.context().owner(), mesh.context(), () -> Future.succeededFuture(document(0, mesh.format())));
+                mesh.context().owner(), mesh.context(), () -> Future.succeededFuture(question.apply(mesh)));
     }
 
-    private ClusterDocument document(int members, int format) {
+    private ClusterDocument document(int members, ClusterDocument.Raft raft, int format) {
         return new ClusterDocument(
                 cluster.clusterName(),
                 cluster.memberName(),
                 members,
-                raftDocument(cluster.raftStatus()),
+                raft,
                 MemberService.version(),
                 startedSeconds,
                 format);
@@ -95,22 +99,37 @@ record VoterOperations(ClusterMember cluster, Supplier<Optional<RingView>> ring,
                 .toList();
     }
 
-    /** A voter that is neither in the ring nor a survivor goes by its id. */
-    private UnaryOperator<String> names(RaftStatus status) {
+    /**
+     * A voter that has resumed from its data directory enters the ring only once there is a quorum, so
+     * its hello has to name it. A voter that is not connected either goes by its id.
+     */
+    private Future<UnaryOperator<String>> names(RaftStatus status) {
         Map<String, String> names = new HashMap<>();
+        names.put(cluster.memberId(), cluster.memberName());
         ring.get().ifPresent(view -> view.members().forEach(member -> names.put(member.id(), member.name())));
         status.survivors().forEach(survivor -> names.put(survivor.id(), survivor.name()));
-        return id -> names.getOrDefault(id, id);
+        UnaryOperator<String> name = id -> names.getOrDefault(id, id);
+        List<String> voters = voters(status);
+        if (names.keySet().containsAll(voters)) {
+            return Future.succeededFuture(name);
+        }
+        return askMesh(mesh -> {
+            voters.forEach(id -> mesh.helloOf(id).ifPresent(hello -> names.putIfAbsent(id, hello.name())));
+            return name;
+        });
     }
 
-    private ClusterDocument.Raft raftDocument(RaftStatus status) {
-        UnaryOperator<String> name = names(status);
+    private ClusterDocument.Raft raftDocument(RaftStatus status, UnaryOperator<String> name) {
         Optional<RaftStatus.Group> group = status.group();
         return new ClusterDocument.Raft(
                 cluster.raftMode(),
                 cluster.options().cluster().isStrict(),
                 status.members(),
                 voters(status).stream().map(name).toList(),
+                group.stream()
+                        .flatMap(known -> known.durable().stream())
+                        .map(name)
+                        .toList(),
                 group.map(RaftStatus.Group::missing).orElse(List.of()),
                 status.required(),
                 status.survives(),

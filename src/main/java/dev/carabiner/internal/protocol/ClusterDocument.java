@@ -26,7 +26,9 @@ public record ClusterDocument(
      * @param strict whether a grant always needs a quorum; if not, one member may continue alone
      * @param present how many voters are reachable
      * @param voters the names of these members
-     * @param missing the addresses of those of them that do not answer
+     * @param durable the names of those of them that have a data directory
+     * @param missing the addresses of those that do not answer; the name of a durable one that is not
+     *     connected
      * @param required how many there are to be
      * @param survives how many of them may end at once without the loss of a lease
      * @param state one word and a sentence, for people
@@ -41,6 +43,7 @@ public record ClusterDocument(
             boolean strict,
             int present,
             List<String> voters,
+            List<String> durable,
             List<String> missing,
             int required,
             int survives,
@@ -52,6 +55,7 @@ public record ClusterDocument(
             Optional<String> survivor) {
         public Raft {
             voters = List.copyOf(voters);
+            durable = List.copyOf(durable);
             missing = List.copyOf(missing);
         }
 
@@ -60,6 +64,7 @@ public record ClusterDocument(
                     .put("mode", mode)
                     .put("members", present)
                     .put("voters", new JsonArray(voters))
+                    .put("durable", new JsonArray(durable))
                     .put("missing", new JsonArray(missing))
                     .put("required", required)
                     .put("survives", survives)

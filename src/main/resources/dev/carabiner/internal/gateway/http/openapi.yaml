@@ -648,10 +648,11 @@ paths:
                       mode: '3'
                       members: 3
                       voters: [node-1, node-2, node-3]
+                      durable: [node-1, node-2, node-3]
                       missing: []
                       required: 3
                       survives: 1
-                      state: 'whole: all 3 voters are present'
+                      state: 'whole: all 3 voters are present; each voter has a data directory, so leases survive a restart of all members'
                       leader: node-2
                       group: 117667706470400000/5d0c7c5e@10.0.0.1:5901
                       generation: 4
@@ -1214,12 +1215,26 @@ components:
               deprecated: true
               description: The number of reachable voters. Use `voters` and `missing` instead.
             voters: {type: array, items: {$ref: '#/components/schemas/MemberName'}, description: The names of the voters.}
-            missing: {type: array, items: {type: string}, description: The addresses of unreachable voters.}
+            durable:
+              type: array
+              items: {$ref: '#/components/schemas/MemberName'}
+              description: |
+                The names of the voters that have a data directory (`data.dir`), reachable or not. Leases and counters
+                survive a restart of all members if these voters are a quorum. Empty while the member knows no `group`.
+                Members of releases without data directories omit the field.
+            missing:
+              type: array
+              items: {type: string}
+              description: |
+                The addresses of unreachable voters. A voter with a data directory may return at any address, so it is
+                listed by its name while it is not connected.
             required: {type: integer, minimum: 1, description: The target number of voters.}
             survives:
               type: integer
               minimum: 0
-              description: How many voters can fail at the same time without losing a lease.
+              description: |
+                How many voters can fail at the same time while the others go on with every lease. For a restart of more
+                voters, see `durable`.
             state:
               type: string
               description: |

@@ -8,6 +8,7 @@ import dev.carabiner.internal.access.NewToken;
 import dev.carabiner.internal.base.text.ShellWords;
 import dev.carabiner.internal.gateway.server.ScriptedGateways;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.nio.file.Files;
@@ -84,6 +85,43 @@ class DashboardBrowserIT {
         browser.awaitText("members", "no response");
         assertThat(browser.evaluate("document.querySelectorAll('#members [role=row][data-level=bad]').length"))
                 .isEqualTo("2");
+    }
+
+    private static JsonObject withDirectories(String state, JsonArray missing, Object... durable) {
+        JsonObject cluster = ShopDocuments.cluster(state, missing.isEmpty() ? 1 : 0);
+        cluster.getJsonObject("raft")
+                .put("group", "1/a")
+                .put("missing", missing)
+                .put("durable", JsonArray.of(durable));
+        return cluster;
+    }
+
+    @Test
+    void restartOfAll_isJudgedByTheDirectories_ifTheMemberNamesThem() throws Exception {
+        open();
+        browser.awaitText("health", "Healthy");
+        assertThat(browser.text("health")).doesNotContain("Restart of all");
+
+        member.answer("cluster.get", withDirectories("whole: all are present", JsonArray.of(), "a"));
+        browser.awaitText("health-facts", "loses leases");
+        browser.awaitText("members", "data directory");
+
+        member.answer("cluster.get", withDirectories("whole: all are present", JsonArray.of(), "a", "node-2"));
+        browser.awaitText("health-facts", "keeps leases");
+    }
+
+    @Test
+    void durableVoters_thatAreMissingByName_markTheirOwnRows_andNeedNoNewBeginning() throws Exception {
+        member.answer(
+                "cluster.get",
+                withDirectories("lost: start them", JsonArray.of("node-2", "node-3"), "a", "node-2", "node-3"));
+        open();
+
+        browser.awaitText("members", "no response");
+        assertThat(browser.evaluate("document.querySelectorAll('#members [role=row][data-level=bad]').length"))
+                .isEqualTo("2");
+        assertThat(browser.text("members")).containsOnlyOnce("node-2");
+        assertThat(browser.text("recovery")).isEmpty();
     }
 
     @Test

@@ -153,6 +153,7 @@ public final class WireOperations implements Operations {
                                         true,
                                         3,
                                         List.of("node-1", "node-2", "node-3"),
+                                        List.of("node-1", "node-2"),
                                         List.of("10.0.0.7:5901"),
                                         3,
                                         1,

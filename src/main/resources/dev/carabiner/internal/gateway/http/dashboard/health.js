@@ -19,8 +19,21 @@ const SIGNS = { good: '✓', warn: '!', bad: '✕', unknown: '?' };
 
 const sentence = text => `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.:!?]$/.test(text) ? '' : '.'}`;
 
+/**
+ * Whether leases survive a restart of all members: the voters with data directories must be a quorum.
+ *
+ * @param {{state: string, required: number, voters: string[], durable?: string[], group?: string}} raft
+ * @returns {boolean | undefined} undefined if the member knows no voters yet, or does not say which have directories
+ */
+function survivesRestart({ state, required, voters, durable, group }) {
+  // Vacant seats count towards a quorum, but a parked group has given them up.
+  const seats = state.startsWith('parked') ? voters.length : required;
+  return durable === undefined || group === undefined ? undefined : durable.length > seats / 2;
+}
+
 /** How the cluster is: `{word, level, title, text, survivor}`. */
-export function judge({ state, survives, voters, survivor }) {
+export function judge(raft) {
+  const { state, survives, voters, survivor } = raft;
   const [, word, text] = withoutCommand(state, survivor).match(/^(\w+): *(.*)$/s) ?? [null, state, state];
   const [level, title] = STATES[word] ?? ['warn', sentence(word)];
   const told = { word, level, title, text: sentence(text), survivor };
@@ -28,7 +41,8 @@ export function judge({ state, survives, voters, survivor }) {
     return { ...told, level: 'warn', title: `Only ${count(voters.length, 'voter')}: run three members` };
   }
   if (survives === 0 && (word === 'whole' || word === 'degraded')) {
-    return { ...told, level: 'warn', title: `${title}. The cluster cannot survive another failure` };
+    const risk = survivesRestart(raft) ? 'Another failure stops the cluster' : 'The cluster cannot survive another failure';
+    return { ...told, level: 'warn', title: `${title}. ${risk}` };
   }
   return told;
 }
@@ -107,6 +121,7 @@ export class Health {
   }
 
   #showFacts(value, { level }) {
+    const restart = value === null ? undefined : survivesRestart(value.raft);
     const facts =
       value === null || this.#page.cluster.failure?.code === 'forbidden'
         ? []
@@ -114,6 +129,7 @@ export class Health {
             ['Voters present', `${value.raft.voters.length - value.raft.missing.length} of ${value.raft.required}`],
             ['Leader', value.raft.leader ?? 'none'],
             ['Survives', value.raft.survives === 0 ? 'no loss' : count(value.raft.survives, 'loss', 'losses')],
+            ...(restart === undefined ? [] : [['Restart of all', restart ? 'keeps leases' : 'loses leases']]),
           ];
     at('health-facts').hidden = facts.length === 0 || level === 'unknown';
     const kept = [...at('health-facts').children];

@@ -81,7 +81,11 @@ export class Members {
     row.here.hidden = member.name !== session.member;
     write(
       row.detail,
-      [member.weight === 1 ? '' : `weight ${member.weight}`, member.zone ? `zone ${member.zone}` : '']
+      [
+        member.durable ? 'data directory' : '',
+        member.weight === 1 ? '' : `weight ${member.weight}`,
+        member.zone ? `zone ${member.zone}` : '',
+      ]
         .filter(Boolean)
         .join(', '),
     );

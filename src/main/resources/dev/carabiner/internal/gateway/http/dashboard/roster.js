@@ -48,21 +48,22 @@ export class Roster {
     const seen = [...this.#seen.values()].filter(
       member => member.goneSince === null || now - member.goneSince < REMEMBERED,
     );
-    // Voters that had left the list before the page was opened. Nothing but their addresses is known.
+    // Voters that had left the list before the page was opened. Only an address or a name is known.
     const strangers = missing
-      .filter(address => seen.length > 0 && !seen.some(member => member.address === address))
+      .filter(address => seen.length > 0 && !seen.some(member => isAmong(member, [address])))
       .map(address => ({ name: address, id: '', address, state: 'gone', weight: 1, joined: null, goneSince: now }));
     return [...seen, ...strangers]
       .map(member => {
         const gone = member.goneSince !== null;
-        const [standing, level] = missing.includes(member.address)
-          ? [gone ? 'gone' : raft.survivor ? 'state lost' : 'no response', 'bad']
+        const durable = raft?.durable?.includes(member.name) ?? false;
+        const [standing, level] = isAmong(member, missing)
+          ? [durable ? 'no response' : gone ? 'gone' : raft.survivor ? 'state lost' : 'no response', 'bad']
           : gone
             ? ['left', 'past']
             : member.state === 'active'
               ? ['active', 'good']
               : [member.state, 'warn'];
-        return { ...member, gone, vote: voteOf(member, raft, missing), standing, level };
+        return { ...member, gone, durable, vote: voteOf(member, raft, missing), standing, level };
       })
       .sort((one, other) => this.number(one.name) - this.number(other.name));
   }
@@ -85,11 +86,19 @@ export class Roster {
   }
 }
 
+/**
+ * `raft.missing` has the name of a voter with a data directory, and the address of any other.
+ *
+ * @param {{name: string, address: string}} member
+ * @param {string[]} missing
+ */
+const isAmong = ({ name, address }, missing) => missing.includes(address) || missing.includes(name);
+
 function voteOf(member, raft, missing) {
   if (raft === null) {
     return 'unknown';
   }
-  if (missing.includes(member.address)) {
+  if (isAmong(member, missing)) {
     return 'missing';
   }
   return raft.leader === member.name ? 'leads' : raft.voters.includes(member.name) ? 'votes' : 'no vote';

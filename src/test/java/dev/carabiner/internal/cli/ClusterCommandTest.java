@@ -1,0 +1,49 @@
+package dev.carabiner.internal.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ClusterCommandTest {
+    private static JsonObject raft(String state, int required, String voters, String durable) {
+        return JsonObject.of("state", state + ": text", "required", required, "group", "1/a")
+                .put("voters", names(voters))
+                .put("durable", names(durable));
+    }
+
+    private static JsonArray names(String words) {
+        return new JsonArray(words.isEmpty() ? List.of() : List.of(words.split(" ", -1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+                    whole    | 3 | c a b | c a b | a, b, c          | yes
+                    whole    | 3 | a b c | a b   | a, b; without: c | yes
+                    whole    | 3 | a b c | a     | a; without: b, c | no
+                    whole    | 3 | a b c | ''    | none             | no
+                    whole    | 1 | a     | a     | a                | yes
+                    whole    | 2 | a b   | a     | a; without: b    | no
+                    degraded | 5 | a b c | a b   | a, b; without: c | no
+                    parked   | 3 | a     | a     | a                | yes
+                    """)
+    void directories_ofAQuorumOnly_surviveARestartOfAll(
+            String state, int required, String voters, String durable, String listed, String survives) {
+        List<String> lines = ClusterCommand.directories(raft(state, required, voters, durable));
+
+        assertThat(lines).hasSize(2).first().isEqualTo("voters with a data directory: " + listed);
+        assertThat(lines.get(1)).startsWith("leases survive a restart of all members: " + survives);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"durable", "group"})
+    void directories_withoutAField_areNotGuessed(String field) {
+        JsonObject raft = raft("whole", 3, "a b c", "");
+        raft.remove(field);
+
+        assertThat(ClusterCommand.directories(raft)).isEmpty();
+    }
+}
