@@ -2,6 +2,7 @@ package dev.carabiner.internal.member;
 
 import dev.carabiner.MemberState;
 import dev.carabiner.internal.lock.service.LockStats;
+import dev.carabiner.internal.ports.JournalStats;
 import java.util.Map;
 import java.util.Optional;
 
@@ -13,9 +14,18 @@ import java.util.Optional;
  * @param ringVersion the version of the latest ring that the member saw; 0 before it has joined
  * @param members how many members there are in each state, as far as this one knows
  * @param raft the state of the Raft members; empty if it is not known
+ * @param journal how its journal has done; empty without a data directory
  */
 public record MemberStats(
-        Optional<LockStats> locks, long ringVersion, Map<MemberState, Long> members, Optional<Raft> raft) {
+        Optional<LockStats> locks,
+        long ringVersion,
+        Map<MemberState, Long> members,
+        Optional<Raft> raft,
+        Optional<JournalStats> journal) {
+    /** What is known before anything was read. */
+    public static final MemberStats UNKNOWN =
+            new MemberStats(Optional.empty(), 0, Map.of(), Optional.empty(), Optional.empty());
+
     public MemberStats {
         members = Map.copyOf(members);
     }
@@ -25,8 +35,9 @@ public record MemberStats(
      *
      * @param members how many of them can be reached
      * @param required how many there are to be
+     * @param durable how many of them have a data directory, reachable or not
      * @param state such as {@code whole}
      * @param led 1 if this member leads the registers, else 0
      */
-    public record Raft(int members, int required, String state, int led) {}
+    public record Raft(int members, int required, int durable, String state, int led) {}
 }

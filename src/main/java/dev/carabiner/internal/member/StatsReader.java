@@ -30,7 +30,12 @@ final class StatsReader {
 
     /** Returns the statistics of a member that has not joined. */
     static MemberStats early(ClusterMember cluster) {
-        return new MemberStats(Optional.empty(), 0, Map.of(), Optional.of(raft(cluster)));
+        return new MemberStats(
+                Optional.empty(),
+                0,
+                Map.of(),
+                Optional.of(raft(cluster)),
+                cluster.registers().journal());
     }
 
     /** Reads the current statistics. Leaves out what does not answer within 2 s. */
@@ -40,7 +45,8 @@ final class StatsReader {
                         stats,
                         ring.version(),
                         ring.members().stream().collect(Collectors.groupingBy(Member::state, Collectors.counting())),
-                        Optional.of(raft(cluster))));
+                        Optional.of(raft(cluster)),
+                        cluster.registers().journal()));
     }
 
     private Future<Optional<LockStats>> locks(Context coordination, LockMember locks) {
@@ -55,7 +61,8 @@ final class StatsReader {
                 .flatMap(RaftStatus.Group::leader)
                 .filter(cluster.memberId()::equals)
                 .isPresent();
+        int durable = status.group().map(group -> group.durable().size()).orElse(0);
         return new MemberStats.Raft(
-                status.members(), status.required(), status.state().label(), leads ? 1 : 0);
+                status.members(), status.required(), durable, status.state().label(), leads ? 1 : 0);
     }
 }

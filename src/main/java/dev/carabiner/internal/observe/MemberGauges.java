@@ -8,8 +8,6 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -20,8 +18,7 @@ final class MemberGauges {
     private static final List<String> RAFT_STATES = List.of("forming", "whole", "degraded", "parked", "silent", "lost");
 
     private final MeterRegistry registry;
-    private volatile Seen seen =
-            new Seen(new MemberStats(Optional.empty(), 0, Map.of(), Optional.empty()), new GatewayGauges(0, 0));
+    private volatile Seen seen = new Seen(MemberStats.UNKNOWN, new GatewayGauges(0, 0));
 
     /** All values, as of one moment. */
     private record Seen(MemberStats member, GatewayGauges gateways) {}
@@ -50,6 +47,7 @@ final class MemberGauges {
         }
         raft("carabiner.raft.members", "Reachable Raft voters", MemberStats.Raft::members);
         raft("carabiner.raft.members.required", "Target number of Raft voters", MemberStats.Raft::required);
+        raft("carabiner.raft.members.durable", "Raft voters that have a data directory", MemberStats.Raft::durable);
         raft("carabiner.raft.groups.led", "1 if this member is the Raft leader", MemberStats.Raft::led);
         for (String state : RAFT_STATES) {
             tagged(

@@ -25,6 +25,7 @@ public final class Observation {
     private final LockMeters locks = new LockMeters(registry);
     private final GatewayMeters gateways = new GatewayMeters(registry);
     private final MemberGauges levels = new MemberGauges(registry);
+    private final JournalMeters journal = new JournalMeters(registry);
     private final ProcessMeters process = new ProcessMeters(registry);
 
     private Observation(String version) {
@@ -60,6 +61,7 @@ public final class Observation {
 
     private MetricsPage.Text write(String accept, MemberStats member, GatewayGauges open) {
         levels.set(member, open);
+        journal.set(member);
         String type = accept.contains(OPEN_METRICS) ? OPEN_METRICS_TEXT : PROMETHEUS_TEXT;
         return new MetricsPage.Text(type, registry.scrape(type));
     }

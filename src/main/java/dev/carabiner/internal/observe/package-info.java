@@ -3,7 +3,7 @@
  * uses Micrometer.
  *
  * <p>May use {@code dev.carabiner}, {@code lock.rules}, {@code protocol}, {@code lock},
- * {@code lock.service}, {@code member} and {@code gateway}.
+ * {@code lock.service}, {@code ports}, {@code member} and {@code gateway}.
  *
  * <p>Entry class: {@link Observation}, one for each member. The observed code does not depend on
  * it: {@code lock} and {@code gateway} declare {@code LockObserver}, {@code GatewayObserver} and

@@ -6,8 +6,6 @@ import dev.carabiner.internal.gateway.GatewayGauges;
 import dev.carabiner.internal.member.MemberStats;
 import dev.carabiner.released.Surface;
 import io.vertx.core.Future;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** Lists Carabiner's own metrics with their types and labels, from a real metrics page. */
@@ -42,7 +40,7 @@ public final class MetricSurface {
             for (ErrorCode code : ErrorCode.values()) {
                 observation.gateways().refused(Gateway.HTTP, code);
             }
-            MemberStats stats = new MemberStats(Optional.empty(), 0, Map.of(), Optional.empty());
+            MemberStats stats = MemberStats.UNKNOWN;
             return Exposition.parse(observation
                     .watch(() -> Future.succeededFuture(stats))
                     .metrics()

@@ -13,11 +13,13 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the metrics of a member after a script of operations at its gateways. */
 final class MetricsIT {
@@ -111,6 +113,22 @@ final class MetricsIT {
                         .as("labels of %s", sample)
                         .containsAll(sample.labels().keySet());
             });
+        }
+    }
+
+    @Test
+    void metrics_withADataDirectory_followTheJournal(@TempDir Path directory) throws Exception {
+        try (ThreeMembers cluster = ThreeMembers.start(1, 0, Map.of("data.dir", directory.toString()))) {
+            Exposition before = metrics(cluster.member(0));
+            warmUp(cluster.member(0), "a");
+            Exposition after = metrics(cluster.member(0));
+
+            Growth growth = new Growth(before, after);
+            assertThat(growth.of("carabiner_journal_sync_seconds_count")).isGreaterThanOrEqualTo(2);
+            assertThat(growth.of("carabiner_journal_sync_seconds_sum")).isPositive();
+            assertThat(growth.of("carabiner_journal_bytes")).isPositive();
+            assertThat(after.value("carabiner_journal_failing")).isZero();
+            assertThat(after.value("carabiner_raft_members_durable")).isEqualTo(1);
         }
     }
 

@@ -15,6 +15,7 @@ import dev.carabiner.internal.lock.RingShift;
 import dev.carabiner.internal.lock.rules.LockChange;
 import dev.carabiner.internal.lock.service.LockStats;
 import dev.carabiner.internal.member.MemberStats;
+import dev.carabiner.internal.ports.JournalStats;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.protocol.Op;
 import io.vertx.core.Future;
@@ -39,7 +40,9 @@ final class ObservationTest {
             Optional.of(new LockStats(7, 3, 2, 31, 1)),
             42,
             Map.of(MemberState.ACTIVE, 3L),
-            Optional.of(new MemberStats.Raft(3, 3, "whole", 2)));
+            Optional.of(new MemberStats.Raft(3, 3, 1, "whole", 2)),
+            Optional.of(new JournalStats(
+                    4_096, List.of(5L, 0L, 2L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 1L), 3_500_000_000L, 6, true)));
 
     private final Observation observation = Observation.begin("1.2.3");
 
@@ -200,12 +203,29 @@ final class ObservationTest {
         assertThat(page.value("carabiner_ring_version")).isEqualTo(42);
         assertThat(page.value("carabiner_members", "state", "active")).isEqualTo(3);
         assertThat(page.value("carabiner_raft_members")).isEqualTo(3);
+        assertThat(page.value("carabiner_raft_members_durable")).isEqualTo(1);
         assertThat(page.value("carabiner_raft_groups_led")).isEqualTo(2);
         assertThat(page.value("carabiner_raft_state", "state", "whole")).isEqualTo(1);
         assertThat(page.value("carabiner_raft_state")).isEqualTo(1);
         assertThat(page.value("carabiner_connections")).isEqualTo(5);
         assertThat(page.value("carabiner_sockets")).isEqualTo(4);
         assertThat(page.value("carabiner_build_info", "version", "1.2.3")).isEqualTo(1);
+    }
+
+    @Test
+    void page_journal_isThatOfTheStats() {
+        Exposition page = page();
+        assertThat(page.value("carabiner_journal_bytes")).isEqualTo(4_096);
+        assertThat(page.value("carabiner_journal_failing")).isEqualTo(1);
+        assertThat(page.value("carabiner_journal_failures_total")).isEqualTo(6);
+        assertThat(page.types).containsEntry("carabiner_journal_sync_seconds", "histogram");
+        String buckets = "carabiner_journal_sync_seconds_bucket";
+        assertThat(page.value(buckets, "le", "2.5E-4")).isEqualTo(5);
+        assertThat(page.value(buckets, "le", "0.001")).isEqualTo(7);
+        assertThat(page.value(buckets, "le", "2.5")).isEqualTo(7);
+        assertThat(page.value(buckets, "le", "+Inf")).isEqualTo(8);
+        assertThat(page.value("carabiner_journal_sync_seconds_count")).isEqualTo(8);
+        assertThat(page.value("carabiner_journal_sync_seconds_sum")).isEqualTo(3.5);
     }
 
     @Test
@@ -220,7 +240,7 @@ final class ObservationTest {
 
     @Test
     void page_beforeJoining_saysThatItDoesNotKnow() {
-        MemberStats early = new MemberStats(Optional.empty(), 0, Map.of(), Optional.empty());
+        MemberStats early = MemberStats.UNKNOWN;
         String body = observation
                 .watch(() -> Future.succeededFuture(early))
                 .metrics()
@@ -229,6 +249,8 @@ final class ObservationTest {
                 .result()
                 .body();
         assertThat(Exposition.parse(body).value("carabiner_leases")).isNaN();
+        assertThat(Exposition.parse(body).value("carabiner_journal_bytes")).isNaN();
+        assertThat(body).contains("carabiner_journal_failures_total 0", "carabiner_journal_sync_seconds_count 0");
     }
 
     @Test
