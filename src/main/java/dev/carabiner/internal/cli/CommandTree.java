@@ -106,6 +106,7 @@ final class CommandTree implements Callable<Integer> {
         commands.put("members", MembersCommand::new);
         commands.put("drain", DrainCommand::new);
         commands.put("cluster", ClusterCommand::new);
+        commands.put("journal", JournalCommand::new);
         commands.put("watch", WatchCommand::new);
         commands.put("ring", RingCommand::new);
         commands.put("token", TokenCommand::new);

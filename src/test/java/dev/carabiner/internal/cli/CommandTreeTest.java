@@ -46,6 +46,7 @@ class CommandTreeTest {
                         "members",
                         "drain",
                         "cluster",
+                        "journal",
                         "watch",
                         "ring",
                         "token",
