@@ -13,7 +13,9 @@ COPY --from=build /build/target/carabiner.jar /opt/carabiner/carabiner.jar
 # A class data sharing archive makes a member start faster. Running the demo loads the classes to archive.
 RUN java -Xshare:dump \
     && java -Xlog:cds=error -XX:ArchiveClassesAtExit=/opt/carabiner/carabiner.jsa -jar /opt/carabiner/carabiner.jar demo --exit
-# The process writes nothing to disk, unless you ask it for a heap dump.
+# Mount a volume here, and name it in CARABINER_DATA_DIR. A new Docker volume takes the owner and mode of this directory.
+# The image does not set the variable: without a volume, the journal would end with the container.
+RUN install -d -o 10001 -g 10001 -m 700 /var/lib/carabiner
 USER 10001:10001
 WORKDIR /tmp
 # The default cluster name includes the user name, and this user has none.

@@ -19,6 +19,8 @@ services:
       CARABINER_CLUSTER_JOIN: carabiner-1,carabiner-2,carabiner-3
       CARABINER_CLUSTER_RAFT: "3"
       CARABINER_HTTP_HOST: carabiner-1
+      CARABINER_DATA_DIR: /var/lib/carabiner
+    volumes: ["data-1:/var/lib/carabiner"]
     ports: ["127.0.0.1:8081:8080"]
     networks: [members]
     restart: unless-stopped
@@ -41,6 +43,8 @@ services:
       CARABINER_CLUSTER_JOIN: carabiner-1,carabiner-2,carabiner-3
       CARABINER_CLUSTER_RAFT: "3"
       CARABINER_HTTP_HOST: carabiner-2
+      CARABINER_DATA_DIR: /var/lib/carabiner
+    volumes: ["data-2:/var/lib/carabiner"]
     ports: ["127.0.0.1:8082:8080"]
     networks: [members]
     restart: unless-stopped
@@ -63,6 +67,8 @@ services:
       CARABINER_CLUSTER_JOIN: carabiner-1,carabiner-2,carabiner-3
       CARABINER_CLUSTER_RAFT: "3"
       CARABINER_HTTP_HOST: carabiner-3
+      CARABINER_DATA_DIR: /var/lib/carabiner
+    volumes: ["data-3:/var/lib/carabiner"]
     ports: ["127.0.0.1:8083:8080"]
     networks: [members]
     restart: unless-stopped
@@ -72,6 +78,12 @@ services:
     tmpfs: *scratch
     cap_drop: *capabilities
     security_opt: *privileges
+
+# One for each member. They keep the leases over `docker compose down`; `down --volumes` starts empty.
+volumes:
+  data-1:
+  data-2:
+  data-3:
 
 networks:
   # The cluster ports have no encryption or authentication here, so keep other containers off this network.

@@ -1,11 +1,12 @@
-# Three members that tolerate the loss of one. A rolling restart loses no lease.
+# Three members that tolerate the loss of one. Each has a volume, so leases survive a restart of all pods.
 #
 #   java -jar target/carabiner.jar token admin --scope admin --file tokens.yaml
 #   kubectl create secret generic carabiner-tokens --from-file=tokens.yaml
 #   kubectl apply -f docker/kubernetes.yaml
 #
 # Build the image from docker/Dockerfile, push it to your registry, and set image below. Clients reach the members at
-# http://carabiner:8080 in the same namespace. The page "Kubernetes" of the documentation explains the settings.
+# http://carabiner:8080 in the same namespace. The page "Kubernetes" of the documentation explains the settings,
+# and how to add the volumes to a StatefulSet that runs without them.
 apiVersion: v1
 kind: Service
 metadata:
@@ -37,7 +38,7 @@ metadata:
 spec:
   serviceName: carabiner-members
   replicas: 3
-  # Starts all pods at once: no member becomes ready before it has found the others.
+  # Starts all pods at once: no member becomes ready before it has found the others, also after a restart of all.
   podManagementPolicy: Parallel
   # A rolling update stops the next pod only after the previous one has had time to become a voter again.
   minReadySeconds: 10
@@ -51,7 +52,13 @@ spec:
       terminationGracePeriodSeconds: 30
       enableServiceLinks: false
       automountServiceAccountToken: false
-      securityContext: {runAsNonRoot: true, runAsUser: 10001, runAsGroup: 10001, fsGroup: 10001}
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 10001
+        runAsGroup: 10001
+        # Lets the member write to a new volume. Later mounts leave the mode of its files alone.
+        fsGroup: 10001
+        fsGroupChangePolicy: OnRootMismatch
       # Spreads the members across nodes, because members on one node fail together.
       topologySpreadConstraints:
         - maxSkew: 1
@@ -74,6 +81,8 @@ spec:
               value: carabiner-0.carabiner-members:5901,carabiner-1.carabiner-members:5901,carabiner-2.carabiner-members:5901
             - name: CARABINER_CLUSTER_RAFT
               value: '3'
+            - name: CARABINER_DATA_DIR
+              value: /var/lib/carabiner
             - name: CARABINER_HTTP_HOST
               value: 0.0.0.0
             - name: NAMESPACE
@@ -107,12 +116,13 @@ spec:
           resources:
             requests: {cpu: 500m, memory: 1Gi}
             limits: {memory: 1Gi}
-          # A member writes no files. It has no emptyDir, because `kubectl drain` would ask for a flag to delete it.
+          # A member writes only to its volume. It has no emptyDir, which `kubectl drain` would not delete without a flag.
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
           volumeMounts:
+            - {name: data, mountPath: /var/lib/carabiner}
             - {name: tokens, mountPath: /etc/carabiner/tokens, readOnly: true}
             - {name: members-tls, mountPath: /etc/carabiner/members-tls, readOnly: true}
       volumes:
@@ -121,6 +131,15 @@ spec:
         # For cluster.tls.*, if you set it: see the page "Kubernetes".
         - name: members-tls
           secret: {secretName: carabiner-members-tls, optional: true}
+  # Claims from the default storage class. They outlive the pods and this StatefulSet.
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        # A member needs 6 times locks.memory (32 MiB) plus 576 MiB at most.
+        resources:
+          requests: {storage: 1Gi}
 ---
 # Kubernetes may evict one member at a time, so that the quorum holds.
 apiVersion: policy/v1

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,8 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs members with the environment that {@code docker/kubernetes.yaml} gives to pods. Each has
- * an address of its own on loopback, and the file {@code hosts} of the test stands for the DNS of
- * the cluster.
+ * an address of its own on loopback and a folder in place of its volume, and the file {@code hosts}
+ * of the test stands for the DNS of the cluster.
  */
 final class PodNamesIT {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
@@ -46,16 +47,7 @@ final class PodNamesIT {
     void pods_findEachOtherByName_alsoOneThatComesBackWithAnotherAddress() throws Exception {
         List<ChildProcess> pods = new ArrayList<>();
         try {
-            for (int i = 0; i < 3; i++) {
-                names.put("carabiner-" + i + "." + SERVICE, "127.0.77." + (10 + i));
-            }
-            writeNames();
-            for (int i = 0; i < 3; i++) {
-                pods.add(start("carabiner-" + i, "127.0.77." + (10 + i), Map.of()));
-            }
-            for (ChildProcess pod : pods) {
-                pod.awaitLine(line -> line.startsWith("carabiner ready "), START_TIMEOUT);
-            }
+            startThree(10, pods);
             assertThat(ready("127.0.77.10")).isEqualTo(200);
 
             pods.get(1).close(); // Killed, as when its node is lost.
@@ -82,6 +74,43 @@ final class PodNamesIT {
         }
     }
 
+    @Test
+    void pods_allKilledAndBackAtOtherAddresses_becomeReadyWithTheirLeases() throws Exception {
+        List<ChildProcess> pods = new ArrayList<>();
+        try {
+            startThree(30, pods);
+            awaitVoters("127.0.77.30", 3);
+            JsonObject lease = new JsonObject().put("leaseId", "kept").put("ttl", 300_000);
+            long token = post("127.0.77.30", "acquire", lease.copy().put("wait", 30_000))
+                    .getLong("token");
+
+            pods.forEach(ChildProcess::close);
+            pods.clear();
+            startThree(40, pods);
+
+            assertThat(ready("127.0.77.41")).isEqualTo(200);
+            TestCluster.awaitUntil(
+                    "the lease is renewed with its token",
+                    () -> post("127.0.77.41", "renew", lease).getLong("token", 0L) == token);
+        } finally {
+            pods.forEach(ChildProcess::close);
+        }
+    }
+
+    /** Starts the pods of the manifest at once, at the addresses from this one on, and waits until all are ready. */
+    private void startThree(int firstHost, List<ChildProcess> pods) throws Exception {
+        for (int i = 0; i < 3; i++) {
+            names.put("carabiner-" + i + "." + SERVICE, "127.0.77." + (firstHost + i));
+        }
+        writeNames();
+        for (int i = 0; i < 3; i++) {
+            pods.add(start("carabiner-" + i, "127.0.77." + (firstHost + i), Map.of()));
+        }
+        for (ChildProcess pod : pods) {
+            pod.awaitLine(line -> line.startsWith("carabiner ready "), START_TIMEOUT);
+        }
+    }
+
     /** Writes what the DNS of Kubernetes would answer. */
     private void writeNames() throws IOException {
         String each = names.entrySet().stream()
@@ -103,6 +132,8 @@ final class PodNamesIT {
                 Integer.toString(mesh),
                 "CARABINER_CLUSTER_PORT",
                 "0",
+                "CARABINER_DATA_DIR",
+                folder.resolve("data-" + name).toString(),
                 "CARABINER_HTTP_HOST",
                 address,
                 "JAVA_TOOL_OPTIONS",
@@ -121,10 +152,18 @@ final class PodNamesIT {
     }
 
     private JsonObject get(String address, String path) {
+        return send(HttpRequest.newBuilder(URI.create("http://" + address + ":8080" + path)));
+    }
+
+    private JsonObject post(String address, String operation, JsonObject body) {
+        return send(HttpRequest.newBuilder(URI.create("http://" + address + ":8080/v1/locks/orders/" + operation))
+                .POST(BodyPublishers.ofString(body.encode())));
+    }
+
+    private JsonObject send(HttpRequest.Builder request) {
         try {
-            URI uri = URI.create("http://" + address + ":8080" + path);
-            return new JsonObject(http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString())
-                    .body());
+            return new JsonObject(
+                    http.send(request.build(), BodyHandlers.ofString()).body());
         } catch (IOException | InterruptedException failure) {
             throw new IllegalStateException(failure);
         }

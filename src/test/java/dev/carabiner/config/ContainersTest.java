@@ -55,6 +55,33 @@ class ContainersTest {
     }
 
     @Test
+    void compose_givesEachMemberANamedVolume_thatTheUserOfTheImageOwns() throws IOException {
+        String recipe = Files.readString(FOLDER.resolve("Dockerfile"));
+        List<String> volumes = new ArrayList<>();
+        for (Map<String, Object> service : services().values()) {
+            Path directory = options(service).dataDir().orElseThrow();
+            assertThat((List<String>) service.get("volumes")).singleElement().satisfies(mount -> {
+                assertThat(mount).endsWith(":" + directory);
+                volumes.add(mount.substring(0, mount.indexOf(':')));
+            });
+            assertThat(recipe)
+                    .containsPattern("RUN install -d -o (\\d+) -g (\\d+) -m 700 " + directory + "\nUSER \\1:\\2\n");
+        }
+
+        assertThat(volumes)
+                .containsExactlyInAnyOrderElementsOf(section("volumes").keySet());
+    }
+
+    /** A container that has no volume, or a read-only root, must still start. So must one beside an older release. */
+    @Test
+    void image_setsNoDataDirectory() throws IOException {
+        assertThat(Files.readAllLines(FOLDER.resolve("Dockerfile")))
+                .filteredOn(line -> !line.startsWith("#"))
+                .isNotEmpty()
+                .noneMatch(line -> line.contains(OptionKey.DATA_DIR.variable()) || line.contains("--data-dir"));
+    }
+
+    @Test
     void image_isMadeOfWhatTheBuildMakes() throws IOException {
         String recipe = Files.readString(FOLDER.resolve("Dockerfile"));
         List<String> copied = Pattern.compile("(?m)^COPY (?!--from)(.+) \\S+$")
@@ -105,9 +132,13 @@ class ContainersTest {
     }
 
     private static Map<String, Map<String, Object>> services() throws IOException {
+        return section("services");
+    }
+
+    private static Map<String, Map<String, Object>> section(String name) throws IOException {
         Map<String, Object> compose =
                 (Map<String, Object>) new Load(LoadSettings.builder().build())
                         .loadFromString(Files.readString(FOLDER.resolve("compose.yaml")));
-        return (Map<String, Map<String, Object>>) Objects.requireNonNull(compose.get("services"));
+        return (Map<String, Map<String, Object>>) Objects.requireNonNull(compose.get(name));
     }
 }

@@ -2,6 +2,7 @@ package dev.carabiner.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.consensus.LogLimits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -53,6 +54,40 @@ class KubernetesTest {
         assertThat(Manifest.at(names, "spec", "publishNotReadyAddresses")).isEqualTo(true);
         assertThat(Manifest.at(manifest.kind("StatefulSet"), "spec", "podManagementPolicy"))
                 .isEqualTo("Parallel");
+    }
+
+    @Test
+    void dataDirectory_isAClaimOfThePod_thatItsUserMayWrite() {
+        Map<String, Object> set = manifest.kind("StatefulSet");
+        Map<String, Object> user =
+                (Map<String, Object>) Manifest.at(set, "spec", "template", "spec", "securityContext");
+        String directory = manifest.pods(List.of("10.1.0.7"))
+                .get(0)
+                .dataDir()
+                .orElseThrow()
+                .toString();
+
+        assertThat((List<Object>) Manifest.at(manifest.container(), "volumeMounts"))
+                .contains(Map.of("name", Manifest.at(claim(), "metadata", "name"), "mountPath", directory));
+        assertThat(user).containsEntry("fsGroup", Manifest.at(user, "runAsGroup"));
+        // Kubernetes keeps the claims by default.
+        assertThat((Map<String, Object>) Manifest.at(set, "spec"))
+                .doesNotContainKey("persistentVolumeClaimRetentionPolicy");
+    }
+
+    /** The page "Data directory" has the reasons: twice the leases and six logs in a file, and three files. */
+    @Test
+    void claim_holdsTheLargestJournals() {
+        long leases = manifest.pods(List.of("10.1.0.7")).get(0).locks().memoryBytes();
+        String storage = (String) Manifest.at(claim(), "spec", "resources", "requests", "storage");
+
+        assertThat(Long.parseLong(storage.replace("Gi", "")) << 30)
+                .isGreaterThan(3 * (2 * leases + 6 * LogLimits.DEFAULT.bytes()));
+    }
+
+    private Map<String, Object> claim() {
+        return ((List<Map<String, Object>>) Manifest.at(manifest.kind("StatefulSet"), "spec", "volumeClaimTemplates"))
+                .get(0);
     }
 
     @Test
