@@ -30,6 +30,7 @@
     </menu>
     <menu name="Run">
       <item name="Running a cluster" href="running.html"/>
+      <item name="Data directory" href="data-directory.html"/>
       <item name="Upgrading" href="upgrading.html"/>
       <item name="Configuration" href="configuration.html"/>
       <item name="Security" href="security.html"/>
@@ -44,6 +45,7 @@
       <item name="Benchmarks" href="benchmarks.html"/>
       <item name="Architecture" href="architecture.html"/>
       <item name="Consensus" href="consensus.html"/>
+      <item name="Journal format" href="journal-format.html"/>
       <item name="Changelog" href="changelog.html"/>
     </menu>
   </body>
