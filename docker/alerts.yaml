@@ -23,6 +23,28 @@ groups:
         annotations:
           summary: A voter is missing
           description: The cluster still works, but may not survive another failure. Restart the member or start a new one.
+      - alert: CarabinerJournalFailing
+        expr: carabiner_journal_failing == 1 or increase(carabiner_journal_failures_total[5m]) > 2
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: '{{ $labels.instance }} cannot write to its data directory'
+          description: The member does not vote meanwhile, and its log has the reason. Free space or repair the disk; it retries every 5 s. Keep the directory.
+      - alert: CarabinerJournalSlow
+        expr: histogram_quantile(0.99, sum by (job, instance, le) (rate(carabiner_journal_sync_seconds_bucket[5m]))) > 0.1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Disk syncs of {{ $labels.instance }} take {{ $value | humanizeDuration }}'
+          description: Each grant waits for a sync on a quorum. Move other writers off this disk, or use a faster one.
+      - alert: CarabinerVoterWithoutDirectory
+        # carabiner_journal_bytes is NaN without a data directory, so a cluster that has none stays quiet.
+        expr: max by (job) ((carabiner_raft_members - carabiner_raft_members_durable) and carabiner_journal_bytes >= 0) > 0
+        for: 30m
+        labels: {severity: warning}
+        annotations:
+          summary: A voter has no data directory
+          description: A restart of all members may lose leases. "carabiner cluster" names the voter. Set data.dir there and restart it.
       - alert: CarabinerLoopLate
         expr: histogram_quantile(0.99, sum by (instance, loop, le) (rate(carabiner_loop_delay_seconds_bucket[5m]))) > 0.25
         for: 5m
