@@ -70,7 +70,7 @@ final class BenchCommand implements Callable<Integer> {
             paramLabel = "NAME",
             split = ",",
             description = "Loads to run. Part of --locks: crowd, alone, separate, hot, idle, gateways, renewals,"
-                    + " waits, table. Added by --full: tls, peers, growth, names.")
+                    + " waits, table. Added by --full: tls, peers, disk, growth, names.")
     private List<String> named = new ArrayList<>();
 
     @Option(
@@ -78,6 +78,13 @@ final class BenchCommand implements Callable<Integer> {
             paramLabel = "DIR",
             description = "Drivers of other lock services to compare with. mvn -Ppeers builds them in target/peers.")
     private Optional<Path> peers = Optional.empty();
+
+    @Option(
+            names = "--data-dir",
+            paramLabel = "DIR",
+            description = "Run the load disk: members with data directories, compared with members without, and with"
+                    + " etcd. Their files are under DIR until the run ends.")
+    private Optional<Path> dataDir = Optional.empty();
 
     @Option(names = "--full", description = "Run every variant of the selected loads, or of all loads (about an hour).")
     private boolean full;
@@ -111,6 +118,11 @@ final class BenchCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--peers: " + peers.get() + " (expected: a directory built by mvn -Ppeers)");
         }
+        if (dataDir.isPresent() && !(Files.isDirectory(dataDir.get()) && Files.isWritable(dataDir.get()))) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--data-dir: " + dataDir.get() + " (expected: a directory that can be written)");
+        }
         Set<Load> loads = loads();
         chart.ifPresent(this::requireWritable);
         ProcessLog.quiet(terminal.environment());
@@ -119,7 +131,10 @@ final class BenchCommand implements Callable<Integer> {
                 new Rounds(rounds, Duration.ofMillis(millis)),
                 full ? Bench.Extent.FULL : Bench.Extent.USUAL,
                 new Launcher(
-                        words -> BenchMemberCommand.java(terminal, words), BenchMemberCommand.arguments(), peers))) {
+                        words -> BenchMemberCommand.java(terminal, words),
+                        BenchMemberCommand.arguments(),
+                        peers,
+                        dataDir))) {
             List<Exception> failures = bench.run(loads);
             failures.stream().distinct().forEach(failure -> {
                 LOG.log(Level.DEBUG, "not measured", failure);
@@ -178,7 +193,11 @@ final class BenchCommand implements Callable<Integer> {
         if (messaging) {
             chosen.add(Load.MESSAGING);
         }
-        return chosen.isEmpty() ? all : chosen;
+        if (chosen.isEmpty() && (full || dataDir.isEmpty())) {
+            return all;
+        }
+        dataDir.ifPresent(given -> chosen.add(Load.DISK));
+        return chosen;
     }
 
     private Load load(String name) {

@@ -3,6 +3,7 @@ package dev.carabiner.internal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.tools.bench.report.Aim;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -19,11 +20,13 @@ class BenchCommandIT {
     void bench_withoutPeers_printsEachAim_andEnds() throws Exception {
         // The other loads differ from these only in their clusters, which take long to start.
         String loads = "--load=crowd,alone,separate,hot,idle,gateways,renewals,waits,table,names";
+        Path disk = Files.createDirectory(directory.resolve("disk"));
         try (ChildProcess bench = ChildProcess.start(
                 directory,
                 Map.of(),
                 "bench",
                 loads,
+                "--data-dir=" + disk,
                 "--ring",
                 "--registers",
                 "--messaging",
@@ -41,8 +44,10 @@ class BenchCommandIT {
                             row.endsWith(row.matches(".*(Redisson|baseline).*") ? "needs --peers |" : "not judged |"));
             assertThat(out)
                     .contains("|  | Carabiner | `TreeMap` |", "|  | no TLS | TLS |")
+                    .contains("|  | `locks()` with data directories | `locks()` | etcd on the same disk |")
                     .anyMatch(line -> line.startsWith("| most holders at once | 1 |"));
             assertThat(bench.err()).noneMatch(line -> line.contains("Terminating"));
+            assertThat(disk).isEmptyDirectory();
         }
     }
 

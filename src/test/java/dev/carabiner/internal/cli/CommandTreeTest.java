@@ -125,6 +125,7 @@ class CommandTreeTest {
                 "settings htp | htp: no such setting",
                 "bench --load cold | --load: cold (expected: ring, crowd,",
                 "bench --peers nowhere | --peers: nowhere (expected: a directory",
+                "bench --data-dir nowhere | --data-dir: nowhere (expected: a directory",
                 "bench --rounds 0 | --rounds: 0 (expected: 1 to 1000)",
                 "conform --port 70000 | --port: 70000 (expected: 0 to 65535",
                 "demo --fast | --fast: unknown flag (expected: --exit, --help, --version)",

@@ -104,6 +104,7 @@ public final class Bench implements AutoCloseable {
             case TLS -> new LockBench(stage).beside(Setup.TLS);
             case MESSAGING -> MessageBench.run(stage);
             case PEERS -> new LockBench(stage).beside(Setup.FENCED_LOCK, Setup.ETCD, Setup.CURATOR);
+            case DISK -> new LockBench(stage).disk();
             case GROWTH ->
                 new LockBench(stage).beside(Setup.ONE_MEMBER, Setup.FIVE_MEMBERS, Setup.TEN_MEMBERS, Setup.FIVE_VOTERS);
             case RENEWALS -> LeaseBench.on(stage).renewals();

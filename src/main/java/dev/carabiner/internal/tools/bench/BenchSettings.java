@@ -46,6 +46,21 @@ final class BenchSettings {
         return orders;
     }
 
+    /** Returns the order for each of so many voters, each with a new data directory. */
+    static List<JsonObject> ofDurableCluster(int voters, BenchDisk disk) throws IOException {
+        List<JsonObject> orders = ofCluster(Software.CARABINER, voters, voters, Map.of());
+        for (JsonObject order : orders) {
+            JsonObject settings = order.getJsonObject("settings").copy();
+            order.put("settings", settings.put("data.dir", disk.newDirectory().toString()));
+        }
+        return orders;
+    }
+
+    /** Returns the order for the one driver of a peer whose servers keep their files on that disk. */
+    static List<JsonObject> ofDurablePeer(BenchDisk disk) throws IOException {
+        return List.of(ofPeer(1).get(0).put("directory", disk.newDirectory().toString()));
+    }
+
     /** Returns the order for each of so many drivers of a peer. */
     static List<JsonObject> ofPeer(int drivers) throws IOException {
         JsonObject order = Order.START

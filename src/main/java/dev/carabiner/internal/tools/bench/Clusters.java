@@ -23,6 +23,7 @@ final class Clusters implements AutoCloseable {
     private final Map<Setup, Exception> failedStarts = new EnumMap<>(Setup.class);
 
     private Optional<BenchCertificate> certificate = Optional.empty();
+    private Optional<BenchDisk> disk = Optional.empty();
 
     Clusters(Launcher launcher, Rounds rounds) {
         this.launcher = launcher;
@@ -73,7 +74,8 @@ final class Clusters implements AutoCloseable {
             throw failedStarts.get(setup);
         }
         try {
-            cluster = MeasuredCluster.start(setup, setup.process(launcher), setup.starts(this::certificate));
+            cluster =
+                    MeasuredCluster.start(setup, setup.process(launcher), setup.starts(this::certificate, this::disk));
         } catch (Exception failure) {
             failedStarts.put(setup, failure);
             throw failure;
@@ -103,6 +105,9 @@ final class Clusters implements AutoCloseable {
         if (certificate.isPresent()) {
             certificate.get().close();
         }
+        if (disk.isPresent()) {
+            disk.get().close();
+        }
     }
 
     private BenchCertificate certificate() throws Exception {
@@ -110,5 +115,13 @@ final class Clusters implements AutoCloseable {
             certificate = Optional.of(BenchCertificate.create());
         }
         return certificate.get();
+    }
+
+    private BenchDisk disk() throws IOException, Side.AbsentException {
+        if (disk.isEmpty()) {
+            disk = Optional.of(
+                    BenchDisk.in(launcher.disk().orElseThrow(() -> new Side.AbsentException("needs --data-dir"))));
+        }
+        return disk.get();
     }
 }

@@ -21,6 +21,7 @@ public enum Load {
     TLS,
     MESSAGING,
     PEERS,
+    DISK,
     GROWTH,
     RENEWALS,
     WAITS,
@@ -30,7 +31,7 @@ public enum Load {
 
     /** Returns the loads of a run without flags: those with an aim, and the crowd. */
     public static Set<Load> usual() {
-        return EnumSet.complementOf(EnumSet.of(RING, TLS, PEERS, GROWTH, NAMES, REGISTERS));
+        return EnumSet.complementOf(EnumSet.of(RING, TLS, PEERS, DISK, GROWTH, NAMES, REGISTERS));
     }
 
     /** Whether this load measures the lock service. */

@@ -43,6 +43,17 @@ record LockBench(Stage stage) {
         }
     }
 
+    /** Compares members that sync to a disk with members that do not, and with etcd on that disk. */
+    void disk() throws InterruptedException {
+        for (int callers : new int[] {64, 1}) {
+            stage.play(
+                    work(callers),
+                    side(Setup.DURABLE, callers),
+                    side(Setup.CARABINER, callers),
+                    side(Setup.ETCD_ON_DISK, callers));
+        }
+    }
+
     void idle() throws InterruptedException {
         List<Series> results = stage.play(
                 "members without callers",

@@ -15,6 +15,7 @@ enum Setup {
     /** Three members of this build, all of which vote. */
     CARABINER("`locks()`"),
     TLS("`locks()` with TLS"),
+    DURABLE("`locks()` with data directories"),
     /** With room for 50,000 leases in one shard. */
     LARGE_SHARDS("12 large shards"),
     ONE_MEMBER("1 member"),
@@ -28,6 +29,7 @@ enum Setup {
     REDISSON("Redisson"),
     FENCED_LOCK("Hazelcast `FencedLock`"),
     ETCD("etcd"),
+    ETCD_ON_DISK("etcd on the same disk"),
     CURATOR("Curator");
 
     private final String label;
@@ -58,19 +60,20 @@ enum Setup {
             case BASELINE -> launcher.ofPeer("baseline");
             case REDISSON -> launcher.ofPeer("redisson", "redis-server");
             case FENCED_LOCK -> launcher.ofPeer("fenced-lock");
-            case ETCD -> launcher.ofPeer("etcd", "etcd");
+            case ETCD, ETCD_ON_DISK -> launcher.ofPeer("etcd", "etcd");
             case CURATOR -> launcher.ofPeer("curator");
             default -> launcher.ofThisBuild();
         };
     }
 
     /** Returns the order with which each process starts. */
-    List<JsonObject> starts(Callable<BenchCertificate> certificate) throws Exception {
+    List<JsonObject> starts(Callable<BenchCertificate> certificate, Callable<BenchDisk> disk) throws Exception {
         return switch (this) {
             case CARABINER -> BenchSettings.ofCluster(Software.CARABINER, 3, 3, Map.of());
             case TLS ->
                 BenchSettings.ofCluster(
                         Software.CARABINER, 3, 3, certificate.call().settings());
+            case DURABLE -> BenchSettings.ofDurableCluster(3, disk.call());
             case LARGE_SHARDS ->
                 BenchSettings.ofCluster(
                         Software.CARABINER, 3, 3, Map.of("locks.shards", "12", "locks.memory", "128MiB"));
@@ -85,6 +88,7 @@ enum Setup {
             case PLAIN -> BenchSettings.ofCluster(Software.PLAIN, 3, 3, Map.of());
             case BASELINE, FENCED_LOCK -> BenchSettings.ofPeer(3);
             case REDISSON, ETCD, CURATOR -> BenchSettings.ofPeer(1);
+            case ETCD_ON_DISK -> BenchSettings.ofDurablePeer(disk.call());
         };
     }
 }

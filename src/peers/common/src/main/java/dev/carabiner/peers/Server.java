@@ -23,14 +23,18 @@ final class Server {
 
     /**
      * Starts a server in a new directory. That is in memory where the system allows it, because
-     * Carabiner waits for no disk either.
+     * Carabiner without data directories waits for no disk either.
      *
      * @param files the names and texts of the files that the server finds there
      */
     static void start(List<String> command, Map<String, String> files) throws IOException {
         Path memory = Path.of("/dev/shm");
-        Path directory = Files.createTempDirectory(
-                Files.isWritable(memory) ? memory : Path.of(System.getProperty("java.io.tmpdir")), "carabiner-bench");
+        startUnder(Files.isWritable(memory) ? memory : Path.of(System.getProperty("java.io.tmpdir")), command, files);
+    }
+
+    /** Starts a server in a new directory under this one. */
+    static void startUnder(Path parent, List<String> command, Map<String, String> files) throws IOException {
+        Path directory = Files.createTempDirectory(parent, "carabiner-bench");
         for (Map.Entry<String, String> file : files.entrySet()) {
             Files.writeString(directory.resolve(file.getKey()), file.getValue());
         }

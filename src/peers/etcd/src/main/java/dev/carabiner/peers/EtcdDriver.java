@@ -32,7 +32,11 @@ public final class EtcdDriver {
 
     private static Driver start(Layout layout) throws IOException, InterruptedException {
         for (int member = 0; member < Layout.MEMBERS; member++) {
-            Server.start(command(layout, member), Map.of());
+            if (layout.directory().isPresent()) {
+                Server.startUnder(layout.directory().get(), command(layout, member), Map.of());
+            } else {
+                Server.start(command(layout, member), Map.of());
+            }
         }
         for (int member = 0; member < Layout.MEMBERS; member++) {
             Server.awaitListening(layout.port(member, 0));
