@@ -155,6 +155,14 @@ public final class ChildProcess implements AutoCloseable {
         throw new AssertionError("not " + count + " children within " + bound + "; err: " + err());
     }
 
+    long pid() {
+        return process.pid();
+    }
+
+    boolean isAlive() {
+        return process.isAlive();
+    }
+
     /** Asks the process to stop, like SIGTERM. */
     public void terminate() {
         process.destroy();
