@@ -21,9 +21,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -40,7 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Rolls this build through a cluster of an earlier release, and one member back, while a client
- * works. {@code src/test/scripts/record-release.sh} records the jars of releases.
+ * works. Then gives the members data directories. {@code src/test/scripts/record-release.sh} records the jars of releases.
  */
 @ExtendWith(VertxExtension.class)
 final class RollingUpgradeIT {
@@ -50,6 +52,8 @@ final class RollingUpgradeIT {
     private static final Path RELEASES = Path.of("src", "test", "resources", "releases");
     /** The format of the latest release. */
     private static final int RELEASED = 3;
+    /** The last format whose members know no data directories. */
+    private static final int BEFORE_DIRECTORIES = 3;
 
     @TempDir
     private Path folder;
@@ -57,6 +61,7 @@ final class RollingUpgradeIT {
     private final String cluster = "test-" + UUID.randomUUID();
     private final List<Integer> ports = List.copyOf(TestCluster.freePorts(12));
     private final List<ChildProcess> members = new ArrayList<>();
+    private final Set<Integer> durable = new HashSet<>();
     private final HttpClient http = HttpClient.newHttpClient();
     private Vertx vertx;
 
@@ -112,6 +117,11 @@ final class RollingUpgradeIT {
             work(client.locks(), worker, 0);
         }
 
+        StandingLease standing = StandingLease.acquire(new HttpMember(url(0)), "standing");
+        if (oldFormat == BEFORE_DIRECTORIES) {
+            assertDirectoryIsRefused();
+        }
+
         replace(0, THIS);
         assertThat(format(0)).isEqualTo(oldFormat);
         replace(0, before);
@@ -119,6 +129,11 @@ final class RollingUpgradeIT {
             replace(i, THIS);
         }
         TestCluster.awaitUntil("the new format", Duration.ofSeconds(60), () -> format(0) == Format.NEWEST);
+
+        for (int i = 0; i < 3; i++) {
+            durable.add(i);
+            replace(i, THIS);
+        }
 
         int done = cycles.get();
         TestCluster.awaitUntil("work in the new format", () -> cycles.get() > done + 100);
@@ -129,8 +144,36 @@ final class RollingUpgradeIT {
         TestCluster.await(kept.release());
         assertThat(TestCluster.await(next).token()).isGreaterThan(kept.token());
 
+        TestCluster.await(client.close());
+
+        assertKillOfAllKeeps(standing);
         if (oldFormat == Format.OLDEST) { // Once is enough.
             assertOlderReleaseIsRefused();
+        }
+    }
+
+    private void assertDirectoryIsRefused() throws InterruptedException {
+        durable.add(3);
+        try (ChildProcess early = start(3, THIS)) {
+            assertThat(early.awaitExit(START_TIMEOUT)).isEqualTo(1);
+            early.awaitError("carabiner: data.dir: set, but member node-", Duration.ZERO);
+            early.awaitError(
+                    " runs an older release (expected: this release on all members first; then give each one its"
+                            + " directory)",
+                    Duration.ZERO);
+        }
+        durable.remove(3);
+    }
+
+    private void assertKillOfAllKeeps(StandingLease lease) throws InterruptedException {
+        members.forEach(ChildProcess::close);
+        for (int i = 0; i < 3; i++) {
+            assertThat(members.get(i).awaitExit(START_TIMEOUT)).isNotZero();
+            members.set(i, start(i, THIS));
+        }
+        for (int i = 0; i < 3; i++) {
+            awaitReady(members.get(i));
+            lease.assertHeldAt(new HttpMember(url(i)));
         }
     }
 
@@ -190,6 +233,9 @@ final class RollingUpgradeIT {
         environment.put(
                 "CARABINER_CLUSTER_JOIN",
                 IntStream.range(0, 3).mapToObj(n -> "127.0.0.1:" + ports.get(n)).collect(Collectors.joining(",")));
+        if (durable.contains(i)) {
+            environment.put("CARABINER_DATA_DIR", folder.resolve("node-" + i).toString());
+        }
         return release.map(jar -> ChildProcess.startRelease(jar, folder, environment, "node"))
                 .orElseGet(() -> ChildProcess.start(folder, environment, "node"));
     }
