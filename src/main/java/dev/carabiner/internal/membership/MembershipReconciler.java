@@ -111,10 +111,11 @@ final class MembershipReconciler {
 
     /** Two lives cannot listen at one address. After a restart of all, no member has seen the old ones end. */
     private boolean isEarlierLife(Member member, MembershipLiveness liveness) {
-        return !isSelf(member)
-                && member.name().equals(self.name())
-                && member.address().equals(self.address())
-                && !liveness.isAlive(member);
+        return !isSelf(member) && sharesPlace(self, member) && !liveness.isAlive(member);
+    }
+
+    static boolean sharesPlace(Member one, Member other) {
+        return one.name().equals(other.name()) && one.address().equals(other.address());
     }
 
     private boolean fits(RingDescriptor found) {

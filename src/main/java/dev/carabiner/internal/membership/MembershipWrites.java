@@ -8,6 +8,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -80,9 +81,16 @@ final class MembershipWrites {
                         : ports.register().compareAndSet(before.bytes(), bytes));
     }
 
+    /** An earlier life at the address of this one has certainly ended, so that takes no leader. */
     private boolean removesOthers(RingDescriptor before, RingDescriptor after) {
         Set<String> kept = after.members().stream().map(Member::id).collect(Collectors.toSet());
-        return before.members().stream().map(Member::id).anyMatch(id -> !id.equals(selfId) && !kept.contains(id));
+        Optional<Member> self = after.members().stream()
+                .filter(member -> member.id().equals(selfId))
+                .findAny();
+        return before.members().stream()
+                .filter(member -> !member.id().equals(selfId) && !kept.contains(member.id()))
+                .anyMatch(gone -> self.filter(own -> MembershipReconciler.sharesPlace(own, gone))
+                        .isEmpty());
     }
 
     /**

@@ -17,7 +17,7 @@ public interface LiveMembers {
      */
     Set<String> ids();
 
-    /** Whether this member may take others out of the ring. At most one member may, at any time. */
+    /** Whether this member may take others out of the ring. Only the leader may, unless it runs no membership. */
     default boolean mayRemoveOthers() {
         return true;
     }

@@ -121,6 +121,7 @@ class BeginAnewIT {
             Node restarted = survivor;
             for (Node each : lost) {
                 String port = each.member().clusterAddress().replaceAll(".*:", "");
+                TestCluster.awaitUntil("the mesh has closed", () -> TestCluster.isFree(Integer.parseInt(port)));
                 restarted = await(cluster.joinWithoutRegisters(Map.of("cluster.meshPort", port, "cluster.join", join)));
             }
             Future<Lock> waiting = lock(restarted);

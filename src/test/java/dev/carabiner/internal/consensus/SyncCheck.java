@@ -3,6 +3,7 @@ package dev.carabiner.internal.consensus;
 import dev.carabiner.internal.consensus.PowerHosts.Host;
 import dev.carabiner.internal.consensus.PowerHosts.Process;
 import dev.carabiner.internal.consensus.journal.JournalFile;
+import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteRequest;
@@ -44,6 +45,14 @@ final class SyncCheck {
 
     private boolean isImplied(Process sender, String to, Packet.Raft raft) {
         RaftMessage message = raft.message();
+        if (message instanceof AppendEntriesRequest append) {
+            // Its entries leave at once, but it calls them committed only when it has them itself.
+            return synced(sender)
+                    .seat()
+                    .filter(seat -> seat.generation().number() > raft.generation()
+                            || seat.entries().size() >= append.getCommitIndex())
+                    .isPresent();
+        }
         boolean votes = message instanceof VoteRequest || (message instanceof VoteResponse vote && vote.isGranted());
         if (!votes && !(message instanceof AppendEntriesSuccessResponse)) {
             return true;

@@ -54,6 +54,9 @@ public final class MemberRegisters implements LiveMembers {
     /** The notice with the zone of a member. */
     private static final String ZONE = "zone";
 
+    /** The notice by which a member says that it does not look after the ring, as an application before its first lock. */
+    private static final String IDLE = "idle";
+
     private final Vertx vertx;
     private final Mesh mesh;
     private final Life self;
@@ -67,6 +70,9 @@ public final class MemberRegisters implements LiveMembers {
 
     private volatile Set<String> alive;
     private volatile boolean leads;
+
+    /** Whether this member looks after the ring, and its leader does not. */
+    private volatile boolean standsIn;
 
     /** What happens on the coordination context, and belongs to it. */
     private final class Part implements Contacts {
@@ -82,6 +88,7 @@ public final class MemberRegisters implements LiveMembers {
         private ConsensusStatus status = ConsensusStatus.UNKNOWN;
         private JoinList joinList;
         private boolean asks;
+        private boolean idle;
         private boolean closed;
 
         Part(VoterPlan plan, JoinList joinList) {
@@ -157,11 +164,27 @@ public final class MemberRegisters implements LiveMembers {
             }
             boolean led = leads;
             leads = consensus().isLeader();
+            boolean stoodIn = standsIn;
+            standsIn = standsIn(now);
             Set<String> before = alive;
             alive = alive();
-            if (newLeader || led != leads || !alive.equals(before)) {
+            if (newLeader || led != leads || stoodIn != standsIn || !alive.equals(before)) {
                 listeners.forEach(Runnable::run);
             }
+        }
+
+        private boolean standsIn(ConsensusStatus now) {
+            if (idle != listeners.isEmpty()) {
+                idle = listeners.isEmpty();
+                mesh.notice(IDLE, Boolean.toString(idle));
+            }
+            return !idle
+                    && now.leader()
+                            .flatMap(ids::lifeOf)
+                            .flatMap(life -> mesh.helloOf(life.id()))
+                            .filter(hello ->
+                                    Boolean.parseBoolean(hello.notices().get(IDLE)))
+                            .isPresent();
         }
 
         private JoinList judgeJoinList() {
@@ -358,7 +381,9 @@ public final class MemberRegisters implements LiveMembers {
 
             @Override
             public Future<Boolean> compareAndSetAsLeader(@Nullable Buffer expected, Buffer next) {
-                return call(() -> part.register(name).compareAndSetAsLeader(expected, next));
+                return standsIn
+                        ? compareAndSet(expected, next)
+                        : call(() -> part.register(name).compareAndSetAsLeader(expected, next));
             }
 
             @Override
@@ -403,15 +428,15 @@ public final class MemberRegisters implements LiveMembers {
         return alive;
     }
 
-    /** Whether this member leads the registers. */
+    /** Whether this member leads the registers, or its leader does not look after the ring. */
     @Override
     public boolean mayRemoveOthers() {
-        return leads;
+        return leads || standsIn;
     }
 
     /**
      * Calls {@code listener} when {@link #ids} or the leader has changed, on the context
-     * of the mesh.
+     * of the mesh. A member without a listener counts as one that does not look after the ring.
      */
     public Runnable onChange(Runnable listener) {
         listeners.add(listener);
