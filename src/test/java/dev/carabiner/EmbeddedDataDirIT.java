@@ -71,7 +71,7 @@ final class EmbeddedDataDirIT {
     @Test
     void dropIn_withOwnConfig_keepsItsLockAndCounterOverACrash() throws Exception {
         assertThat(runApplication()).containsExactly("start 1: granted");
-        assertThat(runApplication()).containsExactly("start 2: Timed out waiting to get lock kept");
+        assertThat(runApplication()).containsExactly("start 2: Timed out waiting to get lock kept after 3000 ms");
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** A member as {@code curl} sees it. Its leases last ten minutes, and end with no process. */
+/** A member, reached over HTTP. Its leases last ten minutes, and end with no process. */
 public record HttpMember(String url) {
     private static final Duration TTL = Duration.ofMinutes(10);
     private static final HttpClient HTTP =

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -84,7 +85,7 @@ final class DurableNodes implements AutoCloseable {
     }
 
     ChildProcess process(int member) {
-        return processes.get(member);
+        return Objects.requireNonNull(processes.get(member), "never started");
     }
 
     @Override
