@@ -129,6 +129,9 @@ final class RollingUpgradeIT {
             replace(i, THIS);
         }
         TestCluster.awaitUntil("the new format", Duration.ofSeconds(60), () -> format(0) == Format.NEWEST);
+        if (oldFormat == Format.OLDEST) { // Once is enough.
+            assertOlderReleaseIsRefused();
+        }
 
         for (int i = 0; i < 3; i++) {
             durable.add(i);
@@ -147,9 +150,6 @@ final class RollingUpgradeIT {
         TestCluster.await(client.close());
 
         assertKillOfAllKeeps(standing);
-        if (oldFormat == Format.OLDEST) { // Once is enough.
-            assertOlderReleaseIsRefused();
-        }
     }
 
     private void assertDirectoryIsRefused() throws InterruptedException {
@@ -178,11 +178,11 @@ final class RollingUpgradeIT {
     }
 
     private void assertOlderReleaseIsRefused() throws InterruptedException {
-        ChildProcess old = start(3, release(Format.OLDEST - 1));
-        members.add(old);
-        old.awaitError(
-                (Format.OLDEST - 1) + " here, " + Format.OLDEST + " to " + Format.NEWEST + " there", START_TIMEOUT);
-        assertThat(old.out()).isEmpty(); // It never becomes ready.
+        try (ChildProcess old = start(3, release(Format.OLDEST - 1))) {
+            old.awaitError(
+                    (Format.OLDEST - 1) + " here, " + Format.OLDEST + " to " + Format.NEWEST + " there", START_TIMEOUT);
+            assertThat(old.out()).isEmpty(); // It never becomes ready.
+        }
     }
 
     /** Acquires and releases one lock after the other. */
