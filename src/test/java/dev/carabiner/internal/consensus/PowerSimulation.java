@@ -86,9 +86,9 @@ final class PowerSimulation {
         return new Outcome(history.violations(), history.reached());
     }
 
-    /** Without a strict plan, members may begin several groups, of which only one lasts. */
+    /** Without a strict plan, or a quorum of durable voters, members may begin several groups, of which only one lasts. */
     private boolean begins() {
-        if (setup.plan().strict() || setup.hosts() == 1) {
+        if ((setup.plan().strict() && !mixed) || setup.hosts() == 1) {
             history.keepTheFirst();
             scheduler.runFor(scheduler.between(Duration.ZERO, Duration.ofSeconds(2)));
             return true;
