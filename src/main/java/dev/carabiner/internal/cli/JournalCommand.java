@@ -4,6 +4,7 @@ import dev.carabiner.internal.base.text.PlatformText;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
 import dev.carabiner.internal.cli.terminal.TextTable;
+import dev.carabiner.internal.consensus.JournalContent;
 import dev.carabiner.internal.consensus.host.DataDirectory;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import java.io.IOException;
@@ -36,6 +37,8 @@ import picocli.CommandLine.Parameters;
             "77:this user may not read it"
         })
 final class JournalCommand implements Callable<Integer> {
+    private static final int REREADS = 2;
+
     private static final String EXPECTED = " (expected: the data.dir of a member)";
 
     @Parameters(index = "0", paramLabel = "DIR", description = "The data directory of a member (data.dir).")
@@ -74,7 +77,7 @@ final class JournalCommand implements Callable<Integer> {
             String only = damagedBytes.isPresent() ? ", only " + JournalFile.DAMAGED_NAME : "";
             return refuse(ExitStatus.USAGE, "has no journal" + only + EXPECTED);
         }
-        JournalReport report = new JournalReport(DataDirectory.read(path), bytes.get(), damagedBytes);
+        JournalReport report = new JournalReport(read(path), bytes.get(), damagedBytes);
         if (json) {
             terminal.out().printJson(report.toJson().encode());
         } else {
@@ -100,5 +103,14 @@ final class JournalCommand implements Callable<Integer> {
     private int refuse(int status, String reason) {
         terminal.complain(TextTable.printable(directory + ": " + reason));
         return status;
+    }
+
+    /** A member that writes meanwhile can make a frame appear behind one that was read unfinished. Damage stays. */
+    private static JournalContent read(Path directory) throws IOException {
+        JournalContent content = DataDirectory.read(directory);
+        for (int again = 0; again < REREADS && content.damage().isPresent(); again++) {
+            content = DataDirectory.read(directory);
+        }
+        return content;
     }
 }

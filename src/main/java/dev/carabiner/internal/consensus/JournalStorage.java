@@ -153,6 +153,11 @@ public final class JournalStorage extends Storage {
         }
     }
 
+    @Override
+    void flush() {
+        journal.flush();
+    }
+
     /** Writes nothing yet: a member that goes on alone must never have a file without its registers. */
     @Override
     void leave() {

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  *       the one that asked for it, or else the one with the shorter round trip. For the other
  *       one it waits up to {@link #CATCH_UP_DELAY}, and leaves with later entries. A follower that
  *       fails therefore delays a commit by that time.
+ *   <li>Where voters have disks, each append costs two syncs. So while one is in flight, no other one
+ *       leaves for the same purpose, and the entries that arrive meanwhile share the next.
  *   <li>An append that only tells how far the log is committed is left out. The next append tells
  *       the same, or else the next heartbeat.
  * </ul>
@@ -46,6 +48,7 @@ final class Replication {
     private static final int LAST_APPENDS_LIMIT = 8;
 
     private final Generation generation;
+    private final boolean durable;
     private final SeatLog log;
     private final Timers timers;
     private final Ticker ticker;
@@ -106,6 +109,7 @@ final class Replication {
             ConsensusEnvironment environment,
             BiConsumer<String, RaftMessage> send) {
         this.generation = generation;
+        this.durable = generation.hasDurableVoter();
         this.log = log;
         this.timers = environment.timers();
         this.ticker = environment.ticker();
@@ -224,10 +228,24 @@ final class Replication {
     }
 
     private boolean isNeeded(Follower follower) {
+        if (durable && generation.majority() == 2 && isCommitInFlight()) {
+            return false;
+        }
         return generation.majority() > 2
                 || log.lastIndex() - follower.sentIndex >= HELD_LIMIT
                 || follower.urgentIndex > log.lastApplied()
                 || (follower == quickest && awaitedIndex > log.lastApplied());
+    }
+
+    private boolean isCommitInFlight() {
+        for (Follower follower : followers.values()) {
+            if (follower.sentIndex > log.lastApplied()
+                    && follower.unansweredNanos.isPresent()
+                    && follower.matchIndex >= Seat.OPENING) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void catchUp() {
@@ -266,6 +284,9 @@ final class Replication {
             follower.unansweredNanos = OptionalLong.of(ticker.nanoTime());
         }
         send.accept(follower.id, fitting);
+        if (!fitting.getLogEntries().isEmpty()) {
+            log.store();
+        }
     }
 
     /** Drops all that belongs to the term, because the seat does not lead any more. */

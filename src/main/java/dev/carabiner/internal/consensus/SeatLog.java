@@ -62,6 +62,11 @@ final class SeatLog extends NopRaftStore {
         storage.append(state, out -> JournalRecords.cut(out, index));
     }
 
+    /** Begins to store all entries. A leader does so while its followers do. */
+    void store() {
+        storage.flush();
+    }
+
     /** Runs a task when term, vote and all entries are stored. */
     void afterStored(Runnable task) {
         storage.afterAllBut(0, task);

@@ -47,6 +47,9 @@ public sealed class Storage permits JournalStorage {
     /** Keeps a change of a seat, unless a later one has begun. */
     void append(SeatState of, Consumer<BinaryWriter> record) {}
 
+    /** Begins to store all changes, because something will wait for them soon. */
+    void flush() {}
+
     /** Forgets the group with the next {@link #save} or {@link #begin}. */
     void leave() {}
 

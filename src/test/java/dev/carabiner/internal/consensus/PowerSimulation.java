@@ -273,8 +273,12 @@ final class PowerSimulation {
         victim.host.disk.losePower();
         Buffer file = victim.host.disk.read(JournalFile.NAME).orElseThrow();
         JournalFile read = JournalFile.read(file);
-        int lastFrame = 16 + read.frames().get(read.frames().size() - 1).length();
-        int at = random.nextInt(file.length() - read.tornBytes() - lastFrame);
+        int beforeLastFrame = 24
+                + read.frames().stream()
+                        .limit(read.frames().size() - 1L)
+                        .mapToInt(frame -> 16 + frame.length())
+                        .sum();
+        int at = random.nextInt(beforeLastFrame);
         victim.host.disk.put(
                 JournalFile.NAME, Optional.of(file.setByte(at, (byte) (file.getByte(at) ^ (1 << random.nextInt(8))))));
         history.damages(victim.voter);

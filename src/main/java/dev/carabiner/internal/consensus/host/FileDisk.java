@@ -26,6 +26,11 @@ import org.jspecify.annotations.Nullable;
 final class FileDisk implements Disk {
     private static final System.Logger LOG = System.getLogger(FileDisk.class.getName());
 
+    /** A small file gets no room ahead, for its member is hardly busy. */
+    private static final int ROOM_FROM_BYTES = 64 << 10;
+
+    private static final int ROOM_BYTES_LIMIT = 256 << 10;
+
     private final Path directory;
     private final Executor completions;
     private final ExecutorService writer = Executors.newSingleThreadExecutor(task -> {
@@ -36,6 +41,8 @@ final class FileDisk implements Disk {
 
     // Owned by the writer.
     private @Nullable FileChannel file;
+    private long writtenBytes;
+    private long fileBytes;
 
     private interface Step {
         void run() throws IOException;
@@ -75,6 +82,8 @@ final class FileDisk implements Disk {
             closeFile();
             Path path = directory.resolve(name);
             Files.deleteIfExists(path);
+            writtenBytes = 0;
+            fileBytes = 0;
             file = FileChannel.open(
                     path,
                     Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
@@ -90,8 +99,12 @@ final class FileDisk implements Disk {
             if (open == null) {
                 throw new IOException("no file is open");
             }
-            while (rest.hasRemaining()) {
-                open.write(rest);
+            int length = rest.remaining();
+            writtenBytes = write(open, rest, writtenBytes);
+            int room = (int) Math.min(writtenBytes / 8, ROOM_BYTES_LIMIT);
+            // A sync that changes the size also writes the inode, which takes half as long again.
+            if (writtenBytes > fileBytes && writtenBytes >= ROOM_FROM_BYTES && length < room) {
+                fileBytes = write(open, ByteBuffer.allocate(room), writtenBytes);
             }
             open.force(false);
         });
@@ -124,6 +137,15 @@ final class FileDisk implements Disk {
         });
         writer.shutdown();
         return closed;
+    }
+
+    /** Returns the position behind the bytes. */
+    private static long write(FileChannel open, ByteBuffer bytes, long position) throws IOException {
+        long end = position;
+        while (bytes.hasRemaining()) {
+            end += open.write(bytes, end);
+        }
+        return end;
     }
 
     private void closeFile() throws IOException {

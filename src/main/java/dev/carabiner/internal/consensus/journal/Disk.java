@@ -13,7 +13,8 @@ public interface Disk {
 
     /**
      * Writes at the end of the file that was created last, and syncs its content. Until that has
-     * succeeded, a loss of power may keep any part of these bytes.
+     * succeeded, a loss of power may keep any part of these bytes. A reader may find zeros behind
+     * the end.
      */
     Future<Void> append(Buffer bytes);
 

@@ -20,7 +20,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * Writes records and new files in the order in which they are given, and runs tasks once these are
- * on the disk. All records that arrive during one sync share the next one (group commit).
+ * on the disk. A sync costs more than all else, so records are written only when a task waits, and then
+ * all together (group commit).
  */
 public final class Journal {
     /** A frame takes no further record when it has so many bytes. */
@@ -51,6 +52,10 @@ public final class Journal {
             new PriorityQueue<>(Comparator.comparingLong(Waiter::position).thenComparingLong(Waiter::number));
     private long position;
     private long synced;
+    /** Up to where the disk is asked for. */
+    private long wanted;
+
+    private boolean scheduled;
     private long lastWaiter;
     private long appendedBytes;
     private boolean busy;
@@ -102,7 +107,8 @@ public final class Journal {
     public void replace(Iterator<Supplier<Buffer>> checkpoint) {
         open = true;
         appendedBytes = 0;
-        add(new Job(checkpoint, ++position));
+        jobs.add(new Job(checkpoint, ++position));
+        flush();
     }
 
     /** Adds a record. After a failure, it is dropped, and its position is never reached. */
@@ -115,7 +121,7 @@ public final class Journal {
         } else if (open) {
             Job next = frame();
             record.accept(next.records);
-            add(next);
+            jobs.add(next);
         }
     }
 
@@ -141,7 +147,13 @@ public final class Journal {
             task.run();
         } else if (open) {
             waiters.add(new Waiter(until, ++lastWaiter, task));
+            demand(until);
         }
+    }
+
+    /** Begins to write all that was given, although no task waits for it yet. */
+    public void flush() {
+        demand(position);
     }
 
     /** Writes what waits, and then nothing more. Runs the task afterwards, unless the disk fails. */
@@ -149,7 +161,7 @@ public final class Journal {
         closed = true;
         position++;
         if (open) {
-            add(frame());
+            jobs.add(frame());
             afterSync(position, done);
         } else {
             done.run();
@@ -161,16 +173,20 @@ public final class Journal {
         return new Job(Collections.emptyIterator(), position);
     }
 
-    private void add(Job job) {
-        jobs.add(job);
-        if (jobs.size() == 1 && !busy) {
+    private void demand(long until) {
+        wanted = Math.max(wanted, until);
+        if (!busy && !scheduled && wanted > synced) {
+            scheduled = true;
             // At the end of the turn, so that all its records share one sync.
-            Timers.Timer unused = timers.after(Duration.ZERO, this::work);
+            Timers.Timer unused = timers.after(Duration.ZERO, () -> {
+                scheduled = false;
+                work();
+            });
         }
     }
 
     private void work() {
-        Job job = busy ? null : jobs.poll();
+        Job job = busy || wanted <= synced ? null : jobs.poll();
         if (job == null) {
             return;
         }
@@ -250,8 +266,10 @@ public final class Journal {
             stalledTicks = 0;
             fail(new IOException("the disk is too slow, or does not respond"));
         } else if (open && exposed && !busy && jobs.isEmpty() && position == positionAtTick) {
-            add(frame());
+            position++;
+            jobs.add(frame());
         }
+        flush();
         positionAtTick = position;
     }
 }

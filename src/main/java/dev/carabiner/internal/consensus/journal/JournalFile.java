@@ -14,7 +14,8 @@ import java.util.zip.CRC32C;
  *
  * @param format the number that the file states; 0 if its header is damaged
  * @param frames the content of each whole frame, up to the first that is not
- * @param tornBytes how many bytes at the end belong to a write that never completed
+ * @param tornBytes how many bytes at the end belong to a write that never completed. Zeros
+ *     behind it are room for later frames, and do not count
  * @param damage what is wrong with bytes that were synced once
  */
 public record JournalFile(int format, List<Buffer> frames, int tornBytes, Optional<String> damage) {
@@ -94,7 +95,15 @@ public record JournalFile(int format, List<Buffer> frames, int tornBytes, Option
         int bad = frames.size() + 1;
         return hasSuccessor(bytes, at, salt, bad)
                 ? new JournalFile(format, frames, 0, Optional.of("frame " + bad + " at byte " + at + " has changed"))
-                : new JournalFile(format, frames, bytes.limit() - at, Optional.empty());
+                : new JournalFile(format, frames, endWithoutRoom(bytes, at) - at, Optional.empty());
+    }
+
+    private static int endWithoutRoom(ByteBuffer bytes, int least) {
+        int end = bytes.limit();
+        while (end > least && bytes.get(end - 1) == 0) {
+            end--;
+        }
+        return end;
     }
 
     private static boolean isWhole(ByteBuffer bytes, int at, long salt, int number) {

@@ -43,7 +43,7 @@ class JournalFileTest {
             JournalFile read = JournalFile.read(file.getBuffer(0, cut));
 
             assertThat(read.frames()).isEqualTo(FRAMES.subList(0, whole));
-            assertThat(read.tornBytes()).isEqualTo(cut - file(whole).length());
+            assertThat(read.tornBytes()).isBetween(0, cut - file(whole).length());
             assertThat(read.damage()).isEmpty();
         }
     }
@@ -69,6 +69,16 @@ class JournalFileTest {
     }
 
     @Test
+    void read_withZerosBehindTheLastFrame_takesThemForRoom() {
+        Buffer room = Buffer.buffer(new byte[500]);
+
+        assertThat(JournalFile.read(file(2).appendBuffer(room))).isEqualTo(JournalFile.read(file(2)));
+        assertThat(JournalFile.read(file(2).appendString("torn").appendBuffer(room))
+                        .tornBytes())
+                .isEqualTo(4);
+    }
+
+    @Test
     void read_withoutAFrameInTheMiddle_isDamaged() {
         Buffer file = file(1).appendBuffer(JournalFile.frame(SALT, 3, FRAMES.get(2)));
 
@@ -77,7 +87,7 @@ class JournalFileTest {
 
     @Test
     void read_ofALengthThatTheFileDoesNotHave_allocatesNothing() {
-        Buffer claim = JournalFile.frame(SALT, 2, Buffer.buffer(new byte[1 << 20]));
+        Buffer claim = JournalFile.frame(SALT, 2, Buffer.buffer("x".repeat(1 << 20)));
 
         JournalFile read = JournalFile.read(file(1).appendBuffer(claim, 0, 100));
 
