@@ -114,7 +114,7 @@ class JournalCommandTest {
 
     @Test
     void journal_withATornTail_isIntact() throws IOException {
-        Files.write(write(journalOf("a")), new byte[7], StandardOpenOption.APPEND);
+        Files.write(write(journalOf("a")), new byte[] {1, 2, 3, 4, 5, 6, 7}, StandardOpenOption.APPEND);
 
         CommandRun run = run();
 

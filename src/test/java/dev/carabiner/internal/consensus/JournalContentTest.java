@@ -78,6 +78,7 @@ class JournalContentTest {
         for (int term = 1; term <= 1_000; term++) {
             seat.voted(term, "b");
             storage.append(seat, out -> JournalRecords.term(out, seat.term(), seat.vote()));
+            storage.flush();
             boolean unused = storage.save(generations);
             assertThat(stored().term()).isEqualTo(term);
             assertThat(disk.read(JournalFile.NAME).orElseThrow().length()).isLessThan(2_000);

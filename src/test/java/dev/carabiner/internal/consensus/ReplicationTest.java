@@ -108,6 +108,21 @@ class ReplicationTest {
     }
 
     @Test
+    void entries_besideDisks_waitWhileACommitIsInFlight() {
+        Replication replication = leading("dir:1:b", "dir:2:c");
+        propose(replication, READ, "dir:1:b", "dir:2:c");
+        assertThat(sentWithin(Duration.ZERO)).containsExactly("dir:1:b[4]");
+
+        propose(replication, OF_C);
+        assertThat(sentWithin(Duration.ofMillis(1))).isEmpty();
+
+        replication.matched("dir:1:b", 4);
+        applied = 4;
+        propose(replication, OF_C);
+        assertThat(sentWithin(Duration.ZERO)).containsExactly("dir:2:c[4, 5, 6]");
+    }
+
+    @Test
     void follower_thatIsFarAway_isNotPreferredForHavingAsked() {
         Replication replication = leading("b", "c");
         propose(replication, OF_C, "b", "c");

@@ -59,6 +59,18 @@ class JournalTest {
     }
 
     @Test
+    void append_thatNothingWaitsFor_sharesTheFrameOfTheNextOne() {
+        replace("head");
+        pass(20);
+        journal.append(out -> out.tag('a'));
+        pass(20);
+        append('b');
+        pass(20);
+
+        assertThat(events).containsExactly("b in [head, ab]");
+    }
+
+    @Test
     void lastFrame_withoutASuccessor_getsOneEmptyFrame() {
         replace("head");
         append('a');
