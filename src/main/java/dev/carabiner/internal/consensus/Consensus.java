@@ -596,8 +596,8 @@ public final class Consensus {
         }
 
         @Override
-        public boolean mayVoteFor(Packet.LogEnd candidate) {
-            return restart.mayVoteFor(generation, candidate, now());
+        public boolean mayVoteFor(String voter, Packet.LogEnd candidate) {
+            return restart.mayVoteFor(generation, voter, candidate, now());
         }
 
         @Override

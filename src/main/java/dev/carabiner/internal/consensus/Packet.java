@@ -57,8 +57,8 @@ sealed interface Packet {
     /** The sender has resumed from its journal, and asks for the receiver's {@link LogEnd}. */
     record Restarted() implements Packet {}
 
-    /** How far the sender has come: see {@link RestartCheck}. Term and index are 0 if it has no seat. */
-    record LogEnd(String group, long generation, int lastTerm, long lastIndex) implements Packet {
+    /** How far the sender has come: see {@link RestartCheck}. Terms and index are 0 if it has no seat. */
+    record LogEnd(String group, long generation, int term, int lastTerm, long lastIndex) implements Packet {
         Lost asLost() {
             return new Lost(group, generation, lastTerm, lastIndex);
         }

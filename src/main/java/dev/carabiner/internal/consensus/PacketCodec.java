@@ -101,7 +101,7 @@ final class PacketCodec {
             out.tag(RESTARTED);
         } else if (packet instanceof Packet.LogEnd end) {
             out.tag(LOG_END).text(end.group()).number(end.generation());
-            out.number(end.lastTerm()).number(end.lastIndex());
+            out.number(end.term()).number(end.lastTerm()).number(end.lastIndex());
         } else {
             throw new IllegalArgumentException("packet: " + packet + " (expected: one that has a kind)");
         }
@@ -133,7 +133,8 @@ final class PacketCodec {
                     case LEFT -> new Packet.Left(in.text(), in.number(), in.flag());
                     case LOST -> new Packet.Lost(in.text(), in.number(), in.smallNumber(), in.number());
                     case RESTARTED -> new Packet.Restarted();
-                    case LOG_END -> new Packet.LogEnd(in.text(), in.number(), in.smallNumber(), in.number());
+                    case LOG_END ->
+                        new Packet.LogEnd(in.text(), in.number(), in.smallNumber(), in.smallNumber(), in.number());
                     case CALL -> new Packet.Call(in.number(), in.text(), in.number(), OperationCodec.read(in));
                     case REPLY -> new Packet.Reply(in.number(), answer(in));
                     case FRESH ->

@@ -162,11 +162,13 @@ final class RaftMessages {
     /** Returns where the log ends of a voter that asks for a vote or a pre-vote; empty for any other message. */
     static Optional<Packet.LogEnd> candidacy(Generation in, RaftMessage message) {
         if (message instanceof PreVoteRequest vote) {
-            return Optional.of(
-                    new Packet.LogEnd(in.group(), in.number(), vote.getLastLogTerm(), vote.getLastLogIndex()));
+            // It binds nobody, so its term does not matter.
+            return Optional.of(new Packet.LogEnd(
+                    in.group(), in.number(), Integer.MAX_VALUE, vote.getLastLogTerm(), vote.getLastLogIndex()));
         }
         return message instanceof VoteRequest vote
-                ? Optional.of(new Packet.LogEnd(in.group(), in.number(), vote.getLastLogTerm(), vote.getLastLogIndex()))
+                ? Optional.of(new Packet.LogEnd(
+                        in.group(), in.number(), vote.getTerm(), vote.getLastLogTerm(), vote.getLastLogIndex()))
                 : Optional.empty();
     }
 

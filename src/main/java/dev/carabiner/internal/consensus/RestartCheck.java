@@ -11,7 +11,7 @@ import java.util.Optional;
  * forgotten entries that it acknowledged, and could help a voter to lead that never had them.
  *
  * <p>So for ten seconds after a start, a durable member neither stands nor votes until it knows how far
- * the logs of all other voters reach, and then only for the longest one. That ends earlier if it has
+ * the logs of all other voters reach, and then only for the longest one, in a new term. That ends earlier if it has
  * caught up with a leader.
  */
 final class RestartCheck {
@@ -55,8 +55,8 @@ final class RestartCheck {
         sender.send(
                 from,
                 seat.map(Seat::logEnd)
-                        .or(() -> present.map(known -> new Packet.LogEnd(known.group(), known.number(), 0, 0)))
-                        .orElseGet(() -> new Packet.LogEnd("", 0, 0, 0)));
+                        .or(() -> present.map(known -> new Packet.LogEnd(known.group(), known.number(), 0, 0, 0)))
+                        .orElseGet(() -> new Packet.LogEnd("", 0, 0, 0, 0)));
     }
 
     void heard(String from, Packet.LogEnd end, long nowNanos) {
@@ -66,13 +66,15 @@ final class RestartCheck {
     }
 
     /** Whether this member may help a voter to lead, perhaps itself, whose log ends there. */
-    boolean mayVoteFor(Generation present, Packet.LogEnd candidate, long nowNanos) {
+    boolean mayVoteFor(Generation present, String voter, Packet.LogEnd candidate, long nowNanos) {
         return !isWary(nowNanos)
                 || present.members().filter(id -> !id.equals(self)).allMatch(id -> {
                     Packet.LogEnd end = heard.get(id);
                     return end == null
                             ? others.isOut(present, id)
-                            : !end.group().equals(candidate.group()) || PROGRESS.compare(end, candidate) <= 0;
+                            : !end.group().equals(candidate.group())
+                                    || (PROGRESS.compare(end, candidate) <= 0
+                                            && (id.equals(voter) || isEarlier(end, candidate)));
                 });
     }
 
@@ -84,6 +86,11 @@ final class RestartCheck {
         boolean was = unconfirmed;
         unconfirmed = false;
         return was;
+    }
+
+    /** In a term that another voter has reached, this member may have voted, and forgotten it. */
+    private static boolean isEarlier(Packet.LogEnd other, Packet.LogEnd candidate) {
+        return other.generation() < candidate.generation() || other.term() < candidate.term();
     }
 
     private boolean isWary(long nowNanos) {

@@ -203,7 +203,7 @@ final class Seat {
 
     private boolean isUntimelyVote(RaftMessage message) {
         return RaftMessages.candidacy(generation, message)
-                .filter(end -> !callbacks.mayVoteFor(end))
+                .filter(end -> !callbacks.mayVoteFor(((Voter) message.getSender()).id(), end))
                 .isPresent();
     }
 
@@ -460,7 +460,9 @@ final class Seat {
     }
 
     Packet.LogEnd logEnd() {
-        return new Packet.LogEnd(generation.group(), generation.number(), log.termAt(log.lastIndex()), log.lastIndex());
+        long last = log.lastIndex();
+        return new Packet.LogEnd(
+                generation.group(), generation.number(), node.getTerm().getTerm(), log.termAt(last), last);
     }
 
     /** Returns the registers with all entries that may be committed. */

@@ -13,7 +13,7 @@ interface SeatListener {
     void answered(long call, Answer answer);
 
     /** Whether this seat may help a voter to lead, perhaps itself, whose log ends there. */
-    boolean mayVoteFor(Packet.LogEnd candidate);
+    boolean mayVoteFor(String voter, Packet.LogEnd candidate);
 
     /** The generation has committed its first entry. */
     void committed();

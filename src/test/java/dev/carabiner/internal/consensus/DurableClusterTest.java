@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.consensus.GroupSimulation.Setup;
 import dev.carabiner.internal.consensus.PowerHosts.Host;
-import dev.carabiner.internal.consensus.PowerHosts.Process;
+import dev.carabiner.internal.consensus.PowerHosts.Incarnation;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.sim.SimNetwork;
 import dev.carabiner.sim.SimScheduler;
@@ -42,7 +42,7 @@ class DurableClusterTest {
         return took;
     }
 
-    private static Process leader(PowerHosts hosts) {
+    private static Incarnation leader(PowerHosts hosts) {
         return hosts.running().stream()
                 .filter(one -> one.consensus().isLeader())
                 .findFirst()
@@ -67,7 +67,7 @@ class DurableClusterTest {
     @Test
     void read_thatWasAnswered_isOnTheDisksOfAQuorum() {
         PowerHosts hosts = start(3, 3);
-        Process leader = leader(hosts);
+        Incarnation leader = leader(hosts);
         Operation read = new Operation.Read("r");
         List<Long> disks = new ArrayList<>();
 
@@ -149,7 +149,7 @@ class DurableClusterTest {
     @Test
     void member_whoseDiskIsFull_servesThroughTheOthers_andVotesAgainWhenThereIsRoom() {
         PowerHosts hosts = start(3, 3);
-        Process full = leader(hosts);
+        Incarnation full = leader(hosts);
         full.host.disk.full(true);
         scheduler.runFor(Duration.ofSeconds(20));
         servesWithin(hosts, hosts.all(), Duration.ofSeconds(1));

@@ -36,7 +36,7 @@ class PacketCodecTest {
             new Packet.Left("1/a", 7, true),
             new Packet.Lost("1/a", 7, 3, 900),
             new Packet.Restarted(),
-            new Packet.LogEnd("1/a", 7, 3, 900),
+            new Packet.LogEnd("1/a", 7, 4, 3, 900),
             new Packet.Ping(-5),
             new Packet.Call(-1, "g", 3, new Operation.Forget("")),
             new Packet.Call(9, "g", 3, new Operation.Raise(1L << 50)),

@@ -1,6 +1,6 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.PowerHosts.Process;
+import dev.carabiner.internal.consensus.PowerHosts.Incarnation;
 import dev.carabiner.sim.SimScheduler;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
@@ -117,7 +117,7 @@ final class PowerHistory implements ConsensusListener {
         damagedIds.add(voter);
     }
 
-    void opens(Process process, JournalContent found) {
+    void opens(Incarnation process, JournalContent found) {
         if (damagedIds.contains(process.voter)) {
             violate("Amnesia", process.voter + " comes back with a damaged journal");
         }
@@ -134,7 +134,7 @@ final class PowerHistory implements ConsensusListener {
     }
 
     /** A process begins to count, on its own counter or on that of all. */
-    Count begins(Process process, boolean shared) {
+    Count begins(Incarnation process, boolean shared) {
         String name = shared ? SHARED : process.id;
         Counter counter = counter(process.group(), name);
         counter.open++;
@@ -145,7 +145,7 @@ final class PowerHistory implements ConsensusListener {
         return counters.computeIfAbsent(group + " " + name, first -> new Counter());
     }
 
-    void answered(Process process, Count count, long value) {
+    void answered(Incarnation process, Count count, long value) {
         String group = process.group();
         scheduler.detail(() -> process.voter + " counts " + count.counter() + " to " + value);
         if (keepsFirst) {
@@ -161,7 +161,7 @@ final class PowerHistory implements ConsensusListener {
         reaches(Moment.ANSWER);
     }
 
-    private void check(Process process, Count count, long value, Counter counter) {
+    private void check(Incarnation process, Count count, long value, Counter counter) {
         if (value <= count.floor() || !counter.answers.add(value)) {
             violate("LostAnswer", process.voter + " gets " + value + " of " + count);
         }
@@ -175,7 +175,7 @@ final class PowerHistory implements ConsensusListener {
         counter.open = 0;
     }
 
-    void sends(Process process, String to, Buffer message) {
+    void sends(Incarnation process, String to, Buffer message) {
         if (VoterIds.isDurable(process.voter)) {
             syncs.violation(process, to, PacketCodec.decode(process.voter, message))
                     .ifPresent(what -> violate("Unsynced", what));
@@ -218,7 +218,7 @@ final class PowerHistory implements ConsensusListener {
 
     @Override
     public void applied(String member, Version at, Operation operation, Answer answer) {
-        Process process = hosts.processOf(member);
+        Incarnation process = hosts.processOf(member);
         // A single voter applies an entry before the sync, and tells nobody until then. Its answers are checked.
         if (generations.get(at.generation()).voters().size() > 1) {
             isFirstOrSame(at, operation);

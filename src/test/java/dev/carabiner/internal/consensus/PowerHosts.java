@@ -37,9 +37,9 @@ final class PowerHosts {
     private final List<Host> hosts;
 
     /** The last process of each id of the consensus. */
-    private final Map<String, Process> byVoter = new HashMap<>();
+    private final Map<String, Incarnation> byVoter = new HashMap<>();
 
-    private final Map<String, Process> byId = new HashMap<>();
+    private final Map<String, Incarnation> byId = new HashMap<>();
 
     /** The longest pause of a process between two counts. */
     Duration pace = Duration.ofMillis(600);
@@ -53,14 +53,14 @@ final class PowerHosts {
         final SimDisk disk = new SimDisk(scheduler);
         boolean durable = true;
         boolean cutOff;
-        Optional<Process> process = Optional.empty();
+        Optional<Incarnation> process = Optional.empty();
 
         private Host(int number) {
             this.number = number;
         }
 
         /** Returns its process, once that has opened its journal. */
-        Optional<Process> running() {
+        Optional<Incarnation> running() {
             return process.filter(one -> one.consensus.isPresent());
         }
     }
@@ -83,20 +83,20 @@ final class PowerHosts {
         return hosts;
     }
 
-    List<Process> running() {
-        List<Process> running = new ArrayList<>();
+    List<Incarnation> running() {
+        List<Incarnation> running = new ArrayList<>();
         hosts.forEach(host -> host.running().ifPresent(running::add));
         return running;
     }
 
-    Process processOf(String voter) {
+    Incarnation processOf(String voter) {
         return Objects.requireNonNull(byVoter.get(voter));
     }
 
     /** Starts a process, unless one runs. */
     void start(Host host) {
         if (host.process.isEmpty()) {
-            Process process = new Process(host);
+            Incarnation process = new Incarnation(host);
             host.process = Optional.of(process);
             cutLinks();
             process.context.enter(process::open);
@@ -123,7 +123,7 @@ final class PowerHosts {
         host.disk.losePower();
     }
 
-    void pause(Process process, Duration span) {
+    void pause(Incarnation process, Duration span) {
         if (!process.context.isPaused()) {
             scheduler.note("pause " + process.voter);
             engine.pause(process.id);
@@ -131,7 +131,7 @@ final class PowerHosts {
         }
     }
 
-    void resume(Process process) {
+    void resume(Incarnation process) {
         if (process.context.isPaused() && !process.context.isKilled()) {
             engine.resume(process.id);
         }
@@ -146,7 +146,7 @@ final class PowerHosts {
     }
 
     private void cutLinks() {
-        List<Process> all =
+        List<Incarnation> all =
                 hosts.stream().flatMap(host -> host.process.stream()).toList();
         all.forEach(from -> all.stream()
                 .filter(to -> from.host.cutOff != to.host.cutOff)
@@ -154,7 +154,7 @@ final class PowerHosts {
     }
 
     /** One start of a member. */
-    final class Process implements MemberBus, OpenContacts {
+    final class Incarnation implements MemberBus, OpenContacts {
         final Host host;
         final String id = "p" + byId.size();
         final String voter;
@@ -176,13 +176,13 @@ final class PowerHosts {
         private final Random random = new Random(scheduler.random().nextLong());
         private final JournalHead head;
         /** The process of each other member to which this one has a connection, as far as it knows. */
-        private final Map<String, Process> peers = new HashMap<>();
+        private final Map<String, Incarnation> peers = new HashMap<>();
 
         private Consumer<String> closed = other -> {};
         private Optional<Consensus> consensus = Optional.empty();
         private Optional<JournalStorage> storage = Optional.empty();
 
-        private Process(Host host) {
+        private Incarnation(Host host) {
             this.host = host;
             this.found =
                     host.disk.read(JournalFile.NAME).map(JournalContent::read).orElseGet(JournalContent::none);
@@ -273,7 +273,7 @@ final class PowerHosts {
                     .orElse("");
         }
 
-        private boolean isConnectedTo(Process other) {
+        private boolean isConnectedTo(Incarnation other) {
             return other != this
                     && !other.context.isKilled()
                     && host.cutOff == other.host.cutOff
@@ -303,7 +303,7 @@ final class PowerHosts {
         /** The address of any process that has ended refuses connections, whether it had a directory or not. */
         @Override
         public boolean hasEnded(String other) {
-            Process last = processOf(other);
+            Incarnation last = processOf(other);
             return last.context.isKilled() && host.cutOff == last.host.cutOff;
         }
 
@@ -333,8 +333,8 @@ final class PowerHosts {
         }
 
         /** As the mesh does, a process ends its connection to an earlier process of a member before it hears a later one. */
-        private void receive(Process from, Buffer message) {
-            Process before = peers.getOrDefault(from.voter, from);
+        private void receive(Incarnation from, Buffer message) {
+            Incarnation before = peers.getOrDefault(from.voter, from);
             if (before.startedNanos <= from.startedNanos) {
                 peers.put(from.voter, from);
                 if (before != from) {
@@ -348,7 +348,7 @@ final class PowerHosts {
         public void onClosed(Consumer<String> listener) {
             closed = listener;
             network.mesh().onClosed(id, other -> {
-                Process gone = Objects.requireNonNull(byId.get(other));
+                Incarnation gone = Objects.requireNonNull(byId.get(other));
                 if (peers.getOrDefault(gone.voter, gone) == gone) {
                     peers.remove(gone.voter);
                     listener.accept(gone.voter);

@@ -4,7 +4,7 @@ import dev.carabiner.internal.consensus.GroupSimulation.Outcome;
 import dev.carabiner.internal.consensus.GroupSimulation.Setup;
 import dev.carabiner.internal.consensus.PowerHistory.Moment;
 import dev.carabiner.internal.consensus.PowerHosts.Host;
-import dev.carabiner.internal.consensus.PowerHosts.Process;
+import dev.carabiner.internal.consensus.PowerHosts.Incarnation;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.sim.SimDisk;
 import dev.carabiner.sim.SimNetwork;
@@ -120,7 +120,7 @@ final class PowerSimulation {
     }
 
     private void strike() {
-        Optional<Process> one = any(hosts.running());
+        Optional<Incarnation> one = any(hosts.running());
         switch (random.nextInt(mixed ? 13 : 18)) {
             case 0, 1 -> crash(someOrAll(), random.nextBoolean());
             case 2, 3, 4, 5 -> ambush(Moment.values()[random.nextInt(Moment.values().length)], someOrAll());
@@ -142,7 +142,7 @@ final class PowerSimulation {
             case 16 ->
                 someOrAll().forEach(host -> host.running()
                         .filter(process -> !process.leaving)
-                        .ifPresent(Process::leave));
+                        .ifPresent(Incarnation::leave));
             default -> hosts.all().forEach(host -> host.disk.heal());
         }
     }
@@ -220,7 +220,7 @@ final class PowerSimulation {
                 "service",
                 () -> allRun()
                         && hosts.running().stream()
-                                        .map(Process::group)
+                                        .map(Incarnation::group)
                                         .distinct()
                                         .count()
                                 == 1
@@ -230,7 +230,7 @@ final class PowerSimulation {
     /** Whether all members are in one generation, in which each seat is taken that can be. */
     private boolean isWhole() {
         return allRun()
-                && hosts.running().stream().allMatch(Process::isSound)
+                && hosts.running().stream().allMatch(Incarnation::isSound)
                 && hosts.running().stream()
                                 .map(process -> process.consensus().generation())
                                 .distinct()
@@ -239,7 +239,7 @@ final class PowerSimulation {
                 && voters().size() == Math.min(setup.hosts(), setup.plan().seats());
     }
 
-    private List<Process> voters() {
+    private List<Incarnation> voters() {
         return hosts.running().stream()
                 .filter(process -> process.consensus().hasSeat())
                 .toList();
@@ -250,7 +250,7 @@ final class PowerSimulation {
         if (!await("all seats to be taken", this::isWhole) || !serves() || !await("no change", this::isWhole)) {
             return;
         }
-        Process victim = any(voters()).orElseThrow();
+        Incarnation victim = any(voters()).orElseThrow();
         switch (random.nextInt(5)) {
             case 0 -> delete(victim.host);
             case 1 -> damage(victim);
@@ -268,7 +268,7 @@ final class PowerSimulation {
         crash(someOrAll(), true);
     }
 
-    private void damage(Process victim) {
+    private void damage(Incarnation victim) {
         hosts.kill(victim.host);
         victim.host.disk.losePower();
         Buffer file = victim.host.disk.read(JournalFile.NAME).orElseThrow();
@@ -318,7 +318,7 @@ final class PowerSimulation {
     }
 
     /** The operator goes on with the last voter, which may lose power in that very moment. */
-    private void loseTheMajorityBeside(Process survivor) {
+    private void loseTheMajorityBeside(Incarnation survivor) {
         history.keep(Optional.empty());
         String lost = survivor.group();
         List<Host> others = voters().stream()

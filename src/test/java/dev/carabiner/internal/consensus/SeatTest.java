@@ -68,7 +68,7 @@ class SeatTest {
             public void full() {}
 
             @Override
-            public boolean mayVoteFor(Packet.LogEnd candidate) {
+            public boolean mayVoteFor(String voter, Packet.LogEnd candidate) {
                 return true;
             }
         };

@@ -1,7 +1,7 @@
 package dev.carabiner.internal.consensus;
 
 import dev.carabiner.internal.consensus.PowerHosts.Host;
-import dev.carabiner.internal.consensus.PowerHosts.Process;
+import dev.carabiner.internal.consensus.PowerHosts.Incarnation;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
@@ -24,13 +24,13 @@ final class SyncCheck {
     private record Reading(Buffer file, int length, JournalContent content) {}
 
     /** Returns what is wrong with sending this packet now. */
-    Optional<String> violation(Process sender, String to, Packet packet) {
+    Optional<String> violation(Incarnation sender, String to, Packet packet) {
         return isImplied(sender, to, packet)
                 ? Optional.empty()
                 : Optional.of(sender.voter + " sends " + packet + " before its journal has that");
     }
 
-    private boolean isImplied(Process sender, String to, Packet packet) {
+    private boolean isImplied(Incarnation sender, String to, Packet packet) {
         if (packet instanceof Packet.Raft raft) {
             return isImplied(sender, to, raft);
         }
@@ -43,7 +43,7 @@ final class SyncCheck {
         return !fresh || synced(sender).generation().isEmpty();
     }
 
-    private boolean isImplied(Process sender, String to, Packet.Raft raft) {
+    private boolean isImplied(Incarnation sender, String to, Packet.Raft raft) {
         RaftMessage message = raft.message();
         if (message instanceof AppendEntriesRequest append) {
             // Its entries leave at once, but it calls them committed only when it has them itself.
@@ -68,7 +68,7 @@ final class SyncCheck {
     }
 
     @SuppressWarnings("ReferenceEquality") // Comparing the bytes would cost as much as reading them.
-    private JournalContent synced(Process sender) {
+    private JournalContent synced(Incarnation sender) {
         Buffer file = sender.host.disk.readSynced(JournalFile.NAME).orElseGet(Buffer::buffer);
         return readings.compute(
                         sender.host,

@@ -153,6 +153,11 @@ final class JournalMutants {
                     "Its journal may be an old copy.",
                     edit("internal.consensus.RestartCheck", "return !isWary(nowNanos)", "return true")),
             Mutant.of(
+                    "a restarted member votes in a term that others have reached",
+                    "It may have voted in it before.",
+                    failing("internal.consensus.RestartCheckTest#vote_inATermThatAnotherVoterHasReached_isRefused"),
+                    edit("internal.consensus.RestartCheck", "id.equals(voter) ||", "true ||")),
+            Mutant.of(
                     "a leader believes a follower that has forgotten entries",
                     "That follower would never catch up.",
                     edit(SEAT, "refusal.getTerm() == term &&", "false &&")),
