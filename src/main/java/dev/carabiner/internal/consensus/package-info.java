@@ -15,10 +15,9 @@
  * replaced, the leader moves, and the log becomes short again ({@link GenerationTracker}).
  *
  * <p>In a generation of two or three voters without data directories, a follower applies an entry as
- * soon as it has it: the leader and it are a majority.
- * So a member that votes and sends an operation to the leader sees
- * its outcome in its own log, and needs no answer of the leader ({@link Seat}). The other follower
- * gets the entry a moment later, together with others ({@link Replication}).
+ * soon as it has it: the leader and it are a majority. So a member that votes and sends an operation
+ * to the leader sees its outcome in its own log, and needs no answer of the leader ({@link Seat}). The
+ * other follower gets the entry a moment later, together with others ({@link Replication}).
  *
  * <p>Who votes:
  *

@@ -2,6 +2,7 @@ package dev.carabiner.internal.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.internal.consensus.GroupSimulation.Setup;
 import dev.carabiner.internal.consensus.PowerHosts.Host;
 import dev.carabiner.internal.consensus.PowerHosts.Incarnation;
@@ -32,6 +33,7 @@ class DurableClusterTest {
         return hosts;
     }
 
+    @CanIgnoreReturnValue
     private Duration servesWithin(PowerHosts hosts, List<Host> those, Duration bound) {
         long sinceNanos = scheduler.nowNanos();
         BooleanSupplier served = () -> those.stream().allMatch(host -> host.running()

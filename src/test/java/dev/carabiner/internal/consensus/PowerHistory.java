@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -220,7 +221,7 @@ final class PowerHistory implements ConsensusListener {
     public void applied(String member, Version at, Operation operation, Answer answer) {
         Incarnation process = hosts.processOf(member);
         // A single voter applies an entry before the sync, and tells nobody until then. Its answers are checked.
-        if (generations.get(at.generation()).voters().size() > 1) {
+        if (Objects.requireNonNull(generations.get(at.generation())).voters().size() > 1) {
             isFirstOrSame(at, operation);
         }
         if (operation instanceof Operation.Raise raise) {

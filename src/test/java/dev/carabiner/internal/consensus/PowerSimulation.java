@@ -123,7 +123,7 @@ final class PowerSimulation {
         Optional<Incarnation> one = any(hosts.running());
         switch (random.nextInt(mixed ? 13 : 18)) {
             case 0, 1 -> crash(someOrAll(), random.nextBoolean());
-            case 2, 3, 4, 5 -> ambush(Moment.values()[random.nextInt(Moment.values().length)], someOrAll());
+            case 2, 3, 4, 5 -> ambush(any(List.of(Moment.values())).orElseThrow(), someOrAll());
             case 6 -> killThenCutPower(someOrAll());
             case 7 -> hosts.partition(some());
             case 8 -> hosts.partition(List.of());
@@ -336,7 +336,7 @@ final class PowerSimulation {
             survivor.host
                     .running()
                     .ifPresent(process -> process.context.enter(() -> {
-                        Optional<String> refusal = process.consensus().beginAnew(process.voter);
+                        Optional<String> unusedRefusal = process.consensus().beginAnew(process.voter);
                     }));
             return hosts.running().stream()
                     .anyMatch(process -> process.group().endsWith(survivor.voter)
