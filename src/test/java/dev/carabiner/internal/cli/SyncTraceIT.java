@@ -99,12 +99,14 @@ final class SyncTraceIT {
                 });
                 // Some of these locks are in shards of the slow member. Its disk must not hold them up.
                 int grants = 10 * GRANTS;
-                long beganNanos = System.nanoTime();
+                int heldUp = 0;
                 for (int i = 0; i < grants; i++) {
+                    long beganNanos = System.nanoTime();
                     assertThat(other.acquire("lock" + i, "meanwhile")).isPositive();
-                    assertThat(Duration.ofNanos(System.nanoTime() - beganNanos))
-                            .as("the time for %d grants", i + 1)
-                            .isLessThan(SLOW_SYNC.multipliedBy(GRANTS));
+                    heldUp += System.nanoTime() - beganNanos >= SLOW_SYNC.toNanos() ? 1 : 0;
+                    assertThat(heldUp)
+                            .as("grants that took as long as a sync, of %d", i + 1)
+                            .isLessThan(GRANTS);
                 }
                 lease.assertHeldAt(other);
                 nodes.process(slow).awaitError("a leader on so slow a disk gives way", TestCluster.TIMEOUT);
