@@ -28,16 +28,16 @@ final class DurableQuorum {
         if (next.size() < present.voters().size()) {
             return present.voters();
         }
-        List<String> mended = new ArrayList<>(next);
+        List<String> voters = new ArrayList<>(next);
         Iterator<String> spare =
                 durable.stream().filter(id -> !next.contains(id)).iterator();
         // Vacant seats stand last, and new voters before them.
-        for (int seat = mended.size() - 1; seat >= 0 && spare.hasNext() && !has(mended); seat--) {
-            if (!VoterIds.isDurable(mended.get(seat))) {
-                mended.set(seat, spare.next());
+        for (int seat = voters.size() - 1; seat >= 0 && spare.hasNext() && !has(voters); seat--) {
+            if (!VoterIds.isDurable(voters.get(seat))) {
+                voters.set(seat, spare.next());
             }
         }
-        return mended;
+        return voters;
     }
 
     private static boolean has(List<String> voters) {
