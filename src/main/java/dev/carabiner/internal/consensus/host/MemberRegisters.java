@@ -149,7 +149,9 @@ public final class MemberRegisters implements LiveMembers {
             ids.look(now.generation().map(Generation::voters).orElse(List.of()));
             boolean newLeader = !now.leader().equals(status.leader());
             JoinList listed = mayForm() ? judgeJoinList() : joinList;
-            if (!now.equals(status) || listed != joinList || !alive().equals(alive)) {
+            Set<String> aliveNow = alive();
+            boolean otherMembers = !aliveNow.equals(alive);
+            if (!now.equals(status) || listed != joinList || otherMembers) {
                 status = now;
                 joinList = listed;
                 report = report();
@@ -166,9 +168,8 @@ public final class MemberRegisters implements LiveMembers {
             leads = consensus().isLeader();
             boolean stoodIn = standsIn;
             standsIn = standsIn(now);
-            Set<String> before = alive;
-            alive = alive();
-            if (newLeader || led != leads || stoodIn != standsIn || !alive.equals(before)) {
+            alive = aliveNow;
+            if (newLeader || led != leads || stoodIn != standsIn || otherMembers) {
                 listeners.forEach(Runnable::run);
             }
         }
