@@ -99,9 +99,11 @@ final class Request {
         return op.equals(Op.LOCK_CANCEL.label());
     }
 
-    /** Whether this call keeps or ends a lease, and so must not queue behind other calls. */
+    /** Whether this call keeps, shares or ends a lease, and so must not queue behind other calls. */
     boolean isUrgent() {
-        return op.equals(Op.LOCK_RENEW.label()) || op.equals(Op.LOCK_RELEASE.label());
+        return op.equals(Op.LOCK_RENEW.label())
+                || op.equals(Op.LOCK_RELEASE.label())
+                || op.equals(Op.LOCK_DOWNGRADE.label());
     }
 
     /** The length of the last message in characters; 0 before the first. */

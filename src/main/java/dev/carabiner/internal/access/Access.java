@@ -39,7 +39,8 @@ public final class Access {
 
     private static List<Need> needs(Op op, JsonObject args) {
         return switch (op) {
-            case LOCK_ACQUIRE, LOCK_RENEW, LOCK_RELEASE, LOCK_CANCEL -> List.of(onLock(Right.LOCK_WRITE, args));
+            case LOCK_ACQUIRE, LOCK_RENEW, LOCK_RELEASE, LOCK_DOWNGRADE, LOCK_CANCEL ->
+                List.of(onLock(Right.LOCK_WRITE, args));
             case LOCK_GET, LOCK_CHECK -> List.of(onLock(Right.LOCK_READ, args));
             case LOCK_LIST ->
                 List.of(new Need(Right.LOCK_READ, ListArgs.parse(args).prefix()));

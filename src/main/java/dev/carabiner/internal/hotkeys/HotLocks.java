@@ -52,6 +52,16 @@ public final class HotLocks {
         }
 
         @Override
+        public Boolean keep(LockCommand.Keep command) {
+            return count(command.key().lock().value());
+        }
+
+        @Override
+        public Boolean downgrade(LockCommand.Downgrade command) {
+            return count(command.key().lock().value());
+        }
+
+        @Override
         public Boolean close(LockCommand.Close command) {
             return false;
         }

@@ -20,9 +20,11 @@ import dev.carabiner.internal.protocol.LeaseArgs;
 import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.protocol.ReleaseArgs;
 import dev.carabiner.internal.protocol.RenewArgs;
 import dev.carabiner.internal.protocol.Topic;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -82,16 +84,42 @@ public final class CoordinatorLink implements LockLink {
 
     @Override
     public Future<Long> renew(LeaseKey key, FencingToken token) {
-        RenewArgs args = new RenewArgs(key.lock(), key.leaseId(), Optional.of(token), Optional.empty());
-        return call(Op.LOCK_RENEW, here -> here.leases().renew(args, principal))
+        return call(Op.LOCK_RENEW, here -> renew(here, key, token, Optional.empty()));
+    }
+
+    @Override
+    public Future<Long> renewFor(LeaseKey key, FencingToken token, long ttlMillis) {
+        return call(Op.LOCK_RENEW, here -> renew(here, key, token, Optional.of(bounds.ttl(ttlMillis))));
+    }
+
+    private Future<Long> renew(Joined here, LeaseKey key, FencingToken token, Optional<Duration> ttl) {
+        return here.leases()
+                .renew(new RenewArgs(key.lock(), key.leaseId(), Optional.of(token), ttl), principal)
                 .map(renewed -> renewed.ttl().toMillis());
     }
 
     @Override
     public Future<Void> release(LeaseKey key, FencingToken token) {
-        LeaseArgs args = new LeaseArgs(key.lock(), key.leaseId(), Optional.of(token));
+        ReleaseArgs args = new ReleaseArgs(lease(key, token), Duration.ZERO);
         return call(Op.LOCK_RELEASE, here -> here.leases().release(args, principal))
                 .mapEmpty();
+    }
+
+    @Override
+    public Future<Void> releaseAfter(LeaseKey key, FencingToken token, long afterMillis) {
+        return call(Op.LOCK_RELEASE, here -> here.leases()
+                        .release(new ReleaseArgs(lease(key, token), bounds.after(afterMillis)), principal))
+                .mapEmpty();
+    }
+
+    @Override
+    public Future<Void> downgrade(LeaseKey key, FencingToken token) {
+        return call(Op.LOCK_DOWNGRADE, here -> here.operations().downgrade(lease(key, token), principal))
+                .mapEmpty();
+    }
+
+    private static LeaseArgs lease(LeaseKey key, FencingToken token) {
+        return new LeaseArgs(key.lock(), key.leaseId(), Optional.of(token));
     }
 
     @Override
@@ -129,6 +157,7 @@ public final class CoordinatorLink implements LockLink {
 
     private Future<Optional<Leader>> leader(Joined here, String lock) {
         return here.operations().get(AcquireArgs.lock(lock), principal).map(document -> document.holders().stream()
+                .filter(holder -> !holder.kept())
                 .findFirst()
                 .map(holder -> new Leader(holder.holder(), holder.token())));
     }

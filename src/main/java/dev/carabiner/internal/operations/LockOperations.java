@@ -23,10 +23,13 @@ import dev.carabiner.internal.protocol.Broken;
 import dev.carabiner.internal.protocol.Cancelled;
 import dev.carabiner.internal.protocol.CheckArgs;
 import dev.carabiner.internal.protocol.Checked;
+import dev.carabiner.internal.protocol.Downgraded;
 import dev.carabiner.internal.protocol.LeaseArgs;
 import dev.carabiner.internal.protocol.LockDocument;
 import dev.carabiner.internal.protocol.LockDocuments;
 import dev.carabiner.internal.protocol.LockFailures;
+import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.protocol.ReleaseArgs;
 import dev.carabiner.internal.protocol.Released;
 import dev.carabiner.internal.protocol.RenewArgs;
 import dev.carabiner.internal.protocol.Renewed;
@@ -44,6 +47,9 @@ import java.util.function.Supplier;
  * coordination context.
  */
 final class LockOperations {
+    /** The first format with minimum holds and downgrades. */
+    private static final int KEEPING_FORMAT = 4;
+
     private final LockMember locks;
     private final SharedRing ring;
 
@@ -73,13 +79,38 @@ final class LockOperations {
                         args.lock(), args.leaseId(), reply.token().value(), Duration.ofMillis(reply.ttlMillis())));
     }
 
-    Future<Released> release(LeaseArgs args, Principal principal) {
+    Future<Released> release(ReleaseArgs release, Principal principal) {
+        LeaseArgs args = release.lease();
+        LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
+        long afterMillis = release.after().toMillis();
+        if (afterMillis > 0) {
+            requireFormat("after");
+        }
+        return ask(
+                args.lock(),
+                origin -> afterMillis > 0
+                        ? new LockCommand.Keep(origin, key, args.token(), afterMillis, principal)
+                        : new LockCommand.Release(origin, key, args.token(), principal),
+                LockReply.Released.class,
+                reply -> new Released(args.lock(), args.leaseId(), reply.token().value()));
+    }
+
+    Future<Downgraded> downgrade(LeaseArgs args, Principal principal) {
+        requireFormat(Op.LOCK_DOWNGRADE.label());
         LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
         return ask(
                 args.lock(),
-                origin -> new LockCommand.Release(origin, key, args.token(), principal),
-                LockReply.Released.class,
-                reply -> new Released(args.lock(), args.leaseId(), reply.token().value()));
+                origin -> new LockCommand.Downgrade(origin, key, args.token(), principal),
+                LockReply.Downgraded.class,
+                reply -> new Downgraded(
+                        args.lock(), args.leaseId(), reply.token().value()));
+    }
+
+    private void requireFormat(String what) {
+        int written = ring.view().format();
+        if (written < KEEPING_FORMAT) {
+            throw LockFailures.needsFormat(what, KEEPING_FORMAT, written);
+        }
     }
 
     /**

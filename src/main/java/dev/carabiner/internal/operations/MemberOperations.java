@@ -23,6 +23,7 @@ import dev.carabiner.internal.protocol.CheckArgs;
 import dev.carabiner.internal.protocol.Checked;
 import dev.carabiner.internal.protocol.ClusterDocument;
 import dev.carabiner.internal.protocol.DiffArgs;
+import dev.carabiner.internal.protocol.Downgraded;
 import dev.carabiner.internal.protocol.DrainArgs;
 import dev.carabiner.internal.protocol.Granted;
 import dev.carabiner.internal.protocol.LeaseArgs;
@@ -35,6 +36,7 @@ import dev.carabiner.internal.protocol.MemberDocuments;
 import dev.carabiner.internal.protocol.NoArgs;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.OwnerArgs;
+import dev.carabiner.internal.protocol.ReleaseArgs;
 import dev.carabiner.internal.protocol.Released;
 import dev.carabiner.internal.protocol.RenewArgs;
 import dev.carabiner.internal.protocol.Renewed;
@@ -201,7 +203,11 @@ public final class MemberOperations implements Operations {
             case LOCK_RENEW ->
                 session.leases().renew(RenewArgs.parse(args, bounds), principal).map(Renewed::toJson);
             case LOCK_RELEASE ->
-                session.leases().release(LeaseArgs.parse(args), principal).map(Released::toJson);
+                session.leases()
+                        .release(ReleaseArgs.parse(args, bounds), principal)
+                        .map(Released::toJson);
+            case LOCK_DOWNGRADE ->
+                lockOperations.downgrade(LeaseArgs.parse(args), principal).map(Downgraded::toJson);
             case LOCK_CANCEL ->
                 session.leases().cancel(LeaseArgs.parse(args), principal).map(Cancelled::toJson);
             case LOCK_LIST -> listing.page(ListArgs.parse(args), principal).map(LockPage::toJson);

@@ -11,6 +11,7 @@ import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.protocol.Cancelled;
 import dev.carabiner.internal.protocol.LeaseArgs;
+import dev.carabiner.internal.protocol.ReleaseArgs;
 import dev.carabiner.internal.protocol.Released;
 import dev.carabiner.internal.protocol.RenewArgs;
 import dev.carabiner.internal.protocol.Renewed;
@@ -65,8 +66,8 @@ final class SessionLeases {
         }
     }
 
-    Future<Released> release(LeaseArgs args, Principal principal) {
-        return operations.release(args, principal).onSuccess(released -> ended(args, released.token()));
+    Future<Released> release(ReleaseArgs args, Principal principal) {
+        return operations.release(args, principal).onSuccess(released -> ended(args.lease(), released.token()));
     }
 
     Future<Cancelled> cancel(LeaseArgs args, Principal principal) {

@@ -8,7 +8,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 
 /**
- * The arguments of {@code lock.release} and {@code lock.cancel}: one lease of one lock.
+ * The arguments of {@code lock.downgrade} and {@code lock.cancel}: one lease of one lock.
  *
  * @param token of the grant that the request refers to; empty: the newest grant of that lease id
  */

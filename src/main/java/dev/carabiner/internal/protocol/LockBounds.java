@@ -24,7 +24,17 @@ public record LockBounds(Duration ttlDefault, Duration ttlMin, Duration ttlMax, 
 
     /** Refuses the request with {@code bad_request} if one of its times is out of bounds. */
     public void check(LeaseRequest request, long waitMillis) {
-        Duration unusedTtl = Arguments.millis("ttl", request.ttlMillis(), ttlMin, ttlMax);
+        Duration unusedTtl = ttl(request.ttlMillis());
         Duration unusedWait = Arguments.millis("wait", waitMillis, Duration.ZERO, waitMax);
+    }
+
+    /** Returns the time to live of a renewal, or refuses it with {@code bad_request}. */
+    public Duration ttl(long millis) {
+        return Arguments.millis("ttl", millis, ttlMin, ttlMax);
+    }
+
+    /** Returns how long a lock stays taken after its release, or refuses that with {@code bad_request}. */
+    public Duration after(long millis) {
+        return Arguments.millis("after", millis, Duration.ZERO, ttlMax);
     }
 }

@@ -48,6 +48,7 @@ public record LockDocument(
      *
      * @param leaseId empty if the reader may not see it
      * @param acquiredSeconds when it was granted, wall clock, seconds since 1970, for people
+     * @param kept whether its holder has released it, and it only keeps the lock taken
      */
     public record Holder(
             Optional<LeaseId> leaseId,
@@ -58,10 +59,28 @@ public record LockDocument(
             Duration remaining,
             long acquiredSeconds,
             long renewals,
-            JsonObject metadata) {
+            JsonObject metadata,
+            boolean kept) {
+        /** A lease that its holder has not released. */
+        public Holder(
+                Optional<LeaseId> leaseId,
+                String holder,
+                long token,
+                int permits,
+                Duration ttl,
+                Duration remaining,
+                long acquiredSeconds,
+                long renewals,
+                JsonObject metadata) {
+            this(leaseId, holder, token, permits, ttl, remaining, acquiredSeconds, renewals, metadata, false);
+        }
+
         public JsonObject toJson() {
             JsonObject json = new JsonObject();
             leaseId.ifPresent(id -> json.put("leaseId", id.value()));
+            if (kept) {
+                json.put("kept", true);
+            }
             // A lease that has run out is shown until its expiry is committed; never show a
             // negative time.
             long left = Math.max(0, remaining.toMillis());

@@ -47,7 +47,8 @@ public final class LockDocuments {
                 Duration.ofMillis(holder.remainingMillis()),
                 lease.acquiredMillis() / 1000,
                 holder.renewals(),
-                new JsonObject(request.metadata()));
+                new JsonObject(request.metadata()),
+                lease.isKept());
     }
 
     private static List<LockDocument.Waiter> waiters(List<LockView.Waiter> waiters, Principal reader) {

@@ -1,6 +1,7 @@
 package dev.carabiner.internal.protocol;
 
 import dev.carabiner.internal.lock.rules.LockChange;
+import dev.carabiner.internal.lock.rules.LockMode;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.rules.Push;
 import io.vertx.core.json.JsonObject;
@@ -24,9 +25,15 @@ public final class LockEvents {
         if (reader.speaksFor(change.subject())) {
             event.put("leaseId", change.key().leaseId().value());
         }
-        return event.put("holder", change.holder())
-                .put("token", change.token().value())
-                .put("cause", change.cause().label());
+        event.put("holder", change.holder()).put("token", change.token().value());
+        // Released clients take any cause but "granted" and "renewed" for the end of a lease.
+        String stands = LockChange.Cause.RENEWED.label();
+        return switch (change.cause()) {
+            case KEPT -> event.put("cause", stands).put("kept", true);
+            case DOWNGRADED -> event.put("cause", stands).put("mode", LockMode.SHARED.label());
+            case GRANTED, RELEASED, EXPIRED, BROKEN, RENEWED ->
+                event.put("cause", change.cause().label());
+        };
     }
 
     /** {@code {lock, leaseId, token, reason}}. */

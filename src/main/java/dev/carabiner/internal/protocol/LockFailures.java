@@ -11,7 +11,19 @@ import java.util.Optional;
 
 /** Translates the refusals of a shard into the errors that gateways return. */
 public final class LockFailures {
+    /** The field in the details of a failure that names the format which the cluster still writes. */
+    public static final String FORMAT = "format";
+
     private LockFailures() {}
+
+    /** The error for something that members of the release before would not understand. */
+    public static OperationFailure needsFormat(String what, int needed, int written) {
+        return new OperationFailure(
+                ErrorCode.UNAVAILABLE,
+                what + ": the cluster writes format " + written + " (expected: " + needed
+                        + ", to which it changes once all members are upgraded)",
+                JsonObject.of(FORMAT, written));
+    }
 
     /** The error for a refusal, as {@code reader} may see it. */
     public static OperationFailure failure(LockReply.Refused refused, Principal reader) {

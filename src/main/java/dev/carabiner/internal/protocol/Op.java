@@ -12,6 +12,7 @@ public enum Op {
     LOCK_ACQUIRE("lock.acquire"),
     LOCK_RENEW("lock.renew"),
     LOCK_RELEASE("lock.release"),
+    LOCK_DOWNGRADE("lock.downgrade"),
     LOCK_CANCEL("lock.cancel"),
     LOCK_GET("lock.get"),
     LOCK_LIST("lock.list"),

@@ -103,6 +103,21 @@ final class SimulationLink implements LockLink {
     }
 
     @Override
+    public Future<Long> renewFor(LeaseKey key, FencingToken token, long ttlMillis) {
+        throw new UnsupportedOperationException("no simulated holder asks for another time to live");
+    }
+
+    @Override
+    public Future<Void> releaseAfter(LeaseKey key, FencingToken token, long afterMillis) {
+        throw new UnsupportedOperationException("no simulated holder has a minimum hold");
+    }
+
+    @Override
+    public Future<Void> downgrade(LeaseKey key, FencingToken token) {
+        throw new UnsupportedOperationException("no simulated holder downgrades");
+    }
+
+    @Override
     public Future<Void> cancel(LeaseKey key) {
         return send(call(Call.Kind.CANCEL, key), 0, link -> link.cancel(key), cancelled -> Outcome.ok(0));
     }

@@ -15,6 +15,7 @@ import dev.carabiner.internal.protocol.LeaseArgs;
 import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockDocument;
 import dev.carabiner.internal.protocol.LockFailures;
+import dev.carabiner.internal.protocol.ReleaseArgs;
 import dev.carabiner.internal.protocol.RenewArgs;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimMembers.SimMember;
@@ -163,7 +164,10 @@ final class SimulationNode {
 
     Future<Outcome> release(SessionLeases socket, Call call) {
         return track(
-                call, 0, socket.release(args(call), Principal.ANYBODY).map(released -> Outcome.ok(released.token())));
+                call,
+                0,
+                socket.release(new ReleaseArgs(args(call), Duration.ZERO), Principal.ANYBODY)
+                        .map(released -> Outcome.ok(released.token())));
     }
 
     Future<Outcome> cancel(SessionLeases socket, Call call) {

@@ -37,6 +37,16 @@ final class CommandKey implements LockCommand.Cases<Optional<LeaseKey>> {
     }
 
     @Override
+    public Optional<LeaseKey> keep(LockCommand.Keep command) {
+        return Optional.of(command.key());
+    }
+
+    @Override
+    public Optional<LeaseKey> downgrade(LockCommand.Downgrade command) {
+        return Optional.of(command.key());
+    }
+
+    @Override
     public Optional<LeaseKey> close(LockCommand.Close command) {
         return Optional.of(command.key());
     }

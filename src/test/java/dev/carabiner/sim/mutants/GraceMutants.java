@@ -17,10 +17,7 @@ final class GraceMutants {
                     "grace: a lease is renewed",
                     "A lease that may have ended is not confirmed during the grace.",
                     failing(TEST + "renew_isConfirmedOnlyAfterTheGrace"),
-                    edit(
-                            RENEWALS,
-                            REFUSAL + "HeldLease lease = batch.undoableBy(",
-                            "HeldLease lease = batch.undoableBy(")),
+                    edit(RENEWALS, REFUSAL + "return act.apply(", "return act.apply(")),
             Mutant.of(
                     "grace: a grant is confirmed",
                     "A lease that may have ended is not confirmed during the grace.",
@@ -40,7 +37,7 @@ final class GraceMutants {
                     "grace: a lease expires in it",
                     "A holder has a whole time to live in which it can renew.",
                     failing(TEST + "lease_lastsOneTtlBeyondTheGrace"),
-                    edit(OWNERSHIP, "graceLeft.toMillis() + lease.ttlMillis()", "lease.ttlMillis()")),
+                    edit(OWNERSHIP, "graceLeft.toMillis() + lease.termMillis()", "lease.termMillis()")),
             Mutant.of(
                     "grace: a grant starts it",
                     "A shard that has all its commits refuses no renewal.",

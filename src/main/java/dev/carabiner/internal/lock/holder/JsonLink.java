@@ -56,6 +56,23 @@ public final class JsonLink implements LockLink {
     }
 
     @Override
+    public Future<Long> renewFor(LeaseKey key, FencingToken token, long ttlMillis) {
+        return call(Op.LOCK_RENEW, lease(key).put("token", token.value()).put("ttl", ttlMillis))
+                .map(json -> json.getLong("ttl"));
+    }
+
+    @Override
+    public Future<Void> releaseAfter(LeaseKey key, FencingToken token, long afterMillis) {
+        return call(Op.LOCK_RELEASE, lease(key).put("token", token.value()).put("after", afterMillis))
+                .mapEmpty();
+    }
+
+    @Override
+    public Future<Void> downgrade(LeaseKey key, FencingToken token) {
+        return call(Op.LOCK_DOWNGRADE, lease(key).put("token", token.value())).mapEmpty();
+    }
+
+    @Override
     public Future<Void> cancel(LeaseKey key) {
         return call(Op.LOCK_CANCEL, lease(key)).mapEmpty();
     }
@@ -110,8 +127,9 @@ public final class JsonLink implements LockLink {
 
     private static Optional<Leader> leaderIn(JsonObject document) {
         return document.getJsonArray("holders").stream()
-                .findFirst()
                 .map(JsonObject.class::cast)
+                .filter(holder -> !holder.getBoolean("kept", false))
+                .findFirst()
                 .map(holder -> new Leader(holder.getString("holder"), holder.getLong("token")));
     }
 

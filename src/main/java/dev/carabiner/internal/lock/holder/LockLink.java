@@ -32,7 +32,16 @@ public interface LockLink {
     /** Returns the time to live, in milliseconds. */
     Future<Long> renew(LeaseKey key, FencingToken token);
 
+    /** Renews a lease with another time to live, which later renewals keep. Returns that time. */
+    Future<Long> renewFor(LeaseKey key, FencingToken token, long ttlMillis);
+
     Future<Void> release(LeaseKey key, FencingToken token);
+
+    /** Releases a lease, whose lock stays taken for so much longer. Members of format 3 refuse this. */
+    Future<Void> releaseAfter(LeaseKey key, FencingToken token, long afterMillis);
+
+    /** Makes an exclusive lease a shared one. */
+    Future<Void> downgrade(LeaseKey key, FencingToken token);
 
     /** Ends the wait or the lease with this key, whichever there is. */
     Future<Void> cancel(LeaseKey key);

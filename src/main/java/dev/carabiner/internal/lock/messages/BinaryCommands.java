@@ -29,6 +29,10 @@ final class BinaryCommands {
     private static final int NAMES = 11;
     private static final int CLOSE = 12;
 
+    // From format 4 on.
+    private static final int KEEP = 13;
+    private static final int DOWNGRADE = 14;
+
     private BinaryCommands() {}
 
     /** @param base a number that is not greater than that of any command in the message */
@@ -61,6 +65,16 @@ final class BinaryCommands {
             case RELEASE ->
                 new LockCommand.Release(
                         origin, BinaryLocks.readKey(in), in.optional(BinaryLocks::readToken), readPrincipal(in));
+            case KEEP ->
+                new LockCommand.Keep(
+                        origin,
+                        BinaryLocks.readKey(in),
+                        in.optional(BinaryLocks::readToken),
+                        in.number(),
+                        readPrincipal(in));
+            case DOWNGRADE ->
+                new LockCommand.Downgrade(
+                        origin, BinaryLocks.readKey(in), in.optional(BinaryLocks::readToken), readPrincipal(in));
             case CLOSE ->
                 new LockCommand.Close(origin, BinaryLocks.readKey(in), BinaryLocks.readToken(in), in.number());
             case CANCEL ->
@@ -73,7 +87,7 @@ final class BinaryCommands {
             case CHECK -> new LockCommand.Check(origin, new LockName(in.text()), new FencingToken(in.number()));
             case RECLAIM -> new LockCommand.Reclaim(origin, readPart(in), in.list(BinaryCommands::readWait));
             case NAMES -> new LockCommand.Names(origin, in.text(), in.text(), in.smallNumber());
-            default -> throw new IllegalArgumentException("command: " + kind + " (expected: 1 to 12)");
+            default -> throw new IllegalArgumentException("command: " + kind + " (expected: 1 to 14)");
         };
     }
 
@@ -137,6 +151,19 @@ final class BinaryCommands {
         @Override
         public BinaryWriter release(LockCommand.Release command) {
             BinaryLocks.writeKey(head(RELEASE, command), command.key());
+            return writePrincipal(out.optional(command.token(), BinaryLocks::writeToken), command.principal());
+        }
+
+        @Override
+        public BinaryWriter keep(LockCommand.Keep command) {
+            BinaryLocks.writeKey(head(KEEP, command), command.key());
+            out.optional(command.token(), BinaryLocks::writeToken).number(command.afterMillis());
+            return writePrincipal(out, command.principal());
+        }
+
+        @Override
+        public BinaryWriter downgrade(LockCommand.Downgrade command) {
+            BinaryLocks.writeKey(head(DOWNGRADE, command), command.key());
             return writePrincipal(out.optional(command.token(), BinaryLocks::writeToken), command.principal());
         }
 

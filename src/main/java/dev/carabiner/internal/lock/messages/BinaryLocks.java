@@ -51,6 +51,10 @@ final class BinaryLocks {
 
     static void writeLease(BinaryWriter out, HeldLease lease) {
         writeRequest(out, lease.request());
+        if (lease.isKept()) {
+            // From format 4 on. No token is 0, so a 0 in its place announces the time.
+            out.number(0).number(lease.keptMillis());
+        }
         // 0 stands for the time to live of the request, which few renewals exceed.
         boolean same = lease.ttlMillis() == lease.request().ttlMillis();
         out.number(lease.token().value()).number(same ? 0 : lease.ttlMillis()).number(lease.acquiredMillis());
@@ -63,10 +67,13 @@ final class BinaryLocks {
 
     static HeldLease readLease(BinaryReader in, Function<BinaryReader, List<InvocationId>> grantedTo) {
         LeaseRequest request = readRequest(in);
-        FencingToken token = new FencingToken(in.number());
+        long first = in.number();
+        long keptMillis = first == 0 ? in.number() : 0;
+        FencingToken token = new FencingToken(first == 0 ? in.number() : first);
         long ttlMillis = in.number();
         boolean same = ttlMillis == 0;
-        return new HeldLease(request, token, same ? request.ttlMillis() : ttlMillis, in.number(), grantedTo.apply(in));
+        return new HeldLease(
+                request, token, same ? request.ttlMillis() : ttlMillis, in.number(), grantedTo.apply(in), keptMillis);
     }
 
     /** Writes the id of a commit: as the id of the member and a number, if it consists of those. */

@@ -23,6 +23,7 @@ final class BinaryReplies {
     private static final int REFUSED = 9;
     private static final int MOVED = 10;
     private static final int NAMES = 11;
+    private static final int DOWNGRADED = 12;
 
     private static final int GRANTED_FROM_QUEUE = 1;
     private static final int WAIT_ENDED = 2;
@@ -41,6 +42,7 @@ final class BinaryReplies {
             case QUEUED -> new LockReply.Queued(BinaryLocks.readTicket(in));
             case RENEWED -> new LockReply.Renewed(new FencingToken(in.number()), in.number());
             case RELEASED -> new LockReply.Released(BinaryLocks.readToken(in));
+            case DOWNGRADED -> new LockReply.Downgraded(BinaryLocks.readToken(in));
             case CANCELLED -> new LockReply.Cancelled(in.flag(), in.flag(), in.optional(BinaryLocks::readToken));
             case BROKEN ->
                 new LockReply.Broken(in.list(r -> new LockReply.Broken.Lease(BinaryLocks.readToken(r), r.text())));
@@ -51,7 +53,7 @@ final class BinaryReplies {
                         BinaryLocks.readConstant(in, Refusal.class), in.text(), in.optional(BinaryReplies::readView));
             case MOVED -> new LockReply.Moved(in.number());
             case NAMES -> new LockReply.Names(in.list(r -> new LockName(r.text())), in.flag());
-            default -> throw new IllegalArgumentException("reply: " + kind + " (expected: 1 to 11)");
+            default -> throw new IllegalArgumentException("reply: " + kind + " (expected: 1 to 12)");
         };
     }
 
@@ -153,6 +155,11 @@ final class BinaryReplies {
         @Override
         public BinaryWriter released(LockReply.Released reply) {
             return out.tag(RELEASED).number(reply.token().value());
+        }
+
+        @Override
+        public BinaryWriter downgraded(LockReply.Downgraded reply) {
+            return out.tag(DOWNGRADED).number(reply.token().value());
         }
 
         @Override

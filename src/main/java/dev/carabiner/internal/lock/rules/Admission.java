@@ -64,7 +64,7 @@ final class Admission {
             return Optional.of(
                     held.get().request().equals(request)
                             ? renewals.repeat(held.get(), command)
-                            : Refusing.taken(held.get().request(), request, "held with other arguments"));
+                            : Refusing.heldOtherwise(held.get().request(), request));
         }
         return soft.waits
                 .find(request.key())

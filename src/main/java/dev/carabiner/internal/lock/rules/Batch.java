@@ -71,10 +71,11 @@ final class Batch {
             token = granted.token();
         } else if (answer.reply() instanceof LockReply.Renewed renewed) {
             token = renewed.token();
+        } else if (answer.reply() instanceof LockReply.Downgraded downgraded) {
+            token = downgraded.token();
         }
         LeaseKey key = promised.get(token);
-        if (key == null
-                || ShardState.find(held(key.lock()), key).filter(isOf(token)).isPresent()) {
+        if (key == null || find(key).filter(isOf(token)).isPresent()) {
             return answer;
         }
         return new LockStep.Answer(
@@ -114,8 +115,9 @@ final class Batch {
         return leases.getOrDefault(lock, List.of());
     }
 
+    /** The lease that a holder may speak for. One that is only kept has its tombstone instead. */
     Optional<HeldLease> find(LeaseKey key) {
-        return ShardState.find(held(key.lock()), key);
+        return ShardState.find(held(key.lock()), key).filter(lease -> !lease.isKept());
     }
 
     boolean isFull() {
@@ -181,6 +183,16 @@ final class Batch {
         put(lease.key().lock(), next);
     }
 
+    /** Lets a released lease keep its lock for so long from this commit, in place of the time that it had. */
+    void keep(HeldLease lease, long millis) {
+        HeldLease kept = lease.keptFor(millis);
+        replace(kept);
+        soft.removeTimer(kept.key());
+        LeaseTimer unused = soft.addTimer(kept);
+        armed.removeIf(earlier -> earlier.token().equals(kept.token()));
+        arm(kept, kept.termMillis());
+    }
+
     void remove(HeldLease lease, LockChange.Cause cause) {
         List<HeldLease> next = new ArrayList<>(held(lease.key().lock()));
         next.remove(lease);
@@ -237,6 +249,10 @@ final class Batch {
         LeaseTimer timer = soft.timers.get(lease.key());
         if (timer == null) {
             return new LockView.Holder(lease, lease.ttlMillis(), 0);
+        }
+        if (lease.isKept()) {
+            long term = timer.armed ? millisUntil(timer.deadlineNanos) : lease.termMillis();
+            return new LockView.Holder(lease, term + lease.laterMillis(), 0);
         }
         long remaining = timer.armed ? millisUntil(timer.deadlineNanos) : timer.ttlMillis;
         return new LockView.Holder(lease.withTtlMillis(timer.ttlMillis), remaining, timer.renewals);

@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Ends leases and waits: released, cancelled, withdrawn, broken, expired, or no longer reclaimed.
@@ -73,8 +74,16 @@ final class Endings {
     }
 
     private void expire(LeaseTimer timer) {
-        HeldLease lease = batch.find(timer.key)
+        HeldLease lease = ShardState.find(batch.held(timer.key.lock()), timer.key)
                 .orElseThrow(() -> new IllegalStateException("a deadline without a lease: " + timer.key));
+        if (lease.laterMillis() > 0) {
+            batch.keep(lease, lease.laterMillis());
+            return;
+        }
+        if (lease.isKept()) {
+            free(lease);
+            return;
+        }
         batch.remove(lease, LockChange.Cause.EXPIRED);
         // An unconfirmed grant was never held. If a coordinator still has its wait, the wait goes
         // on with the same ticket.
@@ -87,6 +96,22 @@ final class Endings {
     }
 
     LockReply release(LockCommand.Release command) {
+        return release(command, lease -> released(lease, command.origin().coordinator()));
+    }
+
+    /** Releases a lease that keeps its lock. From then on, all commands find it released, and only a break ends it. */
+    LockReply keep(LockCommand.Keep command) {
+        LockCommand.Release release =
+                new LockCommand.Release(command.origin(), command.key(), command.token(), command.principal());
+        return release(release, lease -> {
+            tellLastCoordinator(lease, command.origin().coordinator());
+            batch.keep(lease, command.afterMillis());
+            batch.happened(lease, LockChange.Cause.KEPT);
+            return new LockReply.Released(lease.token());
+        });
+    }
+
+    private LockReply release(LockCommand.Release command, Function<HeldLease, LockReply> ending) {
         Optional<HeldLease> held = batch.find(command.key());
         if (held.isEmpty()) {
             return releaseAgain(command);
@@ -97,15 +122,19 @@ final class Endings {
         if (!held.get().isMeantBy(command.token())) {
             return Refusing.replaced(held.get(), command.token());
         }
-        return released(held.get(), command.origin().coordinator());
+        return ending.apply(held.get());
     }
 
     private LockReply released(HeldLease lease, String coordinator) {
         tellLastCoordinator(lease, coordinator);
+        free(lease);
+        return new LockReply.Released(lease.token());
+    }
+
+    private void free(HeldLease lease) {
         batch.remove(lease, LockChange.Cause.RELEASED);
         remember(lease, LeaseTombstone.End.RELEASED);
         grants.grantNext(lease.key().lock());
-        return new LockReply.Released(lease.token());
     }
 
     /**

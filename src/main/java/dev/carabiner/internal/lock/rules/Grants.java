@@ -106,6 +106,25 @@ final class Grants {
         return new LockReply.Granted(lease.token(), lease.ttlMillis());
     }
 
+    /** Makes a writer a reader, and grants to the readers at the head of the queue. */
+    LockReply downgrade(HeldLease lease) {
+        LeaseTimer timer = soft.timers.get(lease.key());
+        if (timer == null || timer.unconfirmed) {
+            // Its coordinator is about to deliver this grant as an exclusive one.
+            return Refusing.notHeld(lease.key());
+        }
+        if (lease.request().mode() == LockMode.PERMIT) {
+            return Refusing.notExclusive(lease.key());
+        }
+        if (lease.request().mode() == LockMode.EXCLUSIVE) {
+            batch.replace(batch.undoableBy(lease, List.of()).shared());
+            batch.happened(lease, LockChange.Cause.DOWNGRADED);
+            grantNext(lease.key().lock());
+        }
+        batch.mustStand(lease);
+        return new LockReply.Downgraded(lease.token());
+    }
+
     /**
      * The request that shows how the lock is in use: the first holder's or, if the lock is free,
      * that of the next waiter. Waits that are newer than {@code ticket} do not count.

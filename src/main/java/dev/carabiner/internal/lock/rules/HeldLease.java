@@ -14,11 +14,51 @@ import java.util.Optional;
  *     coordinators withdraw those that they do not deliver, and the last withdrawal ends the lease.
  *     Empty once its holder has renewed it. The register keeps them, so that a later owner can undo
  *     a grant whose owner died before the coordinator had it
+ * @param keptMillis how long the lock stays taken although its holder has released it, counted from
+ *     the commit that wrote this number; 0 while the holder has not released it
  */
 public record HeldLease(
-        LeaseRequest request, FencingToken token, long ttlMillis, long acquiredMillis, List<InvocationId> grantedTo) {
+        LeaseRequest request,
+        FencingToken token,
+        long ttlMillis,
+        long acquiredMillis,
+        List<InvocationId> grantedTo,
+        long keptMillis) {
     public HeldLease {
         grantedTo = List.copyOf(grantedTo);
+    }
+
+    /** A lease that its holder has not released. */
+    public HeldLease(
+            LeaseRequest request,
+            FencingToken token,
+            long ttlMillis,
+            long acquiredMillis,
+            List<InvocationId> grantedTo) {
+        this(request, token, ttlMillis, acquiredMillis, grantedTo, 0);
+    }
+
+    /** Whether the holder is done, and the lease only keeps the lock taken. */
+    public boolean isKept() {
+        return keptMillis > 0;
+    }
+
+    /** How long an owner lets the lease run if it does not know how much is left. */
+    long termMillis() {
+        return isKept() ? Math.min(keptMillis, LockLimits.KEEPING_INTERVAL.toMillis()) : ttlMillis;
+    }
+
+    /** How long the lock stays taken after the present term. */
+    long laterMillis() {
+        return isKept() ? keptMillis - termMillis() : 0;
+    }
+
+    HeldLease keptFor(long millis) {
+        return new HeldLease(request, token, ttlMillis, acquiredMillis, List.of(), millis);
+    }
+
+    HeldLease shared() {
+        return new HeldLease(request.shared(), token, ttlMillis, acquiredMillis, grantedTo, keptMillis);
     }
 
     public LeaseKey key() {
@@ -26,11 +66,11 @@ public record HeldLease(
     }
 
     HeldLease withTtlMillis(long next) {
-        return new HeldLease(request, token, next, acquiredMillis, grantedTo);
+        return new HeldLease(request, token, next, acquiredMillis, grantedTo, keptMillis);
     }
 
     HeldLease withGrantedTo(List<InvocationId> next) {
-        return new HeldLease(request, token, ttlMillis, acquiredMillis, next);
+        return new HeldLease(request, token, ttlMillis, acquiredMillis, next, keptMillis);
     }
 
     /**

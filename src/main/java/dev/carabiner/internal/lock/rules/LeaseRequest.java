@@ -48,6 +48,10 @@ public record LeaseRequest(
         }
     }
 
+    LeaseRequest shared() {
+        return new LeaseRequest(key, LockMode.SHARED, 1, 1, ttlMillis, holder, metadata, subject);
+    }
+
     /** Returns about how many bytes the lease takes in its register. */
     int bytes() {
         return FIXED_BYTES

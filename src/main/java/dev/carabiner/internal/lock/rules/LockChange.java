@@ -22,11 +22,15 @@ public record LockChange(LeaseKey key, String subject, String holder, FencingTok
          * Renewed by its holder. A repeated acquire counts as a renewal; a coordinator's
          * confirmation does not.
          */
-        RENEWED;
+        RENEWED,
+        /** Released by its holder, but its lock stays taken for a while. {@link #RELEASED} follows then. */
+        KEPT,
+        /** It was exclusive, and is shared now. */
+        DOWNGRADED;
 
         private final String label = name().toLowerCase(Locale.ROOT);
 
-        /** The name on the wire, such as {@code granted}. */
+        /** The name in lower case, such as {@code granted}. */
         public String label() {
             return label;
         }

@@ -27,6 +27,10 @@ public sealed interface LockCommand {
 
         R release(Release command);
 
+        R keep(Keep command);
+
+        R downgrade(Downgrade command);
+
         R close(Close command);
 
         R cancel(Cancel command);
@@ -117,6 +121,39 @@ public sealed interface LockCommand {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.release(this);
+        }
+    }
+
+    /**
+     * Releases a lease, and keeps its lock taken for a while. Needs format 4.
+     *
+     * @param token the grant to release; empty for the newest of that lease id
+     * @param afterMillis at least 1
+     */
+    record Keep(AttemptId origin, LeaseKey key, Optional<FencingToken> token, long afterMillis, Principal principal)
+            implements LockCommand {
+        public Keep {
+            if (afterMillis < 1) {
+                throw new IllegalArgumentException("after: " + afterMillis + " ms (expected: at least 1)");
+            }
+        }
+
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.keep(this);
+        }
+    }
+
+    /**
+     * Turns an exclusive lease into a shared one, with its token and its time. Needs format 4.
+     *
+     * @param token the grant to change; empty for the newest of that lease id
+     */
+    record Downgrade(AttemptId origin, LeaseKey key, Optional<FencingToken> token, Principal principal)
+            implements LockCommand {
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.downgrade(this);
         }
     }
 

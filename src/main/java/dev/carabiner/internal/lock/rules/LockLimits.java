@@ -41,6 +41,12 @@ public record LockLimits(
      */
     public static final Duration RECLAIM_PERIOD = Duration.ofMillis(300);
 
+    /**
+     * How often the owner writes how much longer a released lease keeps its lock. An owner that
+     * follows a crash starts the last of these terms anew, and not a whole day.
+     */
+    public static final Duration KEEPING_INTERVAL = Duration.ofSeconds(30);
+
     /** The most bytes of leases in a shard. Now and then, one commit carries them all. */
     public static final int SHARD_BYTES_LIMIT = 16 << 20;
 

@@ -22,6 +22,8 @@ public sealed interface LockReply {
 
         R released(Released reply);
 
+        R downgraded(Downgraded reply);
+
         R cancelled(Cancelled reply);
 
         R broken(Broken reply);
@@ -70,6 +72,14 @@ public sealed interface LockReply {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.released(this);
+        }
+    }
+
+    /** The lease is held, and shared: from now on, or since before. */
+    record Downgraded(FencingToken token) implements LockReply {
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.downgraded(this);
         }
     }
 

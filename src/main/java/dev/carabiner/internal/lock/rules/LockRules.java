@@ -29,7 +29,7 @@ public final class LockRules {
         Renewals renewals = new Renewals(batch);
         Admission admission = new Admission(batch, grants, renewals);
         Endings endings = new Endings(batch, grants);
-        Commands cases = new Commands(batch, admission, renewals, endings);
+        Commands cases = new Commands(batch, admission, grants, renewals, endings);
         // A reclaim can bring a wait that is older than all in the queue. So the queues grant nothing,
         // and the reclaim period does not end, until they have all waits of this batch.
         grants.suspend();
@@ -117,7 +117,7 @@ public final class LockRules {
      * One handler per command. The answer is empty for a try that must wait for the end of the
      * reclaim period, and for commands that have none.
      */
-    private record Commands(Batch batch, Admission admission, Renewals renewals, Endings endings)
+    private record Commands(Batch batch, Admission admission, Grants grants, Renewals renewals, Endings endings)
             implements LockCommand.Cases<Optional<LockReply>> {
         @Override
         public Optional<LockReply> acquire(LockCommand.Acquire command) {
@@ -137,6 +137,16 @@ public final class LockRules {
         @Override
         public Optional<LockReply> release(LockCommand.Release command) {
             return Optional.of(endings.release(command));
+        }
+
+        @Override
+        public Optional<LockReply> keep(LockCommand.Keep command) {
+            return Optional.of(endings.keep(command));
+        }
+
+        @Override
+        public Optional<LockReply> downgrade(LockCommand.Downgrade command) {
+            return Optional.of(renewals.ifHeld(command.key(), command.token(), command.principal(), grants::downgrade));
         }
 
         @Override
@@ -168,6 +178,7 @@ public final class LockRules {
         public Optional<LockReply> check(LockCommand.Check command) {
             LockView view = batch.view(command.lock());
             boolean current = view.holders().stream()
+                    .filter(holder -> !holder.lease().isKept())
                     .anyMatch(holder -> holder.lease().token().equals(command.token()));
             if (current && batch.soft.isInGrace()) {
                 return Optional.of(Refusing.inGrace());

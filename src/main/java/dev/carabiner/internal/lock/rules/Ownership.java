@@ -71,10 +71,10 @@ public final class Ownership {
             for (HeldLease lease : held) {
                 // Never end a lease early: use the time left if the former owner recorded it, else
                 // a full time to live.
-                long termMillis = remaining.getOrDefault(lease.key(), lease.ttlMillis());
+                long termMillis = remaining.getOrDefault(lease.key(), lease.termMillis());
                 if (!graceLeft.isZero()) {
                     // The holder cannot renew during the grace, so its time starts after it.
-                    termMillis = graceLeft.toMillis() + lease.ttlMillis();
+                    termMillis = graceLeft.toMillis() + lease.termMillis();
                 }
                 LeaseTimer timer = soft.addTimer(lease);
                 soft.arm(timer, termMillis, now.nanos());

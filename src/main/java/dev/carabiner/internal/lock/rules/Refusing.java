@@ -4,6 +4,9 @@ import java.util.Optional;
 
 /** Builds the refusals, each with what was found and what was expected. */
 final class Refusing {
+    private static final String NO_UPGRADE = "shared, and cannot become exclusive: two readers that tried this would"
+            + " wait for each other (expected: a release, and then an acquire with a new leaseId)";
+
     private Refusing() {}
 
     private static LockReply.Refused conflict(LeaseRequest request, String how) {
@@ -16,6 +19,18 @@ final class Refusing {
      */
     static LockReply.Refused taken(LeaseRequest known, LeaseRequest request, String how) {
         return known.subject().equals(request.subject()) ? conflict(request, how) : forbidden(request.key());
+    }
+
+    /** Refuses a request whose lease id holds the lock with other arguments. */
+    static LockReply.Refused heldOtherwise(LeaseRequest known, LeaseRequest request) {
+        boolean upgrade = known.mode() == LockMode.SHARED && request.mode() == LockMode.EXCLUSIVE;
+        return taken(known, request, upgrade ? NO_UPGRADE : "held with other arguments");
+    }
+
+    static LockReply.Refused notExclusive(LeaseKey key) {
+        return refusal(
+                Refusal.CONFLICT,
+                "leaseId: " + key.leaseId() + " holds permits (expected: an exclusive lease, to make it shared)");
     }
 
     /** Refuses a request that the lock cannot serve beside the request of another client. */

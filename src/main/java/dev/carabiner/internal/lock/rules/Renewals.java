@@ -2,6 +2,7 @@ package dev.carabiner.internal.lock.rules;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Extends leases: renewed by the holder, acquired again, or confirmed by the coordinator. Also
@@ -20,24 +21,34 @@ final class Renewals {
     }
 
     LockReply renew(LockCommand.Renew command) {
-        Optional<HeldLease> found = batch.find(command.key());
+        return ifHeld(command.key(), command.token(), command.principal(), found -> renew(found, command));
+    }
+
+    /** Acts on the lease that its holder speaks for, or tells why the holder cannot count on it. */
+    LockReply ifHeld(
+            LeaseKey key, Optional<FencingToken> token, Principal principal, Function<HeldLease, LockReply> act) {
+        Optional<HeldLease> found = batch.find(key);
         if (found.isEmpty()) {
             boolean anothers = soft.tombstones
-                    .findEnd(command.key())
-                    .filter(ended -> ended.belongsToAnother(command.principal()))
+                    .findEnd(key)
+                    .filter(ended -> ended.belongsToAnother(principal))
                     .isPresent();
-            return anothers ? Refusing.forbidden(command.key()) : gone(command.key());
+            return anothers ? Refusing.forbidden(key) : gone(key);
         }
-        if (!command.principal().speaksFor(found.get().request().subject())) {
-            return Refusing.forbidden(command.key());
+        if (!principal.speaksFor(found.get().request().subject())) {
+            return Refusing.forbidden(key);
         }
-        if (!found.get().isMeantBy(command.token())) {
-            return Refusing.replaced(found.get(), command.token());
+        if (!found.get().isMeantBy(token)) {
+            return Refusing.replaced(found.get(), token);
         }
         if (soft.isInGrace()) {
             return Refusing.inGrace();
         }
-        HeldLease lease = batch.undoableBy(found.get(), List.of());
+        return act.apply(found.get());
+    }
+
+    private LockReply renew(HeldLease found, LockCommand.Renew command) {
+        HeldLease lease = batch.undoableBy(found, List.of());
         LeaseTimer timer = timerOf(lease);
         timer.ttlMillis = command.ttlMillis().orElse(timer.ttlMillis);
         if (timer.ttlMillis > lease.ttlMillis()) {

@@ -68,6 +68,9 @@ public final class SoftState {
         LeaseTimer timer = new LeaseTimer(lease, ++serial);
         timers.put(lease.key(), timer);
         leaseBytes += timer.bytes;
+        if (lease.isKept()) {
+            tombstones.pin(lease);
+        }
         return timer;
     }
 
@@ -77,6 +80,7 @@ public final class SoftState {
             return;
         }
         leaseBytes -= timer.bytes;
+        tombstones.unpin(key);
         if (timer.armed) {
             deadlines.remove(timer);
         }

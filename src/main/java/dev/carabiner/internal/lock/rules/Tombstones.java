@@ -1,8 +1,10 @@
 package dev.carabiner.internal.lock.rules;
 
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The tombstones of one shard, in the order in which the leases and waits ended. */
@@ -10,6 +12,9 @@ final class Tombstones {
     private final TombstoneMemory memory;
     // Owned by the lane of the shard.
     private final LinkedHashMap<String, Flat> byKey = new LinkedHashMap<>();
+
+    /** Released leases that still keep their locks. The register bounds them, and hands them over. */
+    private final Map<LeaseKey, HeldLease> pinned = new HashMap<>();
 
     /** Kept here, because each step asks for it, and the oldest tombstone is in no cache. */
     private long oldestNanos;
@@ -66,7 +71,20 @@ final class Tombstones {
         this.memory = memory;
     }
 
+    /** Shows a lease as released for as long as it keeps its lock. */
+    void pin(HeldLease lease) {
+        pinned.put(lease.key(), lease);
+    }
+
+    void unpin(LeaseKey key) {
+        pinned.remove(key);
+    }
+
     Optional<LeaseTombstone> find(LeaseKey key) {
+        HeldLease kept = pinned.get(key);
+        if (kept != null) {
+            return Optional.of(LeaseTombstone.of(kept, LeaseTombstone.End.RELEASED, 0)); // It does not age.
+        }
         return Optional.ofNullable(byKey.get(Flat.keyOf(key))).map(Flat::toTombstone);
     }
 

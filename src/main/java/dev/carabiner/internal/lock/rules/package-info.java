@@ -32,6 +32,9 @@
  *       renewal. It starts anew with a new owner that was not told how much is left.
  *   <li>No renewal brings the end of a lease nearer, for it may be a late copy. The register keeps
  *       the longest time that any renewal has asked for.
+ *   <li>A lease that was released with a time keeps its lock for that time, or until it is broken.
+ *       To all other commands it is released, so none prolongs or shortens it.
+ *   <li>A lease changes its mode only from exclusive to shared.
  *   <li>First come, first granted: a newcomer passes no waiter.
  *   <li>A grant from the queue lasts {@link LockLimits#CONFIRMATION_TIMEOUT} unless its coordinator
  *       confirms it, so that a client that is gone does not delay the next one for longer. If owner
@@ -59,7 +62,7 @@
  *   <li><b>wait</b>: a request in a queue; its <b>ticket</b> is its place. A <b>try</b> is a
  *       request that would not wait.
  *   <li><b>grant, renew, release, cancel, break, expire, withdraw</b>: what can happen to a lease
- *       or a wait.
+ *       or a wait. A <b>kept</b> lease is released, and still takes its lock (a minimum hold).
  *   <li><b>change</b>: what happened to a lease, sent to the clients that watch its lock.
  *   <li><b>tombstone</b>: what the owner remembers of a lease or wait that has ended.
  *   <li><b>reclaim period</b>: the time in which a new owner grants nothing, so that coordinators

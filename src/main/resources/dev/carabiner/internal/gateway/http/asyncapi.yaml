@@ -225,6 +225,10 @@ channels:
                 holder: {$ref: '#/components/schemas/Label'}
                 token: {$ref: '#/components/schemas/Token'}
                 cause: {type: string, enum: [granted, released, expired, broken, renewed]}
+                kept:
+                  type: boolean
+                  description: True with `renewed`, if the lease was released with `after`. `released` follows when that is over.
+                mode: {type: string, const: shared, description: 'With `renewed`, if the lease was downgraded.'}
       members.changed:
         summary: Members have joined, left or changed
         payload:

@@ -277,9 +277,34 @@ paths:
       operationId: lock.release
       tags: [locks]
       summary: Releases a lease
-      description: A retry within a minute gets the same response. An unknown lease fails with `lost`.
+      description: |
+        A retry within a minute gets the same response. An unknown lease fails with `lost`.
+
+        With `after`, the lock stays taken for so much longer (a minimum hold). The lease needs no renewal for that, and
+        its holder is told of no loss. No retry prolongs or shortens the time; only a break ends it early.
       security: [{}, {token: ['lock:write']}]
-      requestBody: {$ref: '#/components/requestBodies/Lease'}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [leaseId]
+              properties:
+                leaseId: {$ref: '#/components/schemas/LeaseId'}
+                token: {$ref: '#/components/schemas/MeantToken'}
+                after:
+                  type: integer
+                  format: int64
+                  minimum: 0
+                  maximum: 2592000000
+                  description: |
+                    How many milliseconds longer the lock stays taken, at most `locks.ttl.max`. Until all members are
+                    upgraded to format 4, more than 0 fails with `unavailable`.
+            examples:
+              lease: {value: {leaseId: billing-7/0193}}
+              keep: {value: {leaseId: billing-7/0193, after: 30000}}
       responses:
         '200':
           description: Released.
@@ -299,6 +324,46 @@ paths:
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
+        '410': {$ref: '#/components/responses/Lost'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/Unsupported'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /v1/locks/{lock}/downgrade:
+    parameters:
+      - {$ref: '#/components/parameters/Lock'}
+    post:
+      operationId: lock.downgrade
+      tags: [locks]
+      summary: Makes an exclusive lease a shared one
+      description: |
+        The lease keeps its token and its remaining time, and the readers at the head of the queue join it. A retry gets
+        the same response. Permits of a semaphore fail with `conflict`. There is no way back: release the lease, and
+        acquire another one. Until all members are upgraded to format 4, this fails with `unavailable`.
+      security: [{}, {token: ['lock:write']}]
+      requestBody: {$ref: '#/components/requestBodies/Lease'}
+      responses:
+        '200':
+          description: The lease is shared.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [lock, leaseId, token, mode]
+                properties:
+                  lock: {$ref: '#/components/schemas/LockName'}
+                  leaseId: {$ref: '#/components/schemas/LeaseId'}
+                  token: {$ref: '#/components/schemas/Token'}
+                  mode: {type: string, const: shared}
+              examples:
+                downgraded:
+                  value: {lock: orders/42, leaseId: billing-7/0193, token: 1843772417835009, mode: shared}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/HeldOrConflict'}
         '410': {$ref: '#/components/responses/Lost'}
         '413': {$ref: '#/components/responses/TooLarge'}
         '415': {$ref: '#/components/responses/Unsupported'}
@@ -834,7 +899,7 @@ components:
         An API token or a JWT, in the header `Authorization: Bearer …`, never in a query string. The setting `auth.mode`
         of the member decides which of them it needs. With `none`, the default, every client that reaches the gateway may
         do everything; this mode needs a loopback `http.host`. Each operation lists the scopes that it needs. `lock:*`
-        scopes can be narrowed to names with a prefix. `renew`, `release` and `cancel` also need the subject that took the
+        scopes can be narrowed to names with a prefix. `renew`, `release`, `downgrade` and `cancel` also need the subject that took the
         lease, or `admin`.
 
   parameters:
@@ -1081,6 +1146,9 @@ components:
         acquired: {$ref: '#/components/schemas/Instant'}
         renewals: {type: integer, format: int64, minimum: 0}
         metadata: {type: object}
+        kept:
+          type: boolean
+          description: True if the holder has released the lease with `after`, so that it only keeps the lock taken. Else absent.
     Waiter:
       type: object
       required: [holder, position, mode, waited]

@@ -21,6 +21,7 @@ import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockDocument;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.OwnerArgs;
+import dev.carabiner.internal.protocol.ReleaseArgs;
 import dev.carabiner.internal.protocol.RenewArgs;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -73,7 +74,8 @@ class ContractTest {
                     switch (op) {
                         case LOCK_ACQUIRE -> AcquireArgs.parse(args, WIDEST);
                         case LOCK_RENEW -> RenewArgs.parse(args, WIDEST);
-                        case LOCK_RELEASE, LOCK_CANCEL -> LeaseArgs.parse(args);
+                        case LOCK_RELEASE -> ReleaseArgs.parse(args, WIDEST);
+                        case LOCK_DOWNGRADE, LOCK_CANCEL -> LeaseArgs.parse(args);
                         case LOCK_GET -> LockArgs.parse(args);
                         case LOCK_LIST -> ListArgs.parse(args);
                         case LOCK_CHECK -> CheckArgs.parse(args);

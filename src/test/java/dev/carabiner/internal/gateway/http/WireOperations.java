@@ -22,6 +22,7 @@ import dev.carabiner.internal.protocol.Broken;
 import dev.carabiner.internal.protocol.Cancelled;
 import dev.carabiner.internal.protocol.Checked;
 import dev.carabiner.internal.protocol.ClusterDocument;
+import dev.carabiner.internal.protocol.Downgraded;
 import dev.carabiner.internal.protocol.Granted;
 import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockDocument;
@@ -132,6 +133,7 @@ public final class WireOperations implements Operations {
                         3));
             case LOCK_RENEW -> new Renewed(LOCK, LEASE, TOKEN, TTL).toJson();
             case LOCK_RELEASE -> new Released(LOCK, LEASE, TOKEN).toJson();
+            case LOCK_DOWNGRADE -> new Downgraded(LOCK, LEASE, TOKEN).toJson();
             case LOCK_CANCEL -> new Cancelled(LOCK, LEASE, true, Optional.of(TOKEN)).toJson();
             case LOCK_GET -> lock().toJson();
             case LOCK_LIST -> new LockPage(List.of(lock(), free()), Optional.of("orders/43")).toJson();

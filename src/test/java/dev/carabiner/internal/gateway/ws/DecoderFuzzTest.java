@@ -26,6 +26,7 @@ import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.NoArgs;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.OwnerArgs;
+import dev.carabiner.internal.protocol.ReleaseArgs;
 import dev.carabiner.internal.protocol.RenewArgs;
 import dev.carabiner.internal.protocol.WatchArgs;
 import io.vertx.core.MultiMap;
@@ -200,7 +201,8 @@ class DecoderFuzzTest {
                 switch (Op.parse(op)) {
                     case LOCK_ACQUIRE -> AcquireArgs.parse(args, BOUNDS);
                     case LOCK_RENEW -> RenewArgs.parse(args, BOUNDS);
-                    case LOCK_RELEASE, LOCK_CANCEL -> LeaseArgs.parse(args);
+                    case LOCK_RELEASE -> ReleaseArgs.parse(args, BOUNDS);
+                    case LOCK_DOWNGRADE, LOCK_CANCEL -> LeaseArgs.parse(args);
                     case LOCK_GET -> LockArgs.parse(args);
                     case LOCK_LIST -> ListArgs.parse(args);
                     case LOCK_CHECK -> CheckArgs.parse(args);
