@@ -46,7 +46,21 @@ public interface Lease extends AutoCloseable {
     Future<Void> renew();
 
     /**
-     * Releases the lease. Further calls have no effect.
+     * Makes an exclusive lease a shared one without letting go. It keeps its token, and the readers at
+     * the head of the queue join it. Stop writing before this call, whatever its outcome. There is no
+     * way back, because two readers that both asked for it would wait for each other.
+     *
+     * @return completes also if the lease was shared before. Fails with {@code conflict} for permits
+     *     of a semaphore, and with {@code lost} if the lease is not held any more. After
+     *     {@code unavailable} the lease is held in either mode, and the call can be repeated.
+     */
+    default Future<Void> downgrade() {
+        return Future.failedFuture(new LockException(ErrorCode.UNSUPPORTED.label(), "this lease cannot be downgraded"));
+    }
+
+    /**
+     * Releases the lease. Further calls have no effect. The lock stays taken for the rest of
+     * {@link LockOptions#heldAtLeast}.
      *
      * @return completes when the service has confirmed the release. Fails with {@code lost} if the
      *     lease had ended before. Fails with {@code unavailable} if the service did not answer

@@ -1,7 +1,8 @@
 package dev.carabiner;
 
 /**
- * The failure of a lock operation. It has no stack trace, because it is an answer and not a bug.
+ * The failure of a lock operation. In a future it has no stack trace, because it is an answer and not
+ * a bug. {@link BlockingLocks} throws it with the stack of the caller.
  */
 public final class LockException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -15,6 +16,12 @@ public final class LockException extends RuntimeException {
     public LockException(String code, String message) {
         super(message, null, false, false);
         this.code = code;
+    }
+
+    /** Copies a failure, with the stack of the current thread. */
+    public LockException(LockException failure) {
+        super(failure.getMessage());
+        this.code = failure.code;
     }
 
     /** The error code, the same as on every gateway. */

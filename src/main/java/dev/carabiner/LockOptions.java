@@ -16,6 +16,7 @@ import java.time.Duration;
  *     member or client
  * @param endsWithVerticle whether a lease of {@link Locks#acquire} ends when the verticle that asked
  *     for it is undeployed
+ * @param atLeast how long after the grant the lock stays taken, even if it is released earlier
  */
 public record LockOptions(
         Mode mode,
@@ -25,7 +26,8 @@ public record LockOptions(
         Duration waiting,
         boolean renewing,
         String holder,
-        boolean endsWithVerticle) {
+        boolean endsWithVerticle,
+        Duration atLeast) {
     private static final LockOptions DEFAULTS =
             new LockOptions(Mode.EXCLUSIVE, 1, 1, Duration.ofSeconds(30), Duration.ZERO, true, "");
 
@@ -45,6 +47,20 @@ public record LockOptions(
         require(mode == Mode.PERMIT || limit == 1, "limit", limit, "1 unless the mode is PERMIT");
         require(ttl.toMillis() > 0, "ttl", ttl, "at least 1 ms");
         require(!waiting.isNegative(), "waiting", waiting, "zero or more");
+        require(!atLeast.isNegative(), "atLeast", atLeast, "zero or more");
+    }
+
+    /** Options without a minimum hold. */
+    public LockOptions(
+            Mode mode,
+            int permits,
+            int limit,
+            Duration ttl,
+            Duration waiting,
+            boolean renewing,
+            String holder,
+            boolean endsWithVerticle) {
+        this(mode, permits, limit, ttl, waiting, renewing, holder, endsWithVerticle, Duration.ZERO);
     }
 
     /** Options for a lease that outlasts its verticle. */
@@ -66,29 +82,29 @@ public record LockOptions(
 
     /** The same options, for exclusive use. */
     public LockOptions exclusive() {
-        return new LockOptions(Mode.EXCLUSIVE, 1, 1, ttl, waiting, renewing, holder, endsWithVerticle);
+        return new LockOptions(Mode.EXCLUSIVE, 1, 1, ttl, waiting, renewing, holder, endsWithVerticle, atLeast);
     }
 
     /** The same options, for a reader, who shares the lock with other readers. */
     public LockOptions shared() {
-        return new LockOptions(Mode.SHARED, 1, 1, ttl, waiting, renewing, holder, endsWithVerticle);
+        return new LockOptions(Mode.SHARED, 1, 1, ttl, waiting, renewing, holder, endsWithVerticle, atLeast);
     }
 
     /**
      * The same options, for some of a semaphore's permits. All callers must name the same limit.
      */
     public LockOptions permits(int wanted, int ofLimit) {
-        return new LockOptions(Mode.PERMIT, wanted, ofLimit, ttl, waiting, renewing, holder, endsWithVerticle);
+        return new LockOptions(Mode.PERMIT, wanted, ofLimit, ttl, waiting, renewing, holder, endsWithVerticle, atLeast);
     }
 
     /** The same options, with another time to live. */
     public LockOptions withTtl(Duration other) {
-        return new LockOptions(mode, permits, limit, other, waiting, renewing, holder, endsWithVerticle);
+        return new LockOptions(mode, permits, limit, other, waiting, renewing, holder, endsWithVerticle, atLeast);
     }
 
     /** The same options, with another longest wait. */
     public LockOptions waitingFor(Duration atMost) {
-        return new LockOptions(mode, permits, limit, ttl, atMost, renewing, holder, endsWithVerticle);
+        return new LockOptions(mode, permits, limit, ttl, atMost, renewing, holder, endsWithVerticle, atLeast);
     }
 
     /** The same options, waiting for as long as it takes (at most a hundred years). */
@@ -101,12 +117,12 @@ public record LockOptions(
      * holder calls {@link Lease#renew}.
      */
     public LockOptions withoutRenewal() {
-        return new LockOptions(mode, permits, limit, ttl, waiting, false, holder, endsWithVerticle);
+        return new LockOptions(mode, permits, limit, ttl, waiting, false, holder, endsWithVerticle, atLeast);
     }
 
     /** The same options, with another text that shows people who holds the lock. */
     public LockOptions heldBy(String text) {
-        return new LockOptions(mode, permits, limit, ttl, waiting, renewing, text, endsWithVerticle);
+        return new LockOptions(mode, permits, limit, ttl, waiting, renewing, text, endsWithVerticle, atLeast);
     }
 
     /**
@@ -115,6 +131,19 @@ public record LockOptions(
      * {@link Lease#lost} completes and the lease is released. Has no effect outside a verticle.
      */
     public LockOptions endingWithVerticle() {
-        return new LockOptions(mode, permits, limit, ttl, waiting, renewing, holder, true);
+        return new LockOptions(mode, permits, limit, ttl, waiting, renewing, holder, true, atLeast);
+    }
+
+    /**
+     * The same options, with a minimum hold: the lock stays taken for this long after the grant, even
+     * if the lease is released earlier. So a short job runs once, although its schedulers fire at
+     * slightly different moments.
+     *
+     * <p>The members keep the lock after the release, also if this process ends. If it dies before
+     * the release, the lease ends with its time to live. They refuse to keep a lock for longer than
+     * {@code locks.ttl.max}: the release then fails with {@code bad_request}, and the lease expires.
+     */
+    public LockOptions heldAtLeast(Duration duration) {
+        return new LockOptions(mode, permits, limit, ttl, waiting, renewing, holder, endsWithVerticle, duration);
     }
 }

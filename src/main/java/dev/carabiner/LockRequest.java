@@ -21,7 +21,7 @@ public interface LockRequest {
 
     /**
      * Withdraws the wait. If the lock has been granted meanwhile, completes {@link Lease#lost} and
-     * releases the lease, so do not call this while work runs under it. Safe to repeat.
+     * releases the lease without its minimum hold, so do not call this while work runs under it. Safe to repeat.
      *
      * @return completes when the caller holds nothing: when the service has confirmed that, or after
      *     the time to live if it cannot be reached. Never fails.

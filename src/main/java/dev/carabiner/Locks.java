@@ -1,6 +1,7 @@
 package dev.carabiner;
 
 import io.vertx.core.Future;
+import java.util.Collection;
 import java.util.function.Function;
 
 /**
@@ -73,6 +74,30 @@ public interface Locks {
      *     when the release is confirmed, or 2 s after the work has ended.
      */
     <T> Future<T> withLock(String name, LockOptions options, Function<Lease, Future<T>> work);
+
+    /**
+     * Acquires several locks, all or none. Takes them one after the other in the order of their UTF-8
+     * bytes, so callers cannot deadlock, in whatever order they name them. The leases that are held
+     * meanwhile are renewed, and keep others waiting.
+     *
+     * @param names 1 to 100 different names; else the future fails with {@code bad_request}
+     * @param options for each lock; {@link LockOptions#waiting} is the wait for all of them together
+     * @return the leases. Fails as {@link #acquire(String, LockOptions)} does, or with {@code lost}
+     *     if one lease is lost before the last one is granted. The others are released then.
+     */
+    default Future<LeaseSet> acquireAll(Collection<String> names, LockOptions options) {
+        return Future.failedFuture(new LockException(ErrorCode.UNSUPPORTED.label(), "these locks have no acquireAll"));
+    }
+
+    /** As {@link #withLock}, under several locks that are acquired as by {@link #acquireAll}. */
+    default <T> Future<T> withLocks(Collection<String> names, LockOptions options, Function<LeaseSet, Future<T>> work) {
+        return Future.failedFuture(new LockException(ErrorCode.UNSUPPORTED.label(), "these locks have no withLocks"));
+    }
+
+    /** The same locks, for code that blocks its thread. Each call returns the same object. */
+    default BlockingLocks blocking() {
+        throw new UnsupportedOperationException("these locks have no blocking form");
+    }
 
     /**
      * A semaphore with this name and this number of permits. Sends no request yet.

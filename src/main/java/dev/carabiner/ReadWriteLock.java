@@ -5,8 +5,8 @@ import java.util.function.Function;
 
 /**
  * A lock that many readers or one writer may hold. Requests are granted in order of arrival, so
- * readers do not overtake a waiting writer. A read lease cannot become a write lease: release it
- * and acquire a new one.
+ * readers do not overtake a waiting writer. A write lease can {@linkplain Lease#downgrade become
+ * a read lease}. A read lease cannot become a write lease: release it and acquire a new one.
  */
 public record ReadWriteLock(Locks locks, String name) {
     /** Acquires the lock for reading, together with other readers. */

@@ -58,28 +58,29 @@ final class Acquisition implements LockRequest {
     private Optional<Timers.Timer> timer = Optional.empty();
     private final Backoff backoff = new Backoff(Duration.ofMillis(25), Duration.ofMillis(500));
 
-    /** Called by the caller of the lock, on its context. */
-    Acquisition(HolderContext context, LockLink link, String lock, LockOptions options, MaxWait bound) {
+    /** Begins the time of the wait. May be called from any thread. */
+    Acquisition(
+            HolderContext context,
+            LockLink link,
+            String lock,
+            LockOptions options,
+            MaxWait bound,
+            Promise<Lease> caller) {
         this.context = context;
         this.link = link;
         this.lock = lock;
         this.options = options;
         this.bound = bound;
-        this.caller = context.answer();
+        this.caller = caller;
         long now = context.nanoTime();
-        // Practically for ever: 100 years fit into a long of nanoseconds, with room to compare.
-        Duration waiting = min(options.waiting(), Duration.ofDays(36_500));
-        this.deadlineNanos = now + waiting.toNanos();
-        this.graceNanos = now + max(waiting, ANSWER_TIMEOUT).toNanos();
+        long waitingNanos = LeaseClock.nanos(options.waiting());
+        this.deadlineNanos = now + waitingNanos;
+        this.graceNanos = now + Math.max(waitingNanos, ANSWER_TIMEOUT.toNanos());
         outcome.future().onFailure(caller::fail);
     }
 
     private static Duration min(Duration one, Duration other) {
         return one.compareTo(other) < 0 ? one : other;
-    }
-
-    private static Duration max(Duration one, Duration other) {
-        return one.compareTo(other) > 0 ? one : other;
     }
 
     @Override
@@ -101,6 +102,7 @@ final class Acquisition implements LockRequest {
         if (lease == null) {
             return settled.future();
         }
+        lease.holdAtLeast(Duration.ZERO);
         lease.revoke();
         return lease.settled();
     }
@@ -147,11 +149,13 @@ final class Acquisition implements LockRequest {
 
     private void give(LinkedLease lease) {
         lease.begin();
+        lease.holdAtLeast(options.atLeast());
         try {
             caller.complete(lease);
         } catch (RejectedExecutionException ended) {
             // The caller's context has ended, as that of a verticle with its own threads does. The
             // caller cannot release the lease, so the holder does.
+            lease.holdAtLeast(Duration.ZERO);
             Future<Void> unused = lease.releaseHere();
         }
     }

@@ -162,7 +162,7 @@ final class CallerScopes {
         return deadlines.within(limit, "step", step).transform(over -> Future.succeededFuture());
     }
 
-    private static LockException closed() {
+    static LockException closed() {
         return ServiceErrors.unavailable("these locks were closed");
     }
 

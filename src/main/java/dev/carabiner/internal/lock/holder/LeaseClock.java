@@ -11,7 +11,15 @@ import java.time.Duration;
 final class LeaseClock {
     private static final long MARGIN_NANOS = 20_000_000;
 
+    /** Practically for ever: 100 years fit into a long of nanoseconds, with room to compare. */
+    private static final Duration FOR_EVER = Duration.ofDays(36_500);
+
     private LeaseClock() {}
+
+    /** A caller's duration, of any length, in nanoseconds that can be added to the time. */
+    static long nanos(Duration duration) {
+        return (duration.compareTo(FOR_EVER) < 0 ? duration : FOR_EVER).toNanos();
+    }
 
     /**
      * The time from which the holder counts a lease that was granted after a wait. Never after the

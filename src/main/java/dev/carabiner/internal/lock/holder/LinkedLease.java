@@ -14,14 +14,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * A lease as its holder keeps it: renewed, lost or released. Each renewal counts from when it
  * was sent. Only the holder's clock or the service decides that the lease is lost, never a
  * failed request.
  */
-final class LinkedLease implements Lease {
+final class LinkedLease implements Lease, Holding {
     private static final Logger LOG = System.getLogger(LinkedLease.class.getName());
 
     /** How long the holder waits for the listeners of {@link #lost} on a context that is blocked. */
@@ -50,8 +53,16 @@ final class LinkedLease implements Lease {
      */
     private volatile long untilNanos;
 
+    /** Written on the holder's context only. */
+    private volatile boolean downgraded;
+
+    /** Until when the lock stays taken although the lease is released. */
+    private volatile OptionalLong keptUntilNanos = OptionalLong.empty();
+
     // Owned by the holder's context.
-    private long ttlMillis;
+    /** The grant, or the renewal that lasts longest. */
+    private Terms latest;
+
     /** Whether the lease is lost here, but the service may still keep it. */
     private boolean lingers;
 
@@ -80,7 +91,7 @@ final class LinkedLease implements Lease {
         this.key = key;
         this.granted = terms;
         this.renewals = renewing ? Optional.of(new RenewalLoop(context, this::sendRenewal)) : Optional.empty();
-        this.ttlMillis = terms.ttlMillis();
+        this.latest = terms;
         this.untilNanos = terms.untilNanos();
     }
 
@@ -113,14 +124,32 @@ final class LinkedLease implements Lease {
     @Override
     public Future<Void> renew() {
         Promise<Void> promise = context.promise();
-        context.run(() -> {
-            if (stage == Stage.HELD) {
-                sendRenewal().onComplete(promise);
-            } else {
-                promise.fail(ServiceErrors.lost(this + " is not held any more"));
-            }
-        });
+        context.run(() -> ifHeld(this::sendRenewal).onComplete(promise));
         return promise.future();
+    }
+
+    @Override
+    public Future<Void> downgrade() {
+        Promise<Void> promise = context.promise();
+        context.run(() -> downgradeHere().onComplete(promise));
+        return promise.future();
+    }
+
+    @Override
+    public void holdAtLeast(Duration duration) {
+        keptUntilNanos = duration.isZero()
+                ? OptionalLong.empty()
+                : OptionalLong.of(context.nanoTime() + LeaseClock.nanos(duration));
+    }
+
+    /** Whether the holder has asked for a downgrade, and so must not write any more. */
+    boolean isDowngraded() {
+        return downgraded;
+    }
+
+    @Override
+    public Future<Loss> lostHere() {
+        return lost.future();
     }
 
     @Override
@@ -186,26 +215,53 @@ final class LinkedLease implements Lease {
         }
     }
 
+    /** Ends the automatic renewal, so that the lease runs out. */
+    void stopRenewing() {
+        renewals.ifPresent(RenewalLoop::stop);
+    }
+
+    Future<Void> renewHere(long ttlMillis) {
+        return ifHeld(() -> sendRenewal(() -> link.renewFor(key, granted.token(), ttlMillis)));
+    }
+
+    Future<Void> downgradeHere() {
+        downgraded = true;
+        return ifHeld(() -> answered(link.downgrade(key, granted.token()), shared -> {}));
+    }
+
+    private Future<Void> ifHeld(Supplier<Future<Void>> request) {
+        return stage == Stage.HELD
+                ? request.get()
+                : Future.failedFuture(ServiceErrors.lost(this + " is not held any more"));
+    }
+
     private Future<Void> sendRenewal() {
+        return sendRenewal(() -> link.renew(key, granted.token()));
+    }
+
+    private Future<Void> sendRenewal(Supplier<Future<Long>> request) {
         long sentNanos = context.nanoTime();
+        return answered(request.get(), ttl -> renewed(sentNanos, ttl));
+    }
+
+    private <T> Future<Void> answered(Future<T> request, Consumer<T> success) {
         Promise<Void> promise = Promise.promise();
-        link.renew(key, granted.token())
-                .onComplete(answer -> context.run(() -> {
-                    if (answer.succeeded()) {
-                        renewed(sentNanos, answer.result());
-                    } else if (ServiceErrors.code(answer.cause()) == ErrorCode.LOST) {
-                        lose(Loss.GONE);
-                    }
-                    // An answer that arrives after the end changes nothing: callers that know of
-                    // the loss may have acted on it.
-                    if (stage != Stage.HELD) {
-                        promise.fail(ServiceErrors.lost(this + " is not held any more"));
-                    } else if (answer.succeeded()) {
-                        promise.complete();
-                    } else {
-                        promise.fail(ServiceErrors.forCaller(answer.cause()));
-                    }
-                }));
+        request.onComplete(answer -> context.run(() -> {
+            if (answer.succeeded()) {
+                success.accept(answer.result());
+            } else if (ServiceErrors.code(answer.cause()) == ErrorCode.LOST) {
+                lose(Loss.GONE);
+            }
+            // An answer that arrives after the end changes nothing: callers that know of
+            // the loss may have acted on it.
+            if (stage != Stage.HELD) {
+                promise.fail(ServiceErrors.lost(this + " is not held any more"));
+            } else if (answer.succeeded()) {
+                promise.complete();
+            } else {
+                promise.fail(ServiceErrors.forCaller(answer.cause()));
+            }
+        }));
         return promise.future();
     }
 
@@ -214,7 +270,7 @@ final class LinkedLease implements Lease {
         long until = LeaseClock.untilNanos(sentNanos, ttl);
         // Answers can overtake each other, but none may bring the end nearer.
         if (stage == Stage.HELD && until - untilNanos > 0) {
-            ttlMillis = ttl;
+            latest = new Terms(granted.token(), sentNanos, ttl);
             untilNanos = until;
             renewals.ifPresent(loop -> loop.renewed(sentNanos, ttl));
         }
@@ -270,8 +326,8 @@ final class LinkedLease implements Lease {
         ended.complete();
     }
 
-    /** Releases the lease once. All callers get the same outcome. */
-    Future<Void> releaseHere() {
+    @Override
+    public Future<Void> releaseHere() {
         if (stage == Stage.HELD && !isHeld()) {
             lose(Loss.EXPIRED); // The expiry timer is late.
         }
@@ -294,7 +350,10 @@ final class LinkedLease implements Lease {
     }
 
     private Future<Boolean> sendRelease() {
-        return RetriedRelease.release(context, link, key, granted.token(), ttlMillis)
-                .answered();
+        OptionalLong kept = keptUntilNanos;
+        RetriedRelease release = kept.isPresent()
+                ? RetriedRelease.release(new MinimumHold(context, link, key, latest, kept.getAsLong()))
+                : RetriedRelease.release(context, link, key, granted.token(), latest.ttlMillis());
+        return release.answered();
     }
 }

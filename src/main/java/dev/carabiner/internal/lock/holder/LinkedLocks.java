@@ -1,8 +1,9 @@
 package dev.carabiner.internal.lock.holder;
 
+import dev.carabiner.BlockingLocks;
 import dev.carabiner.Election;
 import dev.carabiner.Lease;
-import dev.carabiner.LockException;
+import dev.carabiner.LeaseSet;
 import dev.carabiner.LockOptions;
 import dev.carabiner.LockRequest;
 import dev.carabiner.Locks;
@@ -14,6 +15,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -39,7 +42,8 @@ public final class LinkedLocks implements Locks {
     private final LockLink link;
     private final String holder;
     private final MaxWait bound = new MaxWait(MAX_WAIT);
-    private final ThreadLocal<Boolean> inWork = ThreadLocal.withInitial(() -> false);
+    private final LeasedWork work;
+    private final LinkedBlockingLocks blocking;
 
     // Owned by the holder's context.
     private final CallerScopes scopes;
@@ -59,6 +63,8 @@ public final class LinkedLocks implements Locks {
         this.link = link;
         this.holder = holder;
         this.scopes = new CallerScopes(context);
+        this.work = new LeasedWork(context, scopes);
+        this.blocking = new LinkedBlockingLocks(context, this, work);
         link.listen(new Events());
     }
 
@@ -69,7 +75,11 @@ public final class LinkedLocks implements Locks {
 
     @Override
     public LockRequest request(String name, LockOptions options) {
-        return request(name, options, options.endsWithVerticle() ? Use.VERTICLE : Use.UNKNOWN, context.verticle());
+        return request(name, options, useOf(options), context.verticle());
+    }
+
+    private static Use useOf(LockOptions options) {
+        return options.endsWithVerticle() ? Use.VERTICLE : Use.UNKNOWN;
     }
 
     /**
@@ -81,78 +91,89 @@ public final class LinkedLocks implements Locks {
     }
 
     Acquisition request(String name, LockOptions options, Use use, Optional<CallingVerticle> caller) {
-        Acquisition acquisition = new Acquisition(
-                context, link, name, options.holder().isEmpty() ? options.heldBy(holder) : options, bound);
-        context.run(() -> {
-            CallerScope scope = scopes.of(caller);
-            scope.add(
-                    acquisition,
-                    isEnding() && caller.filter(CallingVerticle::isStopping).isPresent());
-            scope.refusal()
-                    .ifPresentOrElse(
-                            acquisition::fail,
-                            () -> acquisition.begin(asking, lease -> {
-                                scope.add(lease, use);
-                                held.put(lease.leaseId(), lease);
-                                lease.ended().onComplete(ended -> held.remove(lease.leaseId()));
-                            }));
-        });
+        Acquisition acquisition = acquisition(name, options, context.answer());
+        context.run(() -> begin(acquisition, scopes.of(caller), use, isStopping(caller)));
         return acquisition;
     }
 
+    private Acquisition acquisition(String name, LockOptions options, Promise<Lease> caller) {
+        LockOptions named = options.holder().isEmpty() ? options.heldBy(holder) : options;
+        return new Acquisition(context, link, name, named, bound, caller);
+    }
+
+    private boolean isStopping(Optional<CallingVerticle> caller) {
+        return isEnding() && caller.filter(CallingVerticle::isStopping).isPresent();
+    }
+
+    private void begin(Acquisition acquisition, CallerScope scope, Use use, boolean whileStopping) {
+        scope.add(acquisition, whileStopping);
+        scope.refusal()
+                .ifPresentOrElse(
+                        acquisition::fail,
+                        () -> acquisition.begin(asking, lease -> {
+                            scope.add(lease, use);
+                            held.put(lease.leaseId(), lease);
+                            lease.ended().onComplete(ended -> held.remove(lease.leaseId()));
+                        }));
+    }
+
     @Override
-    public <T> Future<T> withLock(String name, LockOptions options, Function<Lease, Future<T>> work) {
-        Optional<CallingVerticle> caller = context.verticle();
-        // The lease arrives on the context of the caller, so the work begins there.
-        return request(name, options, Use.WORK, caller)
-                .granted()
-                .compose(lease -> releasedAfter((LinkedLease) lease, begin(lease, caller, work)));
+    public Future<LeaseSet> acquireAll(Collection<String> names, LockOptions options) {
+        return acquireAll(names, options, useOf(options), context.verticle()).map(LeaseSet.class::cast);
     }
 
-    private <T> Future<T> begin(Lease lease, Optional<CallingVerticle> caller, Function<Lease, Future<T>> work) {
-        if (caller.filter(CallingVerticle::isGone).isPresent()) {
-            return Future.failedFuture(CallerScopes.undeployed(caller.get().name()));
-        }
-        if (!lease.isHeld()) {
-            return Future.failedFuture(
-                    ServiceErrors.lost("the lease of " + lease.lock() + " ended before the work began"));
-        }
-        boolean outer = inWork.get();
-        inWork.set(true);
-        try {
-            Future<T> begun = work.apply(lease);
-            return begun != null
-                    ? begun
-                    : Future.failedFuture(new NullPointerException("work: null (expected: a Future)"));
-        } catch (Throwable thrown) {
-            return Future.failedFuture(thrown);
-        } finally {
-            inWork.set(outer);
-        }
-    }
-
-    private <T> Future<T> releasedAfter(LinkedLease lease, Future<T> work) {
-        Promise<T> promise = context.promise();
-        work.onComplete(worked -> {
-            boolean heldToTheEnd = lease.isHeld();
-            context.run(() -> {
-                Future<Void> released = lease.releaseHere();
-                scopes.within(CallerScopes.RELEASE_TIMEOUT, released).onComplete(over -> {
-                    if (worked.succeeded() && (!heldToTheEnd || isLost(released))) {
-                        promise.fail(ServiceErrors.lost(
-                                "the lease of " + lease.lock() + " was lost before the work had ended;"
-                                        + " the work may have overlapped with another holder's"));
-                    } else {
-                        promise.handle(worked);
-                    }
-                });
+    private Future<LinkedLeaseSet> acquireAll(
+            Collection<String> names, LockOptions options, Use use, Optional<CallingVerticle> caller) {
+        Promise<LinkedLeaseSet> promise = context.promise();
+        List<String> copy = new ArrayList<>(names);
+        context.run(() -> {
+            SetAcquisition acquisition = beginAll(copy, options, use, caller);
+            acquisition.outcome().onComplete(outcome -> {
+                try {
+                    promise.handle(outcome);
+                } catch (RejectedExecutionException callerEnded) {
+                    Future<Void> unused = acquisition.cancel();
+                }
             });
         });
         return promise.future();
     }
 
-    private static boolean isLost(Future<Void> release) {
-        return release.cause() instanceof LockException said && said.code().equals("lost");
+    /** Used on the holder's context. */
+    SetAcquisition beginAll(List<String> names, LockOptions options, Use use, Optional<CallingVerticle> caller) {
+        CallerScope scope = scopes.of(caller);
+        boolean whileStopping = isStopping(caller);
+        SetAcquisition all = new SetAcquisition(context, options, (name, one) -> {
+            Acquisition acquisition = acquisition(name, one, Promise.promise());
+            // Until the caller has the leases, no work runs under them, and it cannot have handed them on.
+            begin(acquisition, scope, Use.VERTICLE, whileStopping);
+            return acquisition;
+        });
+        all.outcome().onSuccess(set -> set.linked().forEach(lease -> scope.add(lease, use)));
+        all.begin(names);
+        return all;
+    }
+
+    @Override
+    public <T> Future<T> withLock(String name, LockOptions options, Function<Lease, Future<T>> function) {
+        Optional<CallingVerticle> caller = context.verticle();
+        // The lease arrives on the context of the caller, so the work begins there.
+        return request(name, options, Use.WORK, caller)
+                .granted()
+                .compose(lease -> work.run((LinkedLease) lease, caller, () -> function.apply(lease)));
+    }
+
+    @Override
+    public <T> Future<T> withLocks(
+            Collection<String> names, LockOptions options, Function<LeaseSet, Future<T>> function) {
+        Optional<CallingVerticle> caller = context.verticle();
+        return acquireAll(names, options, Use.WORK, caller)
+                .compose(set -> work.run(set, caller, () -> function.apply(set)));
+    }
+
+    @Override
+    public BlockingLocks blocking() {
+        return blocking;
     }
 
     /** The election with this name. Sends no request yet. */
@@ -225,8 +246,9 @@ public final class LinkedLocks implements Locks {
     public Future<Void> close() {
         return here(() -> {
             if (closed.isEmpty()) {
-                closed = Optional.of(
-                        stopSingletons(SingletonVerticle::closedOrAbandoned).compose(stopped -> scopes.close()));
+                closed = Optional.of(stopSingletons(SingletonVerticle::closedOrAbandoned)
+                        .compose(stopped -> scopes.close())
+                        .onComplete(over -> blocking.close()));
             }
             return closed.get();
         });
@@ -241,7 +263,7 @@ public final class LinkedLocks implements Locks {
 
     /** Whether the caller is the function of a {@link #withLock}, which {@link #close} waits for. */
     public boolean isCalledByWork() {
-        return inWork.get();
+        return work.isCaller();
     }
 
     /** Completes when the work that the caller's verticle runs under {@link #withLock} has ended. */

@@ -39,6 +39,11 @@ public final class RetriedRelease {
         return new RetriedRelease(context, ttlMillis, () -> link.release(key, token));
     }
 
+    /** Begins to release a lease whose lock is to stay taken. */
+    static RetriedRelease release(MinimumHold hold) {
+        return new RetriedRelease(hold.context(), hold.terms().ttlMillis(), hold::release);
+    }
+
     /**
      * Begins to cancel an acquire. Afterwards nothing is held, even if the cancel raced with
      * the grant.

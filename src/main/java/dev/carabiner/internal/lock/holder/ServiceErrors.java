@@ -3,6 +3,7 @@ package dev.carabiner.internal.lock.holder;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.LockException;
 import dev.carabiner.OperationFailure;
+import org.jspecify.annotations.Nullable;
 
 /** Translates failures of the service for a holder and its callers. */
 final class ServiceErrors {
@@ -18,6 +19,11 @@ final class ServiceErrors {
             return answer.code();
         }
         return ErrorCode.UNAVAILABLE;
+    }
+
+    /** Whether a failure, as the caller gets it, has this code. */
+    static boolean is(ErrorCode code, @Nullable Throwable failure) {
+        return failure instanceof LockException said && said.code().equals(code.label());
     }
 
     /** Whether the link had sent the request before, over another connection. */

@@ -11,6 +11,8 @@
  * decide see Vert.x through {@link HolderContext} only, so that the simulation runs them.
  * {@link CallerScopes} ends what a verticle has begun when it is gone, and everything when the locks
  * close.
+ * {@link SetAcquisition} takes several locks in one order, and {@link LinkedBlockingLocks} lets threads
+ * wait for it.
  * {@link ShardLoops} runs the shards of one work on one member, each under a lease.
  * {@link RenewalLoop} and {@link RetriedRelease} also serve the locks of {@code getLock}.
  *
@@ -29,6 +31,8 @@
  *       under work that it knows to be running, and never ends one without completing
  *       {@code lost()} first. It renews no lease and keeps no wait for a caller that it knows to be
  *       gone.
+ *   <li>A lease that reached its caller with a minimum hold is never released plainly before that is
+ *       over. One that the caller did not get is.
  *   <li>The holder gives back the place of a verticle that runs on one member after that verticle
  *       has stopped, never before.
  * </ul>

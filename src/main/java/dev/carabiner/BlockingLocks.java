@@ -1,0 +1,80 @@
+package dev.carabiner;
+
+import java.util.Collection;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Locks for code that blocks its thread, platform or virtual.
+ *
+ * <pre>{@code
+ * try (BlockingLease lease = locks.acquire("orders/42", LockOptions.defaults().waitingFor(ofSeconds(5)))) {
+ *     bill(lease.token());
+ * }
+ * }</pre>
+ *
+ * <p>After an interrupt, a time-out or any other failure, the caller holds nothing. Failures are
+ * {@link LockException}s with the codes of {@link Locks} and the stack of the caller. On an event
+ * loop, each call that would block throws {@link IllegalStateException}.
+ *
+ * <p>An open lease counts as running work: if the member or client closes, or the calling verticle is
+ * undeployed, it is renewed for 10 s more. After that it is lost, and left to expire.
+ */
+public interface BlockingLocks {
+    /**
+     * Acquires a lock, and waits for as long as {@link LockOptions#waiting} says.
+     *
+     * @throws LockException {@code held} if the wait is zero and the lock is not free, {@code timeout}
+     *     if the wait is over, {@code unavailable} if the service could not answer in that time
+     */
+    BlockingLease acquire(String name, LockOptions options) throws InterruptedException;
+
+    /** Acquires a lock with the {@link LockOptions#defaults}, but waits for as long as it takes. */
+    default BlockingLease acquire(String name) throws InterruptedException {
+        return acquire(name, LockOptions.defaults().waitingForEver());
+    }
+
+    /** As {@link #acquire(String, LockOptions)}, but empty instead of {@code held} and {@code timeout}. */
+    Optional<BlockingLease> tryAcquire(String name, LockOptions options) throws InterruptedException;
+
+    /** Acquires a lock with the {@link LockOptions#defaults}, if it is free. */
+    default Optional<BlockingLease> tryAcquire(String name) throws InterruptedException {
+        return tryAcquire(name, LockOptions.defaults());
+    }
+
+    /** Acquires several locks, all or none, as {@link Locks#acquireAll} does. */
+    BlockingLeaseSet acquireAll(Collection<String> names, LockOptions options) throws InterruptedException;
+
+    /**
+     * Runs work on this thread under a lock, and releases the lock when the work has ended.
+     *
+     * @throws LockException {@code lost} if the work returned but the lease was lost before: the work
+     *     may have overlapped with that of another holder
+     */
+    <T extends @Nullable Object, E extends Exception> T withLock(
+            String name, LockOptions options, Work<BlockingLease, T, E> work) throws E, InterruptedException;
+
+    /** As {@link #withLock}, under several locks. */
+    <T extends @Nullable Object, E extends Exception> T withLocks(
+            Collection<String> names, LockOptions options, Work<BlockingLeaseSet, T, E> work)
+            throws E, InterruptedException;
+
+    /**
+     * Returns the lock as a {@link java.util.concurrent.locks.Lock}. Sends no request yet.
+     *
+     * @param options for its leases; the method that locks decides how long to wait
+     */
+    LeasedLock asLock(String name, LockOptions options);
+
+    /** As {@link #asLock(String, LockOptions)}, with the {@link LockOptions#defaults}. */
+    default LeasedLock asLock(String name) {
+        return asLock(name, LockOptions.defaults());
+    }
+
+    /** Work under a lease or a set of them, which may throw a checked exception. */
+    @FunctionalInterface
+    interface Work<L, T extends @Nullable Object, E extends Exception> {
+        /** Does the work, and returns its result. */
+        T run(L held) throws E;
+    }
+}

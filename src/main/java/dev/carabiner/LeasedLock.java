@@ -1,0 +1,53 @@
+package dev.carabiner;
+
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+
+/**
+ * A lock of the cluster as a {@link Lock}: fair, and re-entrant for the thread that holds it. To a
+ * thread, all such objects of one name from one {@link Locks} are the same lock.
+ *
+ * <p>Unlike a lock in one JVM, it can be lost while it is held, so send the token of {@link #lease}
+ * along with what the work writes. The methods that lock throw a {@link LockException}:
+ *
+ * <ul>
+ *   <li>{@code unavailable} if the service could not answer during the wait, or the locks were closed;
+ *   <li>{@code lost} if the thread locks again after its lease was lost;
+ *   <li>{@code conflict} if it locks again in a mode that its lease does not cover, as when a reader
+ *       asks to write.
+ * </ul>
+ */
+public interface LeasedLock extends Lock {
+    /**
+     * The lease of the current thread.
+     *
+     * @throws IllegalMonitorStateException if this thread has not locked the lock
+     */
+    BlockingLease lease();
+
+    /** Waits for as long as it takes, also through an outage. An interrupt does not cost the place in the queue. */
+    @Override
+    void lock();
+
+    /** Takes the lock if it is free and no other caller waits for it. Blocks for one round trip. */
+    @Override
+    boolean tryLock();
+
+    /** Waits for the lock. A lock that is free is taken, however short the time is. */
+    @Override
+    boolean tryLock(long time, TimeUnit unit) throws InterruptedException;
+
+    /**
+     * Undoes one locking by this thread. The last one releases the lease, as {@link BlockingLease#close} does.
+     *
+     * @throws IllegalMonitorStateException if this thread has not locked the lock. Also if the lease
+     *     was lost: the work may have overlapped with another holder's. The call counts all the same
+     */
+    @Override
+    void unlock();
+
+    /** Throws {@link UnsupportedOperationException}. */
+    @Override
+    Condition newCondition();
+}
