@@ -312,6 +312,11 @@ final class Acquisition implements LockRequest {
         }
     }
 
+    /** Whether the acquire was given up, and its caller is about to be told why. */
+    boolean isFailing() {
+        return over && !outcome.future().isComplete();
+    }
+
     /** Gives up the acquire, unless it has ended. */
     void giveUp(LockException why) {
         if (!over) {

@@ -108,7 +108,8 @@ final class SetAcquisition {
     }
 
     private void lost(LinkedLease lease) {
-        if (!over) {
+        // A close withdraws the wait and then ends the leases. The wait tells the better reason.
+        if (!over && current.filter(Acquisition::isFailing).isEmpty()) {
             giveUp(ServiceErrors.lost("the lease of " + lease.lock() + " ended before all locks were granted"));
         }
     }

@@ -113,6 +113,14 @@ final class Commands {
         return new LockCommand.Release(from(COORDINATOR), key(id), Optional.of(ShardBench.nth(nth)), Principal.ANYBODY);
     }
 
+    static LockCommand keep(String id, long afterMillis) {
+        return new LockCommand.Keep(from(COORDINATOR), key(id), Optional.empty(), afterMillis, Principal.ANYBODY);
+    }
+
+    static LockCommand downgrade(String id) {
+        return new LockCommand.Downgrade(from(COORDINATOR), key(id), Optional.empty(), Principal.ANYBODY);
+    }
+
     static LockCommand close(String id, String coordinator, int nth) {
         return new LockCommand.Close(from(coordinator), key(id), ShardBench.nth(nth), 1);
     }

@@ -98,7 +98,17 @@ public final class LockValues {
     }
 
     HeldLease lease() {
-        return new HeldLease(request(), token(), Math.max(1, positive()), number(), List.of());
+        return new HeldLease(
+                request(),
+                token().atLeast(new FencingToken(1)),
+                Math.max(1, positive()),
+                number(),
+                List.of(),
+                keptMillis());
+    }
+
+    private long keptMillis() {
+        return random.nextInt(4) == 0 ? positive() : 0;
     }
 
     public Part part() {
@@ -125,7 +135,7 @@ public final class LockValues {
                 small());
     }
 
-    /** A command of the given kind, 0 to 11, from this coordinator. */
+    /** A command of the given kind, 0 to 13, from this coordinator. */
     public LockCommand command(int kind, String coordinator) {
         AttemptId from = new AttemptId(coordinator, number());
         return switch (kind) {
@@ -147,6 +157,8 @@ public final class LockValues {
             case 8 -> new LockCommand.Withdraw(from, number(), key());
             case 9 -> new LockCommand.Names(from, text(), text(), 1 + random.nextInt(LockCommand.Names.MAX_COUNT));
             case 10 -> new LockCommand.Close(from, key(), token(), number());
+            case 11 -> new LockCommand.Keep(from, key(), maybe(this::token), Math.max(1, positive()), principal());
+            case 12 -> new LockCommand.Downgrade(from, key(), maybe(this::token), principal());
             default -> new LockCommand.Confirm(from, number(), key(), token());
         };
     }
@@ -159,7 +171,7 @@ public final class LockValues {
         return new LockCommand.Wait(number(), request(), ticket(), number());
     }
 
-    /** A reply of the given kind, 0 to 10. */
+    /** A reply of the given kind, 0 to 11. */
     public LockReply reply(int kind) {
         return switch (kind) {
             case 0 -> new LockReply.Granted(token(), number());
@@ -172,6 +184,7 @@ public final class LockValues {
             case 7 -> new LockReply.Checked(random.nextBoolean(), token());
             case 8 -> new LockReply.Refused(oneOf(List.of(Refusal.values())), text(), maybe(this::view));
             case 9 -> new LockReply.Names(list(3, this::lock), random.nextBoolean());
+            case 10 -> new LockReply.Downgraded(token());
             default -> new LockReply.Moved(number());
         };
     }
@@ -229,7 +242,8 @@ public final class LockValues {
                         number(),
                         Stream.generate(this::invocation)
                                 .limit(random.nextInt(3))
-                                .toList()));
+                                .toList(),
+                        keptMillis()));
                 remaining.put(key, positive());
             }
             leases.put(name, held);
