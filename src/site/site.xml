@@ -14,12 +14,17 @@
       <item name="Getting started" href="getting-started.html"/>
       <item name="Drop-in" href="drop-in.html"/>
       <item name="Comparison" href="comparison.html"/>
+      <item name="Migrating" href="migrating.html"/>
       <item name="Compatibility" href="compatibility.html"/>
     </menu>
     <menu name="Use">
       <item name="Java" href="java.html"/>
+      <item name="Blocking code" href="blocking.html"/>
+      <item name="Spring" href="spring.html"/>
+      <item name="A job that runs once" href="run-once.html"/>
       <item name="Testing" href="testing.html"/>
       <item name="HTTP" href="http.html"/>
+      <item name="Python" href="python.html"/>
       <item name="WebSocket" href="websocket.html"/>
       <item name="Your own HTTP server" href="embedding.html"/>
       <item name="Browser and Node" href="browser.html"/>
