@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -100,6 +101,20 @@ public final class BinaryReader {
         String value = length == 0 ? "" : new String(bytes, offset + position, length, StandardCharsets.UTF_8);
         position += length;
         return value;
+    }
+
+    /** Passes over a text, and builds nothing. */
+    public void skipText() {
+        int length = smallNumber();
+        need(length);
+        position += length;
+    }
+
+    /** Passes over a list, whose elements {@code skip} passes over. */
+    public void skipList(Consumer<BinaryReader> skip) {
+        for (int left = smallNumber(); left > 0; left--) {
+            skip.accept(this);
+        }
     }
 
     /** Reads the id of a member. */

@@ -1,12 +1,12 @@
 package dev.carabiner.internal.consensus.host;
 
 import dev.carabiner.internal.consensus.Tokens;
-import dev.carabiner.internal.lock.messages.ShardStateCodec;
+import dev.carabiner.internal.lock.messages.StoredTokens;
 import dev.carabiner.internal.lock.rules.FencingToken;
-import dev.carabiner.internal.lock.rules.ShardState;
 import io.vertx.core.buffer.Buffer;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -22,8 +22,8 @@ final class ShardTokens implements Tokens {
     @Override
     public long floorAbove(Map<String, Buffer> registers, long wallMillis) {
         Stream<FencingToken> last = registers.entrySet().stream()
-                .flatMap(register -> shard(register.getKey(), register.getValue()).stream())
-                .map(ShardState::lastToken);
+                .flatMap(register ->
+                        ofShard(register.getKey(), () -> Optional.of(StoredTokens.last(register.getValue()))).stream());
         // A shard that these values lack, or that is still too low, goes on from the floor.
         Stream<FencingToken> floor =
                 Stream.ofNullable(registers.get(FLOOR)).flatMap(value -> FencingToken.parse(value.getLong(0)).stream());
@@ -34,15 +34,14 @@ final class ShardTokens implements Tokens {
 
     @Override
     public Optional<Buffer> raise(String register, Buffer value, long floor, boolean incomplete) {
-        return shard(register, value)
-                .filter(shard -> shard.lastToken().value() < floor && floor < FencingToken.MAX)
-                .map(shard -> ShardStateCodec.encode(
-                        shard.raisedTo(new FencingToken(floor), incomplete), ShardStateCodec.formatOf(value)));
+        return floor < FencingToken.MAX
+                ? ofShard(register, () -> StoredTokens.raised(value, new FencingToken(floor), incomplete))
+                : Optional.empty();
     }
 
-    private Optional<ShardState> shard(String register, Buffer value) {
+    private <T> Optional<T> ofShard(String register, Supplier<Optional<T>> read) {
         try {
-            return areIn(register) ? Optional.of(ShardStateCodec.decode(value)) : Optional.empty();
+            return areIn(register) ? read.get() : Optional.empty();
         } catch (IllegalArgumentException | IllegalStateException unreadable) {
             return Optional.empty(); // No member claims such a shard, so it issues no token.
         }

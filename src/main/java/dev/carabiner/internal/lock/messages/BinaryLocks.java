@@ -76,6 +76,27 @@ final class BinaryLocks {
                 request, token, same ? request.ttlMillis() : ttlMillis, in.number(), grantedTo.apply(in), keptMillis);
     }
 
+    /** Passes over what {@link #writeLease} wrote. */
+    static void skipLease(BinaryReader in) {
+        skipKey(in);
+        skipNumbers(in, readMode(in) == LockMode.PERMIT ? 3 : 1);
+        in.skipText();
+        in.skipText();
+        in.skipText();
+        skipNumbers(in, in.number() == 0 ? 4 : 2);
+    }
+
+    static void skipKey(BinaryReader in) {
+        in.skipText();
+        in.skipText();
+    }
+
+    static void skipNumbers(BinaryReader in, int count) {
+        for (int left = count; left > 0; left--) {
+            long unused = in.number();
+        }
+    }
+
     /** Writes the id of a commit: as the id of the member and a number, if it consists of those. */
     static void writeCommitId(BinaryWriter out, String commitId) {
         int colon = commitId.lastIndexOf(':');

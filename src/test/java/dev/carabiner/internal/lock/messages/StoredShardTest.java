@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.carabiner.internal.base.binary.Format;
+import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.LockValues;
 import dev.carabiner.internal.lock.rules.ShardState;
+import io.vertx.core.buffer.Buffer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -66,7 +68,24 @@ final class StoredShardTest {
             state = next;
             assertThat(stored.state()).isEqualTo(state);
             assertThat(StoredShard.read(stored.bytes()).state()).isEqualTo(state);
+            assertThat(StoredTokens.last(stored.bytes())).isEqualTo(state.lastToken());
         }
+    }
+
+    @Property(tries = 300)
+    void raised_readsBackAsTheRaisedState_andInFormat3HasTheBytesOfOlderMembers(
+            @ForAll long seed, @ForAll boolean incomplete) {
+        ShardState state = new LockValues(seed).shard();
+        FencingToken base = state.lastToken().nextBase();
+        ShardState raised = state.raisedTo(base, incomplete);
+
+        Buffer bytes = StoredTokens.raised(ShardStateCodec.encode(state, 4), base, incomplete)
+                .orElseThrow();
+
+        assertThat(ShardStateCodec.decode(bytes)).isEqualTo(raised);
+        assertThat(StoredTokens.raised(bytes, base, incomplete)).isEmpty();
+        assertThat(StoredTokens.raised(ShardStateCodec.encode(state, 3), base, incomplete))
+                .contains(ShardStateCodec.encode(raised, 3));
     }
 
     @Test

@@ -1,0 +1,80 @@
+package dev.carabiner.internal.lock.messages;
+
+import dev.carabiner.internal.base.binary.BinaryReader;
+import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.ShardState;
+import io.vertx.core.buffer.Buffer;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Reads and raises the last token of a stored shard without building its leases. After a restart,
+ * every voter does that for all shards before any lock is granted.
+ */
+public final class StoredTokens {
+    /** Members of format 3 write a raised shard as a whole, and all voters must come to the same bytes. */
+    private static final int APPENDING_FORMAT = 4;
+
+    private StoredTokens() {}
+
+    /**
+     * Returns the last token of what {@link ShardStateCodec} wrote.
+     *
+     * @throws IllegalArgumentException if the bytes do not have the form of a shard
+     */
+    public static FencingToken last(Buffer shard) {
+        BinaryReader in = new BinaryReader(shard);
+        in.readFormat("shard");
+        BinaryLocks.skipNumbers(in, 1);
+        Optional<String> unusedOwner = in.optional(BinaryReader::id);
+        FencingToken last = readCommit(in);
+        in.skipList(BinaryReader::id);
+        in.skipList(lease -> {
+            BinaryLocks.skipLease(lease);
+            lease.skipList(invocation -> BinaryLocks.skipNumbers(invocation, 2));
+        });
+        in.skipList(remaining -> {
+            BinaryLocks.skipKey(remaining);
+            BinaryLocks.skipNumbers(remaining, 1);
+        });
+        while (!in.isAtEnd()) {
+            last = readCommit(in);
+            in.skipList(StoredTokens::skipLock);
+        }
+        return last;
+    }
+
+    private static FencingToken readCommit(BinaryReader in) {
+        String unused = BinaryLocks.readCommitId(in);
+        return BinaryLocks.readToken(in);
+    }
+
+    private static void skipLock(BinaryReader in) {
+        in.skipText();
+        in.skipList(lease -> {
+            BinaryLocks.skipLease(lease);
+            lease.skipList(BinaryLocks::readInvocation);
+        });
+    }
+
+    /**
+     * Returns the bytes of {@link ShardState#raisedTo}; empty if the shard is not below the base.
+     *
+     * @throws IllegalArgumentException if the bytes are not a shard
+     */
+    public static Optional<Buffer> raised(Buffer shard, FencingToken base, boolean incomplete) {
+        FencingToken last = last(shard);
+        if (last.compareTo(base) >= 0) {
+            return Optional.empty();
+        }
+        int format = ShardStateCodec.formatOf(shard);
+        if (incomplete || format < APPENDING_FORMAT) {
+            return Optional.of(
+                    ShardStateCodec.encode(ShardStateCodec.decode(shard).raisedTo(base, incomplete), format));
+        }
+        // A change of no lock has only the id of its commit and the last token.
+        ShardState raised = new ShardState(1, Optional.empty(), "", last, Map.of(), Map.of()).raisedTo(base, false);
+        return Optional.of(shard.copy().appendBuffer(ShardStateCodec.encodeChange(raised, Set.of(), format)));
+    }
+}
