@@ -8,6 +8,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -327,11 +328,13 @@ final class ArchitectureTest {
                 .anyMatch(type::isEquivalentTo));
     }
 
-    /** The holders and their link to a member, without what adapts them to a real Vert.x. */
+    /** The holders and their link to a member, without what adapts them to a real Vert.x or to threads. */
     private static final DescribedPredicate<JavaClass> SIMULATED_HOLDERS = resideInAnyPackage(
                     ROOT + ".internal.lock.holder", ROOT + ".internal.lock.shareddata")
             .and(not(
                     belongToAnyOf(OwnContext.class, VertxDeployer.class, ShardLoops.class, QueueingLockProvider.class)))
+            .and(not(nameMatching(
+                    ".*\\.(LinkedBlockingLocks|BlockingHolding|ThreadLock|BlockedThreads|LossListeners)(\\$.*)?")))
             .or(belongToAnyOf(CoordinatorLink.class));
 
     /** Simulations run these production classes. Verticles connect them to a real Vert.x. */

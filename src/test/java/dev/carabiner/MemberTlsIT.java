@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.TestAuthority.Leaf;
 import dev.carabiner.TestAuthority.Wish;
+import dev.carabiner.client.BlockingClient;
 import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.client.ClientOptions;
 import dev.carabiner.cluster.CarabinerClusterManager;
@@ -148,6 +149,18 @@ class MemberTlsIT {
         assertThat(lease.token()).isPositive();
         assertThat(client.member()).hasValueSatisfying(uri -> assertThat(uri).hasScheme("wss"));
         client.close().await(60, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void blockingClient_withTheFactoriesOfTheJdk_takesALock() throws Exception {
+        ClientOptions options = ClientOptions.of(members().member(0).http())
+                .trusting(pem(MEMBERS).getTrustManagerFactory(outside))
+                .withCertificate(pair(CLIENTS.leaf("billing")).getKeyManagerFactory(outside));
+
+        try (BlockingClient client = BlockingClient.connect(options);
+                BlockingLease lease = client.locks().acquire("tls/blocking")) {
+            assertThat(lease.token()).isPositive();
+        }
     }
 
     @Test

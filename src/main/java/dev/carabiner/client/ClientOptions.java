@@ -8,6 +8,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.TrustManagerFactory;
 
 /**
  * How a client connects to the cluster.
@@ -194,6 +196,16 @@ public record ClientOptions(
                 Optional.of(authorities),
                 certificate,
                 discovering);
+    }
+
+    /** As {@link #trusting(TrustOptions)}, with an initialized factory of the JDK. */
+    public ClientOptions trusting(TrustManagerFactory authorities) {
+        return trusting(TrustOptions.wrap(authorities));
+    }
+
+    /** As {@link #withCertificate(KeyCertOptions)}, with an initialized factory of the JDK. */
+    public ClientOptions withCertificate(KeyManagerFactory own) {
+        return withCertificate(KeyCertOptions.wrap(own));
     }
 
     /** The same options, with a client certificate for members that ask for one. */

@@ -13,23 +13,22 @@ import java.util.function.Supplier;
 final class LeasedWork {
     private final HolderContext context;
     private final CallerScopes scopes;
-    private final ThreadLocal<Boolean> inWork = ThreadLocal.withInitial(() -> false);
+    private final ThreadLocal<Integer> depth = ThreadLocal.withInitial(() -> 0);
 
     LeasedWork(HolderContext context, CallerScopes scopes) {
         this.context = context;
         this.scopes = scopes;
     }
 
-    /** Whether the current thread runs the function of some work. */
+    /** Whether the current thread is in the middle of some work. */
     boolean isCaller() {
-        return inWork.get();
+        return depth.get() > 0;
     }
 
-    /** Notes that the current thread begins the function of some work. Run the result when that returns. */
+    /** Notes that the current thread begins some work. Run the result on this thread when it ends. */
     Runnable enter() {
-        boolean outer = inWork.get();
-        inWork.set(true);
-        return () -> inWork.set(outer);
+        depth.set(depth.get() + 1);
+        return () -> depth.set(depth.get() - 1);
     }
 
     /** Call this on the context of the caller. */
