@@ -34,6 +34,7 @@ public interface BlockingLease extends AutoCloseable {
     /**
      * Calls the listener once if the lease is {@linkplain Lease#lost lost}, also if that has happened
      * already. It runs on a thread of the library that is no event loop, and may interrupt the work.
+     * If it is added after the member or client has closed, it runs on the calling thread.
      */
     void onLost(Consumer<Lease.Loss> listener);
 

@@ -1,5 +1,6 @@
 package dev.carabiner;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.Collection;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -13,9 +14,12 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>After an interrupt, a time-out or any other failure, the caller holds nothing. Failures are
- * {@link LockException}s with the codes of {@link Locks} and the stack of the caller. On an event
- * loop, each call that would block throws {@link IllegalStateException}.
+ * <p>After an interrupt, a time-out or any other failure, the caller holds nothing. If the service
+ * does not confirm that within 2 s, the library goes on giving back in the background. Failures are
+ * {@link LockException}s with the codes of {@link Locks} and the stack of the caller.
+ *
+ * <p>On an event loop, each call that would block throws {@link IllegalStateException}. In a
+ * verticle with virtual threads, its other tasks run while one waits.
  *
  * <p>An open lease counts as running work: if the member or client closes, or the calling verticle is
  * undeployed, it is renewed for 10 s more. After that it is lost, and left to expire.
@@ -51,10 +55,12 @@ public interface BlockingLocks {
      * @throws LockException {@code lost} if the work returned but the lease was lost before: the work
      *     may have overlapped with that of another holder
      */
+    @CanIgnoreReturnValue
     <T extends @Nullable Object, E extends Exception> T withLock(
             String name, LockOptions options, Work<BlockingLease, T, E> work) throws E, InterruptedException;
 
     /** As {@link #withLock}, under several locks. */
+    @CanIgnoreReturnValue
     <T extends @Nullable Object, E extends Exception> T withLocks(
             Collection<String> names, LockOptions options, Work<BlockingLeaseSet, T, E> work)
             throws E, InterruptedException;

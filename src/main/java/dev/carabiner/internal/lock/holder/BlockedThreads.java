@@ -1,16 +1,17 @@
 package dev.carabiner.internal.lock.holder;
 
 import dev.carabiner.LockException;
+import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.vertx.VerticleTurn;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.ThreadingModel;
-import io.vertx.core.Vertx;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
@@ -66,45 +67,50 @@ public final class BlockedThreads {
     }
 
     /** Waits for an answer, and throws its failure with the stack of this thread. */
-    static <T> T await(CompletableFuture<T> answer) throws InterruptedException {
-        Context here = Vertx.currentContext();
-        if (here != null && here.threadingModel() == ThreadingModel.VIRTUAL_THREAD) {
-            yieldUntil(answer);
+    public static <T> T await(CompletableFuture<T> answer) throws InterruptedException {
+        parkUntilInterrupt(answer);
+        if (!answer.isDone()) {
+            Thread.interrupted();
+            throw new InterruptedException();
         }
-        try {
-            return answer.get();
-        } catch (ExecutionException failed) {
-            throw thrownHere(failed);
-        }
-    }
-
-    /** The tasks of such a verticle take turns, and another one may be the holder. */
-    private static void yieldUntil(CompletableFuture<?> answer) throws InterruptedException {
-        Future.fromCompletionStage(answer).otherwiseEmpty().await();
+        return outcome(answer);
     }
 
     /** As {@link #await}, but an interrupt only stays set. */
-    static <T> T join(CompletableFuture<T> answer) {
-        boolean interrupted = Thread.interrupted();
-        try {
-            return await(answer);
-        } catch (InterruptedException again) {
-            interrupted = true;
-            try {
-                return answer.join();
-            } catch (CompletionException failed) {
-                throw thrownHere(failed);
-            }
-        } finally {
-            if (interrupted) {
-                Thread.currentThread().interrupt();
-            }
+    public static <T> T join(CompletableFuture<T> answer) {
+        boolean interrupted = false;
+        while (!answer.isDone()) {
+            interrupted |= Thread.interrupted();
+            parkUntilInterrupt(answer);
         }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+        return outcome(answer);
     }
 
-    private static RuntimeException thrownHere(Exception failed) {
-        return failed.getCause() instanceof LockException said
-                ? new LockException(said)
-                : new IllegalStateException("the holder has failed", failed.getCause());
+    /**
+     * Not with {@link CompletableFuture#get}: on a thread of the common pool, it runs other tasks
+     * meanwhile. A task that asks for the same lock would wait for the request below it on the stack.
+     */
+    private static void parkUntilInterrupt(CompletableFuture<?> answer) {
+        Thread thread = Thread.currentThread();
+        var unused = answer.whenComplete((result, failure) -> LockSupport.unpark(thread));
+        VerticleTurn.giveAwayDuring(() -> {
+            while (!answer.isDone() && !thread.isInterrupted()) {
+                LockSupport.park(answer);
+            }
+        });
+    }
+
+    private static <T> T outcome(CompletableFuture<T> answer) {
+        try {
+            return answer.join();
+        } catch (CompletionException failed) {
+            Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
+            throw cause instanceof LockException || cause instanceof OperationFailure
+                    ? new LockException(ServiceErrors.forCaller(cause))
+                    : new IllegalStateException("the locks have failed: " + cause, cause);
+        }
     }
 }

@@ -69,6 +69,11 @@ abstract sealed class BlockingHolding {
 
     /** Runs work on this thread, and releases. */
     <L, T extends @Nullable Object, E extends Exception> T run(L self, BlockingLocks.Work<L, T, E> work) throws E {
+        if (!isHeld()) {
+            held.holdAtLeast(Duration.ZERO); // Another caller must be able to do the work.
+            close();
+            throw new LockException(ServiceErrors.lost("the lease of " + held.lock() + " ended before the work began"));
+        }
         T result;
         boolean lasted;
         Runnable leave = shared.work().enter();

@@ -128,10 +128,9 @@ final class LinkedBlockingLocks implements BlockingLocks {
         /** Returns when the caller holds nothing, even if the grant came first. */
         void cancel() {
             // Locks that have closed have withdrawn the wait themselves.
-            var unused = shared.threads()
+            boolean unused = BlockedThreads.join(shared.threads()
                     .begin(() -> acquisition.orElseThrow().cancel().map(true))
-                    .exceptionally(closed -> false)
-                    .join();
+                    .exceptionally(closed -> false));
         }
     }
 }

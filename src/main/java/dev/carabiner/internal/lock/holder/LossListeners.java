@@ -17,6 +17,9 @@ final class LossListeners {
     private static final Logger LOG = System.getLogger(LossListeners.class.getName());
     private static final int THREAD_LIMIT = 16;
 
+    /** Whoever has made the holder finds its threads here. */
+    private final ThreadGroup group = Thread.currentThread().getThreadGroup();
+
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
             THREAD_LIMIT,
             THREAD_LIMIT,
@@ -24,7 +27,7 @@ final class LossListeners {
             TimeUnit.SECONDS,
             new LinkedBlockingQueue<>(),
             task -> {
-                Thread thread = new Thread(task, "carabiner-lost");
+                Thread thread = new Thread(group, task, "carabiner-lost", 0, false);
                 thread.setDaemon(true);
                 return thread;
             },

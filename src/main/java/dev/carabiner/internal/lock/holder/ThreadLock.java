@@ -20,10 +20,13 @@ final class ThreadLock implements LeasedLock {
 
     record Key(Thread thread, String name) {}
 
-    /** @param count how often the thread has locked the lock, and not unlocked it */
-    record Hold(BlockingHolding.One lease, LockOptions options, long count) {
+    /**
+     * @param count how often the thread has locked the lock, and not unlocked it
+     * @param leave notes that the work of the thread under this lock has ended
+     */
+    record Hold(BlockingHolding.One lease, LockOptions options, long count, Runnable leave) {
         Hold plus(int more) {
-            return new Hold(lease, options, count + more);
+            return new Hold(lease, options, count + more, leave);
         }
 
         LockOptions.Mode mode() {
@@ -87,7 +90,7 @@ final class ThreadLock implements LeasedLock {
     }
 
     private void enter(BlockingHolding.One lease) {
-        holds.put(key(), new Hold(lease, options, 1));
+        holds.put(key(), new Hold(lease, options, 1, lease.shared.work().enter()));
     }
 
     private boolean reenter() {
@@ -131,6 +134,7 @@ final class ThreadLock implements LeasedLock {
             lasted = hold.lease().isHeld();
         } else {
             holds.remove(key());
+            hold.leave().run();
             lasted = hold.lease().release();
         }
         if (!lasted) {
@@ -147,8 +151,7 @@ final class ThreadLock implements LeasedLock {
     private Hold own() {
         Hold hold = holds.get(key());
         if (hold == null) {
-            throw new IllegalMonitorStateException(
-                    "thread " + Thread.currentThread().getName() + " does not hold lock " + name);
+            throw new IllegalMonitorStateException(Thread.currentThread() + " does not hold lock " + name);
         }
         return hold;
     }

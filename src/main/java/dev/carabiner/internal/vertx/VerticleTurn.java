@@ -1,0 +1,69 @@
+package dev.carabiner.internal.vertx;
+
+import io.vertx.core.ThreadingModel;
+import io.vertx.core.Vertx;
+import io.vertx.core.impl.WorkerExecutor;
+import io.vertx.core.internal.ContextInternal;
+import java.util.concurrent.CountDownLatch;
+
+/**
+ * Lets the other tasks of a verticle with virtual threads run while one of them waits. They take
+ * turns, and another one may hold the lock that this one waits for.
+ *
+ * <p>{@code Future.await()} does that too, but an interrupt makes it return without the turn. Vert.x
+ * later hands the turn to the task that has gone, and the verticle never runs again.
+ */
+public final class VerticleTurn {
+    private VerticleTurn() {}
+
+    /**
+     * Runs a wait without the turn, and takes the turn back. On any other thread it just runs the
+     * wait. An interrupt stays set.
+     */
+    public static void giveAwayDuring(Runnable wait) {
+        if (!(Vertx.currentContext() instanceof ContextInternal context
+                && context.threadingModel() == ThreadingModel.VIRTUAL_THREAD
+                && context.executor() instanceof WorkerExecutor tasks
+                && tasks.inThread())) {
+            wait.run();
+            return;
+        }
+        WorkerExecutor.Execution execution;
+        try {
+            execution = tasks.currentExecution();
+        } catch (IllegalStateException hasNoTurn) {
+            wait.run();
+            return;
+        }
+        CountDownLatch turn = execution.trySuspend();
+        wait.run();
+        if (turn != null) { // Otherwise the verticle has ended.
+            resume(execution);
+            await(turn, context);
+        }
+    }
+
+    /** By name, because the method's return type differs between versions of Vert.x 5.1. */
+    private static void resume(WorkerExecutor.Execution execution) {
+        try {
+            WorkerExecutor.Execution.class.getMethod("resume").invoke(execution);
+        } catch (ReflectiveOperationException unknown) {
+            throw new LinkageError("this version of Vert.x cannot resume a task", unknown);
+        }
+    }
+
+    private static void await(CountDownLatch turn, ContextInternal context) {
+        boolean interrupted = false;
+        // A verticle that has ended gives no more turns. It interrupts its tasks instead.
+        while (turn.getCount() > 0 && !(interrupted && Contexts.isClosed(context))) {
+            try {
+                turn.await();
+            } catch (InterruptedException interrupt) {
+                interrupted = true;
+            }
+        }
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
