@@ -3,14 +3,10 @@ package dev.carabiner.client;
 import dev.carabiner.BlockingLocks;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.LockException;
-import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.holder.BlockedThreads;
+import dev.carabiner.internal.lock.holder.LinkedLocks;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
-import io.vertx.core.file.FileSystemOptions;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -29,10 +25,10 @@ import java.util.function.Supplier;
  * end of their time to live.
  */
 public final class BlockingClient implements AutoCloseable {
-    private final Vertx vertx;
+    private final OwnVertx vertx;
     private final CarabinerClient client;
 
-    private BlockingClient(Vertx vertx, CarabinerClient client) {
+    private BlockingClient(OwnVertx vertx, CarabinerClient client) {
         this.vertx = vertx;
         this.client = client;
     }
@@ -61,30 +57,16 @@ public final class BlockingClient implements AutoCloseable {
 
     private static BlockingClient connect(Function<Vertx, Future<CarabinerClient>> connecting) {
         BlockedThreads.requireMayBlock("CarabinerClient.connect");
-        Vertx vertx = Vertx.vertx(new VertxOptions()
-                .setEventLoopPoolSize(1)
-                .setUseDaemonThread(true)
-                .setFileSystemOptions(
-                        new FileSystemOptions().setFileCachingEnabled(false).setClassPathResolvingEnabled(false)));
+        OwnVertx vertx = new OwnVertx();
         try {
-            return new BlockingClient(vertx, await(connecting.apply(vertx)));
-        } catch (RuntimeException | Error failure) {
-            join(vertx.close());
-            throw failure;
-        }
-    }
-
-    private static CarabinerClient await(Future<CarabinerClient> connected) {
-        try {
-            return connected.toCompletionStage().toCompletableFuture().get();
+            return new BlockingClient(vertx, vertx.call(connecting));
         } catch (InterruptedException interrupt) {
+            vertx.close();
             Thread.currentThread().interrupt();
             throw new LockException(new LockException(ErrorCode.UNAVAILABLE.label(), "connecting was interrupted"));
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof OperationFailure said) {
-                throw new LockException(new LockException(said.code().label(), String.valueOf(said.getMessage())));
-            }
-            throw new IllegalStateException("connecting has failed", failed.getCause());
+        } catch (RuntimeException failure) {
+            vertx.close();
+            throw failure;
         }
     }
 
@@ -94,18 +76,21 @@ public final class BlockingClient implements AutoCloseable {
     }
 
     /**
-     * Withdraws the waits, gives open leases 10 s to be closed, and ends the threads of this client. A
-     * lease that is still open then is lost, and left to expire. Further calls have no effect.
+     * Withdraws the waits, gives open leases 10 s to be closed, and returns when the threads of this
+     * client have ended, which takes about a second more. A lease that is still open after the 10 s
+     * is lost, and left to expire. An interrupt only stays set. May be called again.
+     *
+     * <p>Called under {@code withLock}, {@code withLocks} or a held {@code asLock}, it returns at
+     * once, and the client closes when that work has ended.
      */
     @Override
     public void close() {
         BlockedThreads.requireMayBlock("CarabinerClient.close");
-        join(vertx.close()); // The client closes with its Vert.x.
-    }
-
-    private static void join(Future<Void> closing) {
-        CompletableFuture<Boolean> over = new CompletableFuture<>();
-        closing.onComplete(closed -> over.complete(true));
-        var unused = over.join();
+        // The client closes with its Vert.x.
+        if (client.locks() instanceof LinkedLocks locks && locks.isCalledByWork()) {
+            vertx.beginToClose();
+        } else {
+            vertx.close();
+        }
     }
 }
