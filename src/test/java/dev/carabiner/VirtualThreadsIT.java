@@ -1,0 +1,43 @@
+package dev.carabiner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Runs programs with virtual threads, on the Java in {@code JAVA_21_HOME} or else {@code JAVA_NEWER_HOME}.
+ * Java 21 is the stricter test: from Java 24 on, a monitor pins no thread.
+ */
+final class VirtualThreadsIT {
+    @ParameterizedTest
+    @ValueSource(classes = {VirtualWaiters.class, VirtualVerticle.class})
+    void program_withVirtualThreads_passesItsChecks(Class<?> program, @TempDir Path directory) throws Exception {
+        Optional<String> home = Optional.ofNullable(System.getenv("JAVA_21_HOME"))
+                .or(() -> Optional.ofNullable(System.getenv("JAVA_NEWER_HOME")));
+        assumeTrue(home.isPresent(), "JAVA_21_HOME: not set, so virtual threads are not tested");
+        List<String> command = TestJvm.java();
+        command.set(0, Path.of(home.orElseThrow(), "bin", "java").toString());
+        command.addAll(List.of("-ea", "-cp", System.getProperty("java.class.path"), program.getName()));
+        Path output = directory.resolve("output");
+
+        Process process = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertThat(process.waitFor(8, TimeUnit.MINUTES) && process.exitValue() == 0)
+                    .as(Files.readString(output))
+                    .isTrue();
+        } finally {
+            process.destroyForcibly();
+        }
+    }
+}
