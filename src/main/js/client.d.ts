@@ -31,10 +31,15 @@ export interface LockOptions {
   holder?: string;
   /** Further data to show, at most 1 KiB. */
   metadata?: Record<string, unknown>;
-  /** Whether closing the page keeps the lease until its `ttl` is over, or releases it at once. Default: `release`. */
+  /** Whether closing the page keeps the lease until its `ttl` is over, or releases it at once. Default: `release`, but `keep` with `atLeast`. */
   onClose?: 'keep' | 'release';
   /** Whether the client renews the lease. Default: true. */
   renew?: boolean;
+  /**
+   * A minimum hold: how long the lock stays taken after the caller got it, even if it is released earlier. At most the
+   * longest `ttl` of the members. If the page or process ends before the release, the lease ends with its `ttl`.
+   */
+  atLeast?: number;
 }
 
 export interface SemaphoreOptions extends Omit<LockOptions, 'mode'> {
@@ -61,8 +66,30 @@ export class Lease {
   remaining(): number;
   /** Renews the lease now. Rejects with `lost` if it is not held any more. */
   renew(): Promise<void>;
-  /** Releases the lease, once. Rejects with `lost` if it had ended before. */
+  /**
+   * Makes an exclusive lease a shared one without letting go. It keeps its token, and the readers at the head of the
+   * queue join it. Stop writing before this call, whatever its outcome; there is no way back. Rejects with `conflict`
+   * for permits, and with `lost` if the lease is not held any more. After `unavailable` the lease is held in either
+   * mode, and the call can be repeated.
+   */
+  downgrade(): Promise<void>;
+  /**
+   * Releases the lease, once. The lock stays taken for the rest of `atLeast`. Rejects with `lost` if the lease had
+   * ended before.
+   */
   release(): Promise<void>;
+}
+
+/** The leases of several locks that were acquired together, each with its own token. */
+export interface LeaseSet {
+  /** All leases, in the order in which they were acquired. */
+  readonly leases: readonly Lease[];
+  /** Aborts when the first of the leases is lost. The others stay held until the callback has ended. */
+  readonly signal: AbortSignal;
+  /** The lease of one of the locks. Throws if the set has no lock of this name. */
+  get(name: string): Lease;
+  /** Whether all leases are held now. */
+  held(): boolean;
 }
 
 export interface Locks {
@@ -74,6 +101,14 @@ export interface Locks {
   request<T>(name: string, callback: (lease: Lease) => T | Promise<T>): Promise<T>;
   request<T>(name: string, options: LockOptions & { ifAvailable: true }, callback: (lease: Lease | null) => T | Promise<T>): Promise<T>;
   request<T>(name: string, options: LockOptions, callback: (lease: Lease) => T | Promise<T>): Promise<T>;
+  /**
+   * The same for 1 to 100 different locks, all or none, with one `wait` for all. They are taken in the order of their
+   * UTF-8 bytes, so callers cannot deadlock whatever order they write. After a failure or an abort, what was taken is
+   * given back. A lease that is lost before all locks are granted rejects the request with `lost`.
+   */
+  requestAll<T>(names: readonly string[], callback: (set: LeaseSet) => T | Promise<T>): Promise<T>;
+  requestAll<T>(names: readonly string[], options: LockOptions & { ifAvailable: true }, callback: (set: LeaseSet | null) => T | Promise<T>): Promise<T>;
+  requestAll<T>(names: readonly string[], options: LockOptions, callback: (set: LeaseSet) => T | Promise<T>): Promise<T>;
   /**
    * Acquires a lock that the caller will release. To give up, use the option `wait` or `signal`. If you only stop
    * awaiting the promise, as `Promise.race` with a timer does, the lock is still granted, and renewed until `close`.
@@ -147,10 +182,10 @@ export class Client {
   /** Tells the listener of each change of `state`. Returns a function that ends this. */
   onState(listener: (change: { state: State; error: CarabinerError | null }) => void): () => void;
   /**
-   * Gives up all waits, and lets the callbacks of `request` and `campaign` finish for up to 10 s, with their leases
-   * renewed. A leader's signal aborts at once. Then aborts the signals of the remaining leases, and releases them;
-   * a lease whose callback still runs a second later is left to expire. Takes 14 s at most, 3 s if no callback runs,
-   * and never fails. A callback that awaits `close` waits 11 s for itself: call it there without `await`.
+   * Gives up all waits, and lets the callbacks of `request`, `requestAll` and `campaign` finish for up to 10 s, with
+   * their leases renewed. A leader's signal aborts at once. Then aborts the signals of the remaining leases, and releases
+   * them; a lease whose callback still runs a second later is left to expire. Takes 14 s at most, 3 s if no callback
+   * runs, and never fails. A callback that awaits `close` waits 11 s for itself: call it there without `await`.
    */
   close(): Promise<void>;
 }

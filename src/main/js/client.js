@@ -45,6 +45,9 @@ const WATCH_INTERVAL = 5_000;
 const MOVED = 4000;
 /** How many requests may be in flight, waits included. */
 const UNANSWERED_LIMIT = 20_000;
+/** How many locks a caller may acquire together, and how many bytes of UTF-8 a name may have. */
+const SET_LIMIT = 100;
+const NAME_LIMIT = 512;
 /** Leaves room for the process id in the 256 characters of a holder. */
 const HOST_LIMIT = 240;
 /** How often the client looks at the clock while it has a lease: its timers stand still while the machine sleeps. */
@@ -56,11 +59,12 @@ const LESS_DRIFT = 0.99;
 const MARGIN = 20;
 
 /** Operations that may be sent again although a member may have carried them out. */
-const REPEATABLE = new Set(['lock.acquire', 'lock.renew', 'lock.release', 'lock.cancel', 'lock.get', 'lock.list',
-  'lock.check', 'ring.get', 'ring.owner', 'ring.diff', 'members.list', 'cluster.get', 'watch.start', 'watch.stop']);
+const REPEATABLE = new Set(['lock.acquire', 'lock.renew', 'lock.release', 'lock.downgrade', 'lock.cancel', 'lock.get',
+  'lock.list', 'lock.check', 'ring.get', 'ring.owner', 'ring.diff', 'members.list', 'cluster.get', 'watch.start',
+  'watch.stop']);
 
 /** Operations that get as much room again, so that waits never keep a lease from being renewed or ended. */
-const UPKEEP = new Set(['lock.renew', 'lock.release', 'lock.cancel']);
+const UPKEEP = new Set(['lock.renew', 'lock.release', 'lock.downgrade', 'lock.cancel']);
 
 /**
  * The failure of a request: what a member has answered, or `unavailable` if none has. If the client has sent the
@@ -76,6 +80,7 @@ export class CarabinerError extends Error {
 }
 
 const unavailable = message => new CarabinerError('unavailable', message);
+const badRequest = message => new CarabinerError('bad_request', message);
 
 /**
  * Milliseconds since some moment. Goes on while the machine sleeps, in which the monotonic clock of a
@@ -373,9 +378,10 @@ class Link {
         return;
       }
       const wait = op === 'lock.acquire' ? args.wait ?? 0 : 0;
+      const after = op === 'lock.release' ? args.after ?? 0 : 0;
       // A copy, because repeats must be the same. What cannot be written as JSON fails here, and not later.
       const copy = JSON.parse(JSON.stringify(args));
-      const call = { op, args: copy, wait, resolve, reject, at: this.#clock.now(), sentAt: null };
+      const call = { op, args: copy, wait, after, resolve, reject, at: this.#clock.now(), sentAt: null };
       const id = this.#nextId++;
       this.#calls.set(id, call);
       this.#present(id, call);
@@ -390,6 +396,9 @@ class Link {
     if (call.wait > 0) {
       // The rest of the wait; at least 1, so that the answer is still `timeout` and not `held` [L3].
       call.args.wait = Math.max(1, Math.round(call.wait - (now - call.at)));
+    }
+    if (call.after > 0) {
+      call.args.after = Math.max(1, Math.ceil(call.after - (now - call.at))); // A repeat does not prolong the hold.
     }
     const text = JSON.stringify({ id, op: call.op, args: call.args });
     if (text.length > this.#frame / 3 && new TextEncoder().encode(text).length > this.#frame) {
@@ -484,7 +493,7 @@ class Link {
     }
     const { code = 'internal', message = 'no reason given', details } = error ?? {};
     const failure = new CarabinerError(code, message, call?.repeated ? { ...details, repeated: true } : details);
-    if (failure.code !== 'unavailable') {
+    if (failure.code !== 'unavailable' || isTooOld(failure)) {
       this.#refusals = 0;
     } else if (this.#refusals++ === 0) {
       this.#firstRefusalAt = this.#clock.now();
@@ -768,18 +777,17 @@ function closeEarly(socket, code = 1000) {
 /** Repeats a request that ends a lease, until a member has answered or the lease must be over [L5]. */
 class Ending {
   #context;
-  #op;
-  #args;
+  #request;
   #giveUpAt;
   #backoff = new Backoff(50, 5_000);
   #repeated = false;
   #tried;
   #answer;
 
-  constructor(context, op, args, ttl) {
+  /** @param {() => Promise<unknown>} request sends the request once */
+  constructor(context, ttl, request) {
     this.#context = context;
-    this.#op = op;
-    this.#args = args;
+    this.#request = request;
     this.#giveUpAt = context.clock.now() + ttl;
     /** Resolves when the first request has succeeded or failed. */
     this.tried = new Promise(resolve => (this.#tried = resolve));
@@ -793,7 +801,7 @@ class Ending {
 
   async #ask() {
     try {
-      await this.#context.link.call(this.#op, this.#args);
+      await this.#request();
       this.#answer.resolve(true);
     } catch (failure) {
       this.#failed(failure);
@@ -820,6 +828,14 @@ function isPassing({ code }) {
   return code === 'unavailable' || code === 'internal' || code === 'too_many';
 }
 
+/**
+ * @param {CarabinerError} failure
+ * @returns {boolean} whether the member, or another one of its cluster, is of a release without minimum holds
+ */
+function isTooOld({ code, message, details }) {
+  return details.format !== undefined || (code === 'bad_request' && message.startsWith('after: unknown field'));
+}
+
 /** Runs what is due soon after the machine has woken, as long as there are leases. */
 function watchForSleep(context) {
   context.watchesForSleep = context.leases.size > 0;
@@ -839,19 +855,20 @@ export class Lease {
   #ttl;
   #until;
   #state = 'held';
-  #renews;
+  #renews = true;
   #endsWithSocket;
+  /** For how long the lock stays taken although the lease is released, and from when. */
+  #hold = { atLeast: 0, from: 0 };
   #abort = new AbortController();
   #cancelRenewal = () => {};
   #cancelExpiry = () => {};
   #released = null;
 
   /** Not for applications: `locks.acquire` returns leases. */
-  constructor(context, granted, from, { renew, onClose }) {
+  constructor(context, granted, from, { onClose }) {
     this.#context = context;
     this.#ttl = granted.ttl;
     this.#until = untilOf(from, granted.ttl);
-    this.#renews = renew;
     this.#endsWithSocket = onClose === 'release';
     this.lock = granted.lock;
     this.leaseId = granted.leaseId;
@@ -920,6 +937,28 @@ export class Lease {
   }
 
   /**
+   * Makes an exclusive lease a shared one, with the same token. Rejects with `lost` if it is not held any more.
+   *
+   * @returns {Promise<void>}
+   */
+  async downgrade() {
+    try {
+      if (this.held()) {
+        this.mode = (await this.#context.link.call('lock.downgrade', this.#args())).mode;
+      }
+    } catch (failure) {
+      if (failure.code === 'lost') {
+        this.lose('gone');
+      } else if (this.held()) {
+        throw failure;
+      }
+    }
+    if (!this.held()) {
+      throw this.#lost();
+    }
+  }
+
+  /**
    * Releases the lease, once. Resolves when a member has confirmed that. Rejects with `lost` if the lease had
    * ended before.
    */
@@ -930,12 +969,31 @@ export class Lease {
 
   async #release() {
     const held = this.held();
-    const ttl = this.#ttl;
     this.#stop('released');
     // Also if it has expired here: a member may have answered a renewal that did not arrive.
-    const ended = new Ending(this.#context, 'lock.release', this.#args(), ttl).answered;
+    const ended = new Ending(this.#context, this.#ttl, () => this.#sendRelease()).answered;
     if (!held || !await ended) {
       throw this.#lost();
+    }
+  }
+
+  /** @returns {Promise<void>} */
+  async #sendRelease() {
+    const { link, clock } = this.#context;
+    const { atLeast, from } = this.#hold;
+    const left = () => Math.ceil(atLeast - (clock.now() - from));
+    const after = atLeast > 0 ? left() : 0;
+    try {
+      await link.call('lock.release', after > 0 ? { ...this.#args(), after } : this.#args());
+    } catch (failure) {
+      if (after <= 0 || !isTooOld(failure)) {
+        throw failure;
+      }
+      // Where members cannot keep a lock, the lease does. A plain release would let the job run again.
+      if (from + atLeast > this.#until) {
+        // A shorter time to live than the present one may be below what the members accept.
+        await link.call('lock.renew', { ...this.#args(), ttl: Math.max(left(), this.#ttl) });
+      }
     }
   }
 
@@ -964,6 +1022,19 @@ export class Lease {
   #watchClock() {
     if (this.#lives()) {
       this.#cancelExpiry = this.#context.alarms.after(this.#until - this.#context.clock.now(), () => this.#watchClock());
+    }
+  }
+
+  /**
+   * Not for applications: the caller gets the lease now. Before this, a release frees the lock at once.
+   *
+   * @param {{atLeast?: number, renew?: boolean}} options
+   */
+  handOver({ atLeast = 0, renew = true }) {
+    this.#hold = { atLeast, from: this.#context.clock.now() };
+    this.#renews = renew;
+    if (!renew) {
+      this.#cancelRenewal();
     }
   }
 
@@ -1075,7 +1146,12 @@ class Acquisition {
     if (this.#over || !isCurrent) {
       // Nobody will use this lease.
       const args = { lock: this.#lock, leaseId: granted.leaseId, token: granted.token };
-      void new Ending(this.#context, 'lock.release', args, granted.ttl);
+      void new Ending(this.#context, granted.ttl, () => this.#context.link.call('lock.release', args));
+      return;
+    }
+    const tooLong = refusalOfHold(this.#context, this.#options);
+    if (tooLong) {
+      this.#fail(tooLong, true); // The request was made before the member had told its bounds.
       return;
     }
     this.#attempt++; // From now on, failures of earlier requests mean nothing.
@@ -1180,7 +1256,8 @@ class Acquisition {
     this.#end();
     if (cancels) {
       const args = { lock: this.#lock, leaseId: this.#leaseId };
-      const { tried } = new Ending(this.#context, 'lock.cancel', args, this.#options.ttl ?? 30_000);
+      const cancel = () => this.#context.link.call('lock.cancel', args);
+      const { tried } = new Ending(this.#context, this.#options.ttl ?? 30_000, cancel);
       await this.#context.alarms.limit(RELEASE_TIMEOUT, tried);
     }
     this.reject(why);
@@ -1194,8 +1271,74 @@ class Acquisition {
   }
 }
 
+/**
+ * Members refuse too long a hold only at the release, when the work is done and nobody looks at the failure.
+ *
+ * @param {{longestHold: number}} context
+ * @param {{atLeast?: number}} options
+ * @returns {CarabinerError | null}
+ */
+function refusalOfHold({ longestHold }, { atLeast = 0 }) {
+  return Number.isFinite(atLeast) && atLeast >= 0 && atLeast <= longestHold
+    ? null
+    : badRequest(`atLeast: ${atLeast} (expected: 0 to the setting locks.ttl.max of the members)`);
+}
+
+/**
+ * Sorts the names of a set by their UTF-8 bytes, as clients in all languages do. The order of strings differs
+ * beyond U+FFFF.
+ *
+ * @param {string[]} names
+ * @returns {string[]}
+ */
+function inOrder(names) {
+  if (!Array.isArray(names) || [...names].some(name => typeof name !== 'string')) {
+    throw new TypeError(`names: ${JSON.stringify(names)} (expected: an array of strings)`);
+  }
+  if (names.length < 1 || names.length > SET_LIMIT) {
+    throw badRequest(`names: ${names.length} names (expected: 1 to ${SET_LIMIT})`);
+  }
+  const byBytes = new Map();
+  for (const name of names) {
+    const bytes = new TextEncoder().encode(name);
+    if (bytes.length > NAME_LIMIT || /^\.{0,2}$|[\p{Cc}\p{Cs}]/u.test(name)) {
+      const expected = `1 to ${NAME_LIMIT} bytes of UTF-8 without control characters, and neither . nor ..`;
+      throw badRequest(`names: ${JSON.stringify(name.slice(0, 60))} (expected: ${expected})`);
+    }
+    const key = String.fromCharCode(...bytes);
+    if (byBytes.has(key)) {
+      throw badRequest(`names: ${JSON.stringify(name)} twice (expected: each name once)`);
+    }
+    byBytes.set(key, name);
+  }
+  return [...byBytes.keys()].sort().map(key => byBytes.get(key));
+}
+
+/**
+ * What the callback of `requestAll` gets. Each lease is renewed and lost by itself.
+ *
+ * @param {Lease[]} leases
+ * @returns {import('./client.js').LeaseSet}
+ */
+function setOf(leases) {
+  const first = new AbortController();
+  leases.forEach(({ signal }) => signal.addEventListener('abort', () => first.abort(signal.reason)));
+  return {
+    leases: [...leases],
+    signal: first.signal,
+    held: () => leases.every(lease => lease.held()),
+    get(name) {
+      const found = leases.find(lease => lease.lock === name);
+      if (!found) {
+        throw new TypeError(`name: ${name} (expected: one of ${leases.map(lease => lease.lock).join(', ')})`);
+      }
+      return found;
+    },
+  };
+}
+
 const OPTIONS = ['mode', 'ttl', 'wait', 'ifAvailable', 'signal', 'holder', 'metadata', 'onClose', 'renew', 'permits',
-  'limit'];
+  'limit', 'atLeast'];
 
 /** Locks with leases. The shape is that of the Web Locks API. */
 class Locks {
@@ -1211,33 +1354,56 @@ class Locks {
    * that of another client.
    */
   async request(name, options, callback) {
-    const [given, work] = typeof options === 'function' ? [{}, options] : [options, callback];
-    if (typeof work !== 'function') {
-      throw new TypeError('callback: missing (expected: a function that receives the lease)');
-    }
-    const lease = await this.acquire(name, given);
-    if (lease === null) {
-      return work(null);
-    }
-    if (this.#context.closing) {
-      throw unavailable('this client is closed'); // Closing began right after the grant, and releases the lease.
+    const [given, work] = optionsAndWork(options, callback);
+    const lease = await unlessTaken(given, this.#take(name, given));
+    return lease === null ? work(null) : this.#runUnder([lease], given, () => work(lease));
+  }
+
+  /**
+   * The same for several locks, all or none. The callback gets the set of their leases.
+   *
+   * @param {string[]} names
+   * @param {import('./client.js').LockOptions | Function} options
+   * @param {Function} [callback]
+   * @returns {Promise<unknown>}
+   */
+  async requestAll(names, options, callback) {
+    const [given, work] = optionsAndWork(options, callback);
+    const leases = await unlessTaken(given, this.#takeAll(inOrder(names), given));
+    return leases === null ? work(null) : this.#runUnder(leases, given, () => work(setOf(leases)));
+  }
+
+  /**
+   * @param {Lease[]} leases
+   * @param {import('./client.js').LockOptions} options
+   * @param {() => unknown} work
+   * @returns {Promise<unknown>} the result of the work, once the leases are released
+   */
+  async #runUnder(leases, options, work) {
+    const { closing, works } = this.#context;
+    if (closing) {
+      throw unavailable('this client is closed'); // Closing began right after the grant, and releases the leases.
     }
     let ended;
     let result;
-    let heldToTheEnd;
-    let failure;
-    this.#context.works.set(lease, new Promise(resolve => (ended = resolve)));
+    let lost;
+    const end = new Promise(resolve => (ended = resolve));
+    leases.forEach(lease => works.set(lease, end));
     try {
-      result = await work(lease);
+      if (leases.every(lease => lease.held())) {
+        leases.forEach(lease => lease.handOver(options));
+        result = await work();
+      }
     } finally {
-      heldToTheEnd = lease.held();
-      const released = this.#released(lease);
-      this.#context.works.delete(lease);
+      lost = leases.find(lease => !lease.held());
+      const released = Promise.all(leases.map(lease => this.#released(lease)));
+      leases.forEach(lease => works.delete(lease));
       ended();
-      failure = await released; // A failure of the work matters more.
+      const failures = await released; // A failure of the work matters more.
+      lost ??= leases.find((_, index) => failures[index]?.code === 'lost');
     }
-    if (!heldToTheEnd || failure?.code === 'lost') {
-      throw new CarabinerError('lost', `the lease of ${name} was lost before the work had ended`);
+    if (lost) {
+      throw new CarabinerError('lost', `the lease of ${lost.lock} was lost before the work had ended`);
     }
     return result;
   }
@@ -1252,13 +1418,91 @@ class Locks {
    * `ifAvailable` is set and the lock is not free. Only `wait`, `signal` and `close` end the wait.
    */
   async acquire(name, options = {}) {
+    const lease = await unlessTaken(options, this.#take(name, options));
+    lease?.handOver(options);
+    return lease;
+  }
+
+  /**
+   * @param {string} name
+   * @param {import('./client.js').LockOptions} options
+   * @returns {Promise<Lease>}
+   */
+  async #take(name, options) {
+    return new Acquisition(this.#context, name, this.#settings(options)).outcome;
+  }
+
+  /**
+   * Asks for a lock only when it holds all those before it, so that no two callers can wait for each other.
+   *
+   * @param {string[]} names in order
+   * @param {import('./client.js').LockOptions} options
+   * @returns {Promise<Lease[]>} rejects once what was taken has been given back
+   */
+  async #takeAll(names, options) {
+    const { signal, wait } = this.#settings(options);
+    const deadline = this.#context.clock.now() + wait;
+    const leases = [];
+    const stop = new AbortController();
+    const giveBack = () => Promise.all(leases.map(lease => this.#released(lease)));
+    const onAbort = () => stop.abort(signal.reason);
+    const onLoss = ({ lock }) => stop.abort(this.#context.closing
+      ? unavailable('this client is closed')
+      : new CarabinerError('lost', `the lease of ${lock} ended before all locks were granted`));
+    const ask = (name, left) => this.#take(name, { ...options, wait: left, signal: stop.signal }).catch(failure => {
+      stop.signal.throwIfAborted();
+      if (!(failure instanceof CarabinerError)) {
+        throw failure;
+      }
+      if (failure.code === 'timeout' && left > 0) {
+        return ask(name, 0); // The wait may have been shorter than a round trip, with the lock free.
+      }
+      throw failure.code === 'held' && wait > 0
+        ? new CarabinerError('timeout', `${name}: the lock was not granted in time`, failure.details)
+        : new CarabinerError(failure.code, `${name}: ${failure.message}`, failure.details);
+    });
+    signal?.addEventListener('abort', onAbort);
+    stop.signal.addEventListener('abort', giveBack); // Without waiting for the answer to the cancel.
+    try {
+      for (const name of names) {
+        const lease = await ask(name, Math.max(0, Math.floor(deadline - this.#context.clock.now())));
+        leases.push(lease);
+        lease.signal.addEventListener('abort', () => onLoss(lease));
+        leases.filter(one => !one.held()).forEach(onLoss); // A timer may be late.
+        stop.signal.throwIfAborted();
+      }
+      return leases;
+    } catch (failure) {
+      await giveBack();
+      throw failure;
+    } finally {
+      signal?.removeEventListener('abort', onAbort);
+      stop.signal.removeEventListener('abort', giveBack); // After a later loss, work may still run under the others.
+    }
+  }
+
+  /**
+   * Throws if nothing may be acquired with these options now.
+   *
+   * @param {import('./client.js').LockOptions} options
+   * @returns {Record<string, any>} the options with their defaults
+   */
+  #settings(options) {
     const unknown = Object.keys(options).find(key => !OPTIONS.includes(key));
     if (unknown) {
       throw new TypeError(`${unknown}: unknown option (expected: ${OPTIONS.join(', ')})`);
     }
-    const text = ['ttl', 'wait'].find(key => !['number', 'undefined'].includes(typeof options[key]));
+    const text = ['ttl', 'wait', 'atLeast'].find(key => !['number', 'undefined'].includes(typeof options[key]));
     if (text) {
       throw new TypeError(`${text}: ${options[text]} (expected: a number of milliseconds)`);
+    }
+    const onClose = options.atLeast > 0 ? 'keep' : 'release'; // A member that releases by itself knows of no hold.
+    if (onClose === 'keep' && options.onClose === 'release') {
+      throw new TypeError('onClose: release (expected: keep, because of atLeast)');
+    }
+    const tooLong = refusalOfHold(this.#context, options);
+    if (tooLong) {
+      throw tooLong;
     }
     options.signal?.throwIfAborted();
     if (this.#context.closing) {
@@ -1266,15 +1510,7 @@ class Locks {
     }
     const wait = options.ifAvailable ? 0 : options.wait ?? Infinity;
     const given = Object.fromEntries(Object.entries(options).filter(([, value]) => value !== undefined));
-    const settings = { onClose: 'release', renew: true, ...this.#context.defaults, ...given, wait };
-    try {
-      return await new Acquisition(this.#context, name, settings).outcome;
-    } catch (failure) {
-      if (options.ifAvailable && failure?.code === 'held') {
-        return null;
-      }
-      throw failure;
-    }
+    return { onClose, ...this.#context.defaults, ...given, wait };
   }
 
   /** A lock that as many clients can hold at once as it has permits. */
@@ -1292,6 +1528,29 @@ class Locks {
   get(name) {
     return this.#context.link.call('lock.get', { lock: name });
   }
+}
+
+/**
+ * @param {object | Function} options may be left out
+ * @param {Function} [callback]
+ * @returns {[object, Function]}
+ */
+function optionsAndWork(options, callback) {
+  const [given = {}, work] = typeof options === 'function' ? [{}, options] : [options, callback];
+  if (typeof work !== 'function') {
+    throw new TypeError('callback: missing (expected: a function that receives the lease)');
+  }
+  return [given, work];
+}
+
+/**
+ * @template T
+ * @param {{ifAvailable?: boolean}} options
+ * @param {Promise<T>} acquired
+ * @returns {Promise<T | null>} null if a lock is taken, and the caller wants it only if it is available
+ */
+function unlessTaken(options, acquired) {
+  return acquired.catch(failure => (options?.ifAvailable && failure?.code === 'held' ? null : Promise.reject(failure)));
 }
 
 const ELECTIONS = 'election/';
@@ -1346,12 +1605,13 @@ class Election {
 }
 
 function leaderIn({ holders }) {
-  return holders.length > 0 ? { holder: holders[0].holder, token: holders[0].token } : null;
+  const leader = holders.find(({ kept }) => !kept); // One whose lock is only kept has stepped down.
+  return leader ? { holder: leader.holder, token: leader.token } : null;
 }
 
 /** What the listener of a watch was told: the leases of its locks, and the versions of members and ring. */
 class WatchedState {
-  /** @type {Map<string, number>} */
+  /** @type {Map<string, number | boolean>} versions, and for each lease whether it is only kept */
   #facts = new Map();
 
   /** @param {Record<string, any>} state by topic, as `watch.start` returns it */
@@ -1361,7 +1621,7 @@ class WatchedState {
         this.#facts.set(`${topic}.changed`, document.version);
       } else {
         for (const { lock, holders = [] } of document.locks ?? [document]) {
-          holders.forEach(({ token }) => this.#facts.set(`${token} ${lock}`, token));
+          holders.forEach(({ token, kept = false }) => this.#facts.set(`${token} ${lock}`, kept));
         }
       }
     }
@@ -1371,11 +1631,11 @@ class WatchedState {
    * @param {string} event
    * @param {Record<string, any>} data
    */
-  apply(event, { version, lock, token, cause }) {
+  apply(event, { version, lock, token, cause, kept = false }) {
     if (event !== 'lock.changed') {
       this.#facts.set(event, version);
     } else if (cause === 'granted' || cause === 'renewed') {
-      this.#facts.set(`${token} ${lock}`, token);
+      this.#facts.set(`${token} ${lock}`, kept);
     } else {
       this.#facts.delete(`${token} ${lock}`);
     }
@@ -1502,6 +1762,7 @@ export class Client {
       acquisitions: new Set(),
       endings: new Set(),
       longestWait: 3_600_000,
+      longestHold: Infinity,
       defaults: { holder: options.holder === undefined ? defaultHolder() : options.holder },
       closing: false,
       closed: false,
@@ -1544,7 +1805,7 @@ export class Client {
     } catch (failure) {
       if (failure.code === 'unavailable' || failure.code === 'internal') {
         // The lock may have been granted, and the caller has no id with which to cancel it [L4].
-        void new Ending(this.#context, 'lock.cancel', lease, args.ttl ?? 30_000);
+        void new Ending(this.#context, args.ttl ?? 30_000, () => this.#link.call('lock.cancel', lease));
       }
       throw failure;
     }
@@ -1623,6 +1884,7 @@ export class Client {
   #up(welcome) {
     this.welcome = welcome;
     this.#context.longestWait = welcome.wait?.max ?? this.#context.longestWait;
+    this.#context.longestHold = welcome.ttl?.max ?? Infinity;
     // At once: the member tells of a loss only over the socket that spoke for the lease last [R2].
     this.#context.leases.forEach(lease => lease.reconnected());
     this.#watches.startAgain();

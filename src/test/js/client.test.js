@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { hostname } from 'node:os';
 import { afterEach, beforeEach, test } from 'node:test';
 import { connect } from '../../main/js/client.js';
-import { Members, settle, time } from './member.js';
+import { Members, settle, time, watched } from './member.js';
 
 let members;
 let client;
@@ -30,13 +30,6 @@ function admitFor(millis) {
     queueMicrotask(() => socket.say({ event: 'welcome', data: members.welcome }));
     return { subject: 'me', scopes: [], expires: new Date(Date.now() + millis).toISOString() };
   };
-}
-
-/** What has become of a promise; undefined while it is pending. */
-function watched(promise) {
-  const seen = {};
-  promise.then(value => (seen.value = value), failure => (seen.failure = failure));
-  return seen;
 }
 
 test('request runs the function under the lock, and releases it', async () => {
@@ -891,7 +884,7 @@ test('close tells a leader at once, and renews its lease until it has stepped do
 });
 
 test('no work starts under a lease that close has released, however soon after the grant it is called', async () => {
-  for (let ticks = 0; ticks < 12; ticks++) {
+  for (let ticks = 0; ticks < 20; ticks++) {
     await connected();
     let held = true;
     watched(client.locks.request('a', lease => (held = lease.held())));

@@ -40,6 +40,13 @@ export async function settle() {
   }
 }
 
+/** What has become of a promise; undefined while it is pending. */
+export function watched(promise) {
+  const seen = {};
+  promise.then(value => (seen.value = value), failure => (seen.failure = failure));
+  return seen;
+}
+
 before(() => {
   globalThis.setTimeout = (action, millis = 0) => {
     time.timers.set(time.nextId, { at: time.millis + Math.max(0, millis), action });
@@ -66,13 +73,14 @@ export class Members {
   sockets = [];
   /** Every request, with its socket. */
   requests = [];
-  /** How to answer each operation: a function of the arguments that returns a result, throws a code, or returns
-   * undefined to stay silent. */
+  /** How to answer each operation: a function of the arguments that returns a result, throws a code or a whole
+   * error, or returns undefined to stay silent. */
   on = {
     'lock.acquire': ({ lock, leaseId, ttl = 30_000 }) =>
       ({ lock, leaseId, token: ++this.token, mode: 'exclusive', permits: 1, ttl, holder: '', waited: 0 }),
     'lock.renew': ({ lock, leaseId, token, ttl = 30_000 }) => ({ lock, leaseId, token, ttl: this.ttl ?? ttl }),
     'lock.release': ({ lock, leaseId }) => ({ lock, leaseId, released: true }),
+    'lock.downgrade': ({ lock, leaseId, token }) => ({ lock, leaseId, token, mode: 'shared' }),
     'lock.cancel': ({ lock, leaseId }) => ({ lock, leaseId, cancelled: true }),
     'watch.start': ({ topics }) => ({ watching: topics, state: {} }),
     ping: args => args ?? {},
@@ -140,11 +148,12 @@ export class Members {
       if (result !== undefined && socket.readyState === 1) {
         socket.say({ id, ok: true, result });
       }
-    } catch (code) {
-      if (typeof code !== 'string') {
-        throw code;
+    } catch (thrown) {
+      if (thrown instanceof Error) {
+        throw thrown;
       }
-      socket.say({ id, ok: false, error: { code, message: 'because the test says so', details: {} } });
+      const error = typeof thrown === 'string' ? { code: thrown } : thrown;
+      socket.say({ id, ok: false, error: { message: 'because the test says so', details: {}, ...error } });
     }
   }
 
