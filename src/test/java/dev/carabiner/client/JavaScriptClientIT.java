@@ -17,6 +17,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,23 @@ final class JavaScriptClientIT {
         assertThat(packed.getJsonArray("files").stream().map(file -> ((JsonObject) file).getString("path")))
                 .containsExactlyInAnyOrder("client.js", "client.d.ts", "package.json", "README.md", "LICENSE");
         assertThat(Path.of("src/main/js/LICENSE")).hasSameTextualContentAs(Path.of("LICENSE"));
+    }
+
+    @Test
+    void setsHoldsAndDowngrades_withARealMember_work() throws Exception {
+        Path node = JavaScript.node();
+        try (ThreeMembers cluster = ThreeMembers.start(1, 0, Map.of())) {
+            Process program = JavaScript.start(
+                    node, "--experimental-websocket", "real.js", cluster.urls().get(0));
+            try (BufferedReader lines = program.inputReader()) {
+                List<String> output = lines.lines().toList();
+
+                assertThat(program.waitFor()).as(String.join("\n", output)).isZero();
+                assertThat(output).contains("passed");
+            } finally {
+                program.destroyForcibly();
+            }
+        }
     }
 
     @Test
