@@ -228,6 +228,68 @@ class DashboardUseIT {
         assertThat(browser.text("lock-events")).isEmpty();
     }
 
+    private static JsonObject keptLock() {
+        JsonObject lock = ShopDocuments.lock(1);
+        lock.getJsonArray("holders").getJsonObject(0).put("kept", true).put("remaining", 7_530_000);
+        return lock;
+    }
+
+    private void have(JsonObject lock) {
+        member.answer("lock.get", lock);
+        member.answer("lock.list", JsonObject.of("locks", JsonArray.of(lock)));
+    }
+
+    @Test
+    void lockThatIsOnlyKept_saysSo_andForHowLong() throws Exception {
+        have(ShopDocuments.lock(1));
+        open();
+        browser.awaitText("locks", "holder 1");
+        openFirstLock();
+        assertThat(browser.text("locks") + browser.text("lock")).doesNotContainIgnoringCase("kept", "released");
+
+        have(keptLock());
+
+        browser.awaitText("locks", "kept");
+        assertThat(browser.text("locks")).contains("holder 1", "2 h 5 min");
+        browser.awaitText("lock-state", "Kept for 2 h 5 min more");
+        assertThat(browser.text("lock-holders"))
+                .contains("kept, 2 h 5 min left", "minimum hold")
+                .doesNotContain("Renewals");
+    }
+
+    @Test
+    void lockWithAKeptLeaseAndAReader_isHeldByTheReader() throws Exception {
+        JsonObject lock = keptLock().put("mode", "shared");
+        lock.getJsonArray("holders").addAll(ShopDocuments.lock(2).getJsonArray("holders"));
+        have(lock);
+        open();
+
+        browser.awaitText("locks", "holder 2 and 1 other (shared)");
+        assertThat(browser.text("locks")).doesNotContain("kept");
+        openFirstLock();
+        assertThat(browser.text("lock")).contains("Held (shared)", "kept, 2 h 5 min left", "of 30 s left");
+    }
+
+    @Test
+    void eventsOfDowngradeAndMinimumHold_areNotHiddenAsRenewals() throws Exception {
+        open();
+        Await.until("watched", () -> member.operations.calls.contains("watch.start"));
+        JsonObject renewed = new JsonObject("""
+                {"lock": "orders/42", "state": "held", "holder": "billing", "token": 7, "cause": "renewed"}""");
+        for (JsonObject event : List.of(
+                renewed,
+                renewed.copy().put("mode", "shared"),
+                renewed.copy().put("kept", true),
+                renewed.copy().put("cause", "released"))) {
+            member.operations.lastSession().events.accept("lock.changed", event);
+        }
+
+        browser.awaitText("lock-events", "no longer kept by billing, token 7, after ");
+        assertThat(browser.text("lock-events"))
+                .contains("released but kept by billing", "downgraded to shared by billing")
+                .doesNotContain("renewed");
+    }
+
     /** A request of one of the two clients on the page. */
     private record Acquire(JsonObject args, Promise<JsonObject> answer) {
         void grant(long token) {

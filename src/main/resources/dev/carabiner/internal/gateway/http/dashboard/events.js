@@ -1,7 +1,8 @@
 // What has happened: members and ring on one side, locks on the other, so that the many never push out the few.
 
 import { Items, at, make, mark, write } from './dom.js';
-import { clock, fullTime, number, percent } from './words.js';
+import { KeptLeases } from './kept.js';
+import { clock, duration, fullTime, number, percent } from './words.js';
 
 const KEPT = { cluster: 500, locks: 2_000 };
 const SHOWN = 150;
@@ -64,6 +65,7 @@ class Log {
 
 export class Events {
   #logs = { cluster: new Log(at('cluster-events'), KEPT.cluster), locks: new Log(at('lock-events'), KEPT.locks) };
+  #keptLeases = new KeptLeases();
   #nextId = 1;
   #paused = false;
   #changed = true;
@@ -83,9 +85,7 @@ export class Events {
 
   heard(name, data) {
     if (name === 'lock.changed') {
-      const text = `${data.cause}${LINKS[data.cause] ?? ', held by'} ${data.holder || 'no name'}, token ${data.token}`;
-      const level = { broken: 'bad', expired: 'warn' }[data.cause] ?? 'past';
-      this.#add('locks', { kind: data.cause, subject: data.lock, text, level });
+      this.#lockChanged(data);
     } else if (name === 'ring.changed') {
       this.#add('cluster', {
         kind: 'ring',
@@ -96,6 +96,24 @@ export class Events {
     } else if (name === 'members.changed') {
       this.#membersChanged(data);
     }
+  }
+
+  /** @param {Record<string, any>} data */
+  #lockChanged(data) {
+    const lease = `${data.holder || 'no name'}, token ${data.token}`;
+    const keptMillis = this.#keptLeases.heard(data);
+    let kind = data.cause;
+    let text = `${data.cause}${LINKS[data.cause] ?? ', held by'} ${lease}`;
+    // The first two come as renewals, but the filter for those must not hide them.
+    if (data.kept) {
+      [kind, text] = ['kept', `released but kept by ${lease}`];
+    } else if (data.cause === 'renewed' && data.mode === 'shared') {
+      [kind, text] = ['downgraded', `downgraded to shared by ${lease}`];
+    } else if (keptMillis !== null && data.cause === 'released') {
+      text = `no longer kept by ${lease}, after about ${duration(keptMillis)}`;
+    }
+    const level = { broken: 'bad', expired: 'warn' }[data.cause] ?? 'past';
+    this.#add('locks', { kind, subject: data.lock, text, level });
   }
 
   #membersChanged(data) {

@@ -1,6 +1,7 @@
 // One lock: who holds it, who waits for it, and a way to break its leases.
 
 import { Items, at, make, mark, onSubmit, openDialog, prepareDialog, write } from './dom.js';
+import { keptFor } from './kept.js';
 import { Source, showStanding } from './source.js';
 import { clock, count, duration, explain, number } from './words.js';
 
@@ -69,8 +70,10 @@ export class Lock {
       return;
     }
     const mode = { shared: 'Held (shared)', permit: `Held (permits, ${lock.limit} in total)` }[lock.mode] ?? 'Held';
-    write(at('lock-state'), lock.state === 'free' ? 'Free' : mode);
-    mark(at('lock-state'), 'data-level', lock.state === 'free' ? 'past' : 'good');
+    const kept = keptFor(lock);
+    const taken = kept === null ? mode : `Kept for ${duration(kept - this.#elapsed())} more`;
+    write(at('lock-state'), lock.state === 'free' ? 'Free' : taken);
+    mark(at('lock-state'), 'data-level', lock.state === 'free' || kept !== null ? 'past' : 'good');
     write(at('lock-facts'), `Served by ${lock.owner ?? 'an unknown member'}. Newest token ${lock.newestToken}.`);
     this.#holders.show(lock.holders);
     this.#queue.show(lock.waiters);
@@ -87,7 +90,8 @@ export class Lock {
 
   #updateHolder(made, holder) {
     const left = Math.max(0, holder.remaining - this.#elapsed());
-    write(made.left, `${duration(left)} of ${duration(holder.ttl)} left`);
+    mark(made.element, 'data-kept', holder.kept === true);
+    write(made.left, holder.kept ? `kept, ${duration(left)} left` : `${duration(left)} of ${duration(holder.ttl)} left`);
     made.fill.style.width = `${Math.min(100, (100 * left) / holder.ttl)}%`;
     write(made.renewals, number(holder.renewals));
   }
@@ -136,7 +140,7 @@ export class Lock {
 }
 
 function createHolder(holder) {
-  const made = { left: make('span'), fill: make('span', { class: 'fill' }), renewals: make('dd') };
+  const made = { left: make('span'), fill: make('span', { class: 'fill' }), renewals: make('dd', { class: 'renewals' }) };
   const facts = [
     ['Token', make('dd', { class: 'code' }, String(holder.token))],
     ['Since', make('dd', {}, clock(Date.parse(holder.acquired)))],
@@ -152,6 +156,7 @@ function createHolder(holder) {
     {},
     make('p', { class: 'who' }, make('b', {}, holder.holder || 'no name'), made.left),
     make('span', { class: 'bar', 'aria-hidden': 'true' }, made.fill),
+    make('p', { class: 'why faint' }, 'Released. The lease only keeps the lock taken until its minimum hold is over.'),
     make('dl', { class: 'facts' }, ...facts.map(([name, value]) => make('div', {}, make('dt', {}, name), value))),
   );
   return made;

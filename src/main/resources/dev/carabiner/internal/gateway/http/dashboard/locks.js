@@ -1,6 +1,7 @@
 // The list of locks: all of them, searched, sorted, and refreshed as often as is cheap.
 
 import { at, cell, make, mark, onSubmit, write } from './dom.js';
+import { keptFor } from './kept.js';
 import { Rows } from './rows.js';
 import { Source, showStanding } from './source.js';
 import { age, count, duration, number } from './words.js';
@@ -138,7 +139,7 @@ export class Locks {
 
   #create({ lock }) {
     const row = {
-      holder: cell('holder'),
+      holder: make('span'),
       age: cell('age'),
       fill: make('span', { class: 'fill' }),
       left: make('span'),
@@ -151,11 +152,12 @@ export class Locks {
       { type: 'button', class: 'plain', title: lock, onclick: () => this.#page.openLock(lock) },
       lock,
     );
+    const kept = make('span', { class: 'tag', title: 'Released, but taken until its minimum hold is over' }, 'kept');
     row.element = make(
       'div',
       { role: 'row', class: 'lock' },
       cell('name', open),
-      row.holder,
+      cell('holder', kept, row.holder),
       row.age,
       cell('left', row.left, make('span', { class: 'bar', 'aria-hidden': 'true' }, row.fill)),
       cell('queue', row.waiting),
@@ -165,11 +167,13 @@ export class Locks {
   }
 
   #update(row, lock, index) {
-    const [first] = lock.holders;
+    const first = shownHolder(lock);
+    const kept = keptFor(lock);
+    mark(row.element, 'data-kept', kept !== null);
     mark(row.element, 'aria-rowindex', index + 2);
     write(row.holder, described(lock));
     write(row.age, first ? age(Date.now() - lock.since) : '–');
-    const left = first ? Math.max(0, first.remaining - (Date.now() - this.#source.heardAt)) : 0;
+    const left = first ? Math.max(0, (kept ?? first.remaining) - (Date.now() - this.#source.heardAt)) : 0;
     write(row.left, duration(left));
     row.fill.style.width = first ? `${Math.min(100, (100 * left) / first.ttl)}%` : '0';
     write(row.waiting, lock.waiting === 0 ? 'none' : number(lock.waiting));
@@ -181,12 +185,18 @@ export class Locks {
   }
 }
 
+/**
+ * @param {{holders: Record<string, any>[]}} lock
+ * @returns {Record<string, any> | undefined} the lease that the row shows: if possible, one that is not released
+ */
+const shownHolder = ({ holders }) => holders.find(({ kept }) => !kept) ?? holders[0];
+
 /** Who holds a lock, in a few words. */
 function described({ holders, mode, limit }) {
   if (holders.length === 0) {
     return 'nobody';
   }
-  const name = holders[0].holder || 'no name';
+  const name = shownHolder({ holders }).holder || 'no name';
   const others = holders.length > 1 ? ` and ${count(holders.length - 1, 'other')}` : '';
   const used = holders.reduce((sum, holder) => sum + holder.permits, 0);
   return `${name}${others}${mode === 'permit' ? ` (${used} of ${limit})` : mode === 'shared' ? ' (shared)' : ''}`;
