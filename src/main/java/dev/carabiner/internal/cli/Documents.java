@@ -22,6 +22,16 @@ final class Documents {
         return text.isEmpty() ? "-" : text;
     }
 
+    /** Whether the holder has released the lease, which only keeps the lock taken. */
+    static boolean isKept(JsonObject lease) {
+        return lease.getBoolean("kept", false);
+    }
+
+    /** Returns the mode in which a lease holds the lock, or {@code kept}. */
+    static String mode(JsonObject lock, JsonObject lease) {
+        return isKept(lease) ? "kept" : lock.getString("mode", "-");
+    }
+
     static String seconds(JsonObject document, String field) {
         return String.format(Locale.ROOT, "%.1fs", document.getLong(field, 0L) / MILLIS);
     }

@@ -37,8 +37,8 @@ final class LockInfoCommand implements Callable<Integer> {
                 .println(TextTable.printable(lock.getString("lock")) + " is " + lock.getString("state") + ", owner "
                         + TextTable.printable(lock.getString("owner", "-")) + ", shard " + lock.getValue("shard")
                         + ", newest token " + lock.getValue("newestToken"));
-        TextTable holders =
-                new TextTable("HOLDER", "LEASE", "TOKEN", "PERMITS", "REMAINING", "TTL", "ACQUIRED", "RENEWALS");
+        TextTable holders = new TextTable(
+                "HOLDER", "LEASE", "TOKEN", "PERMITS", "REMAINING", "TTL", "ACQUIRED", "RENEWALS", "MODE");
         Documents.each(lock, "holders")
                 .forEach(holder -> holders.add(
                         Documents.holder(holder),
@@ -48,7 +48,8 @@ final class LockInfoCommand implements Callable<Integer> {
                         Documents.seconds(holder, "remaining"),
                         Documents.seconds(holder, "ttl"),
                         holder.getString("acquired"),
-                        holder.getValue("renewals").toString()));
+                        holder.getValue("renewals").toString(),
+                        Documents.mode(lock, holder)));
         holders.print(terminal.out());
         terminal.out().println("waiting: " + lock.getValue("waiting"));
         TextTable waiters = new TextTable("POSITION", "HOLDER", "LEASE", "MODE", "WAITED");

@@ -1,7 +1,9 @@
 package dev.carabiner.internal.cli;
 
 import dev.carabiner.Lease;
+import dev.carabiner.LeaseSet;
 import dev.carabiner.LockOptions;
+import dev.carabiner.OperationFailure;
 import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.internal.base.text.DurationText;
 import dev.carabiner.internal.cli.process.ExactCommand;
@@ -10,6 +12,7 @@ import dev.carabiner.internal.cli.process.Signals;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
 import dev.carabiner.internal.cli.terminal.TextTable;
+import dev.carabiner.internal.protocol.LockNames;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.time.Duration;
@@ -19,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -39,6 +43,9 @@ import picocli.CommandLine.Spec;
                     + " lease in CARABINER_LOCK, CARABINER_TOKEN and CARABINER_LEASE. A resource that rejects tokens"
                     + " below the highest it has seen is safe even from a command that was suspended. Signals are"
                     + " forwarded.",
+            "",
+            "With --also, these variables describe the first lock, and CARABINER_TOKENS is a JSON object with the"
+                    + " token of each lock.",
             ""
         },
         exitCodeListHeading = "%nExit status: the command's own, 128 plus the number of the signal that ended it, or%n",
@@ -56,7 +63,7 @@ final class LockRunCommand implements Callable<Integer> {
     static final String COMMAND = "CMD";
 
     private static final int NOT_STARTED = 127;
-    private static final Set<String> NOT_ACQUIRED = Set.of("held", "timeout", "conflict", "too_many");
+    private static final Set<String> NOT_ACQUIRED = Set.of("held", "timeout", "conflict", "too_many", "lost");
 
     @Parameters(index = "0", paramLabel = "NAME", description = "The lock.")
     private String name = "";
@@ -66,6 +73,19 @@ final class LockRunCommand implements Callable<Integer> {
             paramLabel = COMMAND,
             description = "The command and its arguments; put -- before it if it has flags of its own.")
     private List<String> words = List.of();
+
+    @Option(
+            names = "--also",
+            arity = "1..*",
+            paramLabel = "NAME",
+            description = "Further locks, to take all or none; at most 100 in all. Put -- before the command.")
+    private List<String> also = List.of();
+
+    @Option(
+            names = "--at-least",
+            paramLabel = "D",
+            description = "Keeps the lock taken for this long after the grant, even if the command ends earlier.")
+    private String atLeast = "0s";
 
     @Option(names = "--ttl", paramLabel = "D", description = "Time to live between renewals. Default: 30s.")
     private String ttl = "30s";
@@ -115,14 +135,25 @@ final class LockRunCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         LockOptions options = options();
         Duration graceTime = duration("--grace", grace);
+        try {
+            List<String> unused = LockNames.inOrder(names());
+        } catch (OperationFailure mistake) {
+            terminal.complain(mistake);
+            return ExitStatus.USAGE;
+        }
         Signals.listenToEnds(this::signalled);
         return new ConnectedCommand(terminal, flags).run(client -> lock(client, options, graceTime));
+    }
+
+    private List<String> names() {
+        return Stream.concat(Stream.of(name), also.stream()).toList();
     }
 
     private LockOptions options() {
         try {
             LockOptions options = LockOptions.defaults()
                     .withTtl(duration("--ttl", ttl))
+                    .heldAtLeast(duration("--at-least", atLeast))
                     .heldBy(System.getProperty("user.name", "") + ", process "
                             + ProcessHandle.current().pid());
             if (shared || permits.isPresent() || limit.isPresent()) {
@@ -174,7 +205,8 @@ final class LockRunCommand implements Callable<Integer> {
 
     private int lock(CarabinerClient client, LockOptions options, Duration graceTime)
             throws InterruptedException, ExecutionException {
-        CompletableFuture<Lease> acquiring = completed(client.locks().acquire(name, options));
+        WantedLocks wanted = new WantedLocks(client, names(), options);
+        CompletableFuture<LeaseSet> acquiring = completed(wanted.acquire());
         try {
             CompletableFuture.anyOf(acquiring, firstSignal).get();
         } catch (ExecutionException refused) {
@@ -185,52 +217,49 @@ final class LockRunCommand implements Callable<Integer> {
             return notAcquired;
         }
         if (firstSignal.isDone()) {
-            return Signals.exitStatus(firstSignal.join()); // Disconnecting ends the wait, or releases the lock.
+            wanted.giveBack();
+            return Signals.exitStatus(firstSignal.join());
         }
-        Lease lease = acquiring.join();
-        int status = words.isEmpty() ? hold(lease) : guard(lease, options.ttl(), graceTime);
-        release(lease);
+        LeaseSet set = acquiring.join();
+        List<Lease> leases = names().stream().map(set::get).toList();
+        int status;
+        try {
+            status = words.isEmpty() ? hold(set, leases) : guard(leases, options.ttl(), graceTime);
+        } catch (IOException failure) {
+            terminal.complain(ExactCommand.reason(words.get(0), failure));
+            wanted.giveBack();
+            status = NOT_STARTED;
+        }
+        try {
+            ConnectedCommand.result(set.release());
+        } catch (ExecutionException failure) {
+            // The lease expires by itself, and the command has done its work. But it may now run again too soon.
+            if (!options.atLeast().isZero() && status != ExitStatus.LOST) {
+                terminal.complain("--at-least: the lock may be free earlier: " + Terminal.reason(failure));
+            }
+        }
         return status;
     }
 
-    private int hold(Lease lease) throws InterruptedException, ExecutionException {
-        terminal.out()
+    private int hold(LeaseSet set, List<Lease> leases) throws InterruptedException, ExecutionException {
+        leases.forEach(lease -> terminal.out()
                 .println("locked " + TextTable.printable(lease.lock()) + " token=" + lease.token() + " lease="
-                        + lease.leaseId());
+                        + lease.leaseId()));
         terminal.out().flush();
-        CompletableFuture.anyOf(completed(lease.lost()), firstSignal).get();
-        if (lease.lost().isComplete()) {
-            terminal.complain("the lock was lost");
-            return ExitStatus.LOST;
-        }
-        return ExitStatus.OK;
+        CompletableFuture.anyOf(completed(set.lost()), firstSignal).get();
+        Optional<Lease> lost = leases.stream().filter(lease -> !lease.isHeld()).findFirst();
+        lost.ifPresent(lease -> terminal.complain(GuardedCommand.called(lease, leases) + " was lost"));
+        return lost.isPresent() ? ExitStatus.LOST : ExitStatus.OK;
     }
 
-    private int guard(Lease lease, Duration lasting, Duration graceTime) throws InterruptedException {
-        GuardedCommand command;
-        try {
-            command = GuardedCommand.start(terminal, lease, words, lasting, graceTime);
-        } catch (IOException failure) {
-            terminal.complain(ExactCommand.reason(words.get(0), failure));
-            return NOT_STARTED;
-        }
+    private int guard(List<Lease> leases, Duration lasting, Duration graceTime)
+            throws IOException, InterruptedException {
+        GuardedCommand command = GuardedCommand.start(terminal, leases, words, lasting, graceTime);
         running = Optional.of(command);
         if (firstSignal.isDone()) {
             command.signal(firstSignal.join()); // The signal came before the command had started.
         }
         return command.await();
-    }
-
-    /**
-     * Releases the lock, and ignores a failure: the lease then expires by itself, and the command
-     * has done its work.
-     */
-    private static void release(Lease lease) throws InterruptedException {
-        try {
-            ConnectedCommand.result(lease.release().otherwiseEmpty());
-        } catch (ExecutionException impossible) {
-            throw new IllegalStateException(impossible);
-        }
     }
 
     private static <T> CompletableFuture<T> completed(Future<T> future) {

@@ -59,7 +59,7 @@ final class LocksCommand implements Callable<Integer> {
             Documents.each(lock, "holders")
                     .forEach(holder -> table.add(
                             lock.getString("lock"),
-                            lock.getString("mode", "-"),
+                            Documents.mode(lock, holder),
                             Documents.holder(holder),
                             Documents.seconds(holder, "remaining"),
                             holder.getValue("token").toString(),

@@ -327,6 +327,126 @@ class CommandsIT {
     }
 
     @Test
+    void lockAlso_givesTheCommandEachToken_andReleasesAll() throws Exception {
+        String echo = "printf '%s\\n' \"$CARABINER_LOCK\" \"$CARABINER_TOKEN\" \"$CARABINER_TOKENS\"";
+        try (ChildProcess lock =
+                command("lock", "set/z", "--also", "set/\"a\"", "set/b", "--also", "set/c", "--", "sh", "-c", echo)) {
+            assertThat(lock.awaitExit(BOUND)).isZero();
+
+            JsonObject tokens = new JsonObject(lock.out().get(2));
+            assertThat(tokens.fieldNames()).containsExactly("set/z", "set/\"a\"", "set/b", "set/c");
+            assertThat(lock.out()).startsWith("set/z", tokens.getLong("set/z").toString());
+            assertThat(tokens.fieldNames()).allSatisfy(name -> {
+                assertThat(document(name).getLong("newestToken")).isGreaterThanOrEqualTo(tokens.getLong(name));
+                assertThat(held(name)).isEmpty();
+            });
+        }
+    }
+
+    @Test
+    void lockAlso_refusedOrSignalledWhileItWaits_holdsAndKeepsNothing() throws Exception {
+        String[] both = {"lock", "part/b", "--also", "part/a", "--at-least", "10m"};
+        try (Held ignored = hold("part/b")) {
+            try (ChildProcess lock = command(with(both, "--no-wait", "--", "true"))) {
+                assertThat(lock.awaitExit(BOUND)).isEqualTo(1);
+                assertThat(lock.complaints()).containsExactly("carabiner: part/b: another lease holds the lock");
+                assertThat(held("part/a")).isEmpty();
+            }
+            try (ChildProcess lock = command(with(both, "--", "true"))) {
+                TestCluster.awaitUntil("the wait", () -> document("part/b").getInteger("waiting") == 1);
+                assertThat(held("part/a")).isPresent();
+
+                lock.terminate();
+
+                assertThat(lock.awaitExit(BOUND)).isEqualTo(128 + 15);
+                TestCluster.awaitUntil(
+                        "an empty queue", () -> document("part/b").getInteger("waiting") == 0);
+                TestCluster.awaitUntil("a free lock", () -> held("part/a").isEmpty());
+            }
+        }
+    }
+
+    private static String[] with(String[] words, String... more) {
+        return Stream.concat(Stream.of(words), Stream.of(more)).toArray(String[]::new);
+    }
+
+    @Test
+    void lockAlso_whoseSecondLockIsBroken_givesTheCommandItsGraceUnderTheFirst() throws Exception {
+        Path done = directory.resolve("done");
+        String script = "trap 'echo asked' TERM; echo up; until [ -e " + done + " ]; do sleep 0.05; done; echo tidy";
+        try (ChildProcess lock = command(
+                "lock", "pair/a", "--also", "pair/b", "--ttl", "4m", "--grace", "90s", "--", "sh", "-c", script)) {
+            lock.awaitLine("up"::equals, BOUND);
+
+            JsonObject unused = ask("lock.break", JsonObject.of("lock", "pair/b", "reason", "test"));
+
+            lock.awaitLine("asked"::equals, BOUND);
+            assertThat(held("pair/a")).isPresent();
+            Files.createFile(done);
+            assertThat(lock.awaitExit(BOUND)).isEqualTo(75);
+            assertThat(lock.out()).endsWith("tidy");
+            assertThat(lock.err()).anyMatch(line -> line.startsWith("carabiner: the lock pair/b was lost"));
+            assertThat(held("pair/a")).isEmpty();
+        }
+    }
+
+    @Test
+    void lockAlso_withoutACommand_namesEachLockAndTheOneThatIsLost() throws Exception {
+        try (ChildProcess lock = command("lock", "idle/b", "--also", "idle/a")) {
+            lock.awaitLine(line -> line.startsWith("locked idle/a token="), BOUND);
+
+            JsonObject unused = ask("lock.break", JsonObject.of("lock", "idle/a", "reason", "test"));
+
+            assertThat(lock.awaitExit(BOUND)).isEqualTo(75);
+            assertThat(lock.out()).hasSize(2).first().asString().startsWith("locked idle/b token=");
+            assertThat(lock.err()).contains("carabiner: the lock idle/a was lost");
+            assertThat(held("idle/b")).isEmpty();
+        }
+    }
+
+    @Test
+    void lockAtLeast_twiceInARow_runsOnce_andTheLockShowsAsKept() throws Exception {
+        String[] job = {"lock", "once", "--no-wait", "--at-least", "10m", "--", "echo", "ran"};
+        try (ChildProcess first = command(job)) {
+            assertThat(first.awaitExit(BOUND)).isZero();
+            assertThat(first.out()).containsExactly("ran");
+            assertThat(first.complaints()).isEmpty();
+        }
+        try (ChildProcess second = command(job)) {
+            assertThat(second.awaitExit(BOUND)).isEqualTo(1);
+            assertThat(second.out()).isEmpty();
+            assertThat(second.complaints())
+                    .singleElement()
+                    .asString()
+                    .matches("carabiner: the lock was released, and is only being kept for another [45]\\d\\d\\.\\ds");
+        }
+        assertThat(output("locks", "--prefix", "once").get(1)).matches("once +kept .*");
+        assertThat(output("lock-info", "once").get(2)).endsWith(" kept");
+    }
+
+    @Test
+    void lockAtLeast_beyondTheLimitOfTheMembers_isRefusedBeforeTheCommandRuns() throws Exception {
+        try (ChildProcess lock = command("lock", "long", "--at-least", "25h", "--", "echo", "ran")) {
+            assertThat(lock.awaitExit(BOUND)).isEqualTo(64);
+            assertThat(lock.out()).isEmpty();
+            assertThat(lock.complaints())
+                    .containsExactly("carabiner: --at-least: 25h (expected: at most 24h, the members' locks.ttl.max)");
+            assertThat(held("long")).isEmpty();
+        }
+    }
+
+    @Test
+    void lockAlso_badNames_areRefusedInOneLine() {
+        String[] hundred = IntStream.range(0, 100).mapToObj(i -> "n" + i).toArray(String[]::new);
+
+        assertThat(run(with(new String[] {"lock", "a", "--also"}, hundred)))
+                .isEqualTo(new CommandRun(64, List.of(), List.of("carabiner: names: 101 names (expected: 1 to 100)")));
+        assertThat(run("lock", "a", "--also", "b", "a"))
+                .isEqualTo(new CommandRun(
+                        64, List.of(), List.of("carabiner: names: \"a\" twice (expected: each name once)")));
+    }
+
+    @Test
     void lock_commandKilledBySignal_saysWhich() throws Exception {
         try (ChildProcess lock = command("lock", "killed", "--", "sh", "-c", "kill -9 $$")) {
             assertThat(lock.awaitExit(BOUND)).isEqualTo(128 + 9);
@@ -339,6 +459,8 @@ class CommandsIT {
                 List.of("lock"),
                 List.of("lock", "a", "--ttl", "soon"),
                 List.of("lock", "a", "--wait", "1s", "--no-wait"),
+                List.of("lock", "a", "--at-least", "30"),
+                List.of("lock", "a", "--also", "--", "true"),
                 List.of("lock", "a", "--permits", "2"),
                 List.of("lock", "a", "--url", "ftp://x"))) {
             CommandRun lock = run(mistake.toArray(String[]::new));
@@ -348,8 +470,8 @@ class CommandsIT {
     }
 
     @Test
-    void lock_commandThatIsNotThere_isNotStarted() throws Exception {
-        try (ChildProcess lock = command("lock", "a", "/no/such/command")) {
+    void lock_commandThatIsNotThere_isNotStartedAndKeepsNothing() throws Exception {
+        try (ChildProcess lock = command("lock", "a", "--at-least", "10m", "/no/such/command")) {
             assertThat(lock.awaitExit(BOUND)).isEqualTo(127);
             assertThat(lock.complaints())
                     .containsExactly("carabiner: /no/such/command: No such file or directory (expected: a program)");
@@ -390,6 +512,26 @@ class CommandsIT {
             watch.terminate();
 
             assertThat(watch.awaitExit(BOUND)).isZero();
+        }
+    }
+
+    @Test
+    void watchAndQuestions_showADowngradeAndAMinimumHold() throws Exception {
+        try (ChildProcess watch = command("watch", "lock:stages")) {
+            watch.awaitLine(line -> line.contains("watch.started"), BOUND);
+            Lease lease = TestCluster.await(member.locks()
+                    .acquire("stages", LockOptions.defaults().waitingFor(BOUND).heldAtLeast(Duration.ofMinutes(10))));
+            assertThat(output("lock-info", "stages").get(2)).endsWith(" exclusive");
+
+            TestCluster.await(lease.downgrade());
+
+            watch.awaitLine(line -> line.contains("\"cause\":\"renewed\",\"mode\":\"shared\""), BOUND);
+            assertThat(output("locks", "--prefix", "stages").get(1)).matches("stages +shared .*");
+            assertThat(output("lock-info", "stages").get(2)).endsWith(" shared");
+
+            TestCluster.await(lease.release());
+
+            watch.awaitLine(line -> line.contains("\"cause\":\"renewed\",\"kept\":true"), BOUND);
         }
     }
 

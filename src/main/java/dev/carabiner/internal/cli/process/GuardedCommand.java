@@ -5,6 +5,8 @@ import dev.carabiner.Lease.Loss;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.StandardStreams;
 import dev.carabiner.internal.cli.terminal.Terminal;
+import dev.carabiner.internal.cli.terminal.TextTable;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +20,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /**
- * A command that runs under a lease. If the lease cannot be kept, the command and the processes
+ * A command that runs under leases. If one of them cannot be kept, the command and the processes
  * that it started get TERM, and then KILL. This happens early enough that all are dead before
  * another client can be granted the lock. After a break, the next holder does not wait for them;
  * the command still gets its grace, because an operator who breaks a lease accepts that.
@@ -43,7 +45,7 @@ public final class GuardedCommand {
     private static final Duration KILL_TIMEOUT = Duration.ofSeconds(5);
 
     private final Terminal terminal;
-    private final Lease lease;
+    private final List<Lease> leases;
     private final Process process;
     private final Duration grace;
     private final Duration lastMoment;
@@ -51,14 +53,19 @@ public final class GuardedCommand {
     private final SignalRelay signals;
 
     private GuardedCommand(
-            Terminal terminal, Lease lease, Process process, Optional<OrphanGuard> guard, Limits limits) {
+            Terminal terminal, List<Lease> leases, Process process, Optional<OrphanGuard> guard, Limits limits) {
         this.terminal = terminal;
-        this.lease = lease;
+        this.leases = List.copyOf(leases);
         this.process = process;
         this.grace = limits.grace();
         this.lastMoment = limits.lastMoment();
         this.tree = new ProcessTree(process.toHandle());
-        this.signals = new SignalRelay(process.toHandle(), tree, guard, lease::isHeld);
+        this.signals = new SignalRelay(
+                process.toHandle(), tree, guard, () -> leases.stream().allMatch(Lease::isHeld));
+        // A future that is first asked for after the loss completes a moment later, too late for the grace.
+        leases.forEach(lease -> {
+            var unused = lease.lost();
+        });
     }
 
     /** How long the processes may take to end, and how much of the lease must be left then. */
@@ -74,30 +81,41 @@ public final class GuardedCommand {
     }
 
     /**
-     * Starts the command, with the streams of this process and three variables that name its lock,
-     * token and lease.
+     * Starts the command, with the streams of this process and variables that name the first lock, its
+     * token and its lease, and the tokens of all locks.
      *
      * @param grace the time between TERM and KILL; at most half of {@code ttl}, so that one failed
      *     renewal does no harm
      */
-    public static GuardedCommand start(Terminal terminal, Lease lease, List<String> words, Duration ttl, Duration grace)
+    public static GuardedCommand start(
+            Terminal terminal, List<Lease> leases, List<String> words, Duration ttl, Duration grace)
             throws IOException, InterruptedException {
         Limits limits = Limits.of(ttl, grace);
         StandardStreams streams = StandardStreams.ofProcess();
+        Lease lease = leases.get(0);
+        JsonObject tokens = new JsonObject();
+        leases.forEach(one -> tokens.put(one.lock(), one.token()));
         Map<String, String> variables = Map.of(
                 "CARABINER_LOCK",
                 lease.lock(),
                 "CARABINER_TOKEN",
                 Long.toString(lease.token()),
+                "CARABINER_TOKENS",
+                tokens.encode(),
                 "CARABINER_LEASE",
                 lease.leaseId());
         ProcessBuilder builder = streams.passTo(ExactCommand.of(SignalMask.cleared(words), variables));
         Optional<OrphanGuard> guard = OrphanGuard.start(lease.leaseId(), limits.grace());
         Process process = builder.start();
         streams.handOver();
-        GuardedCommand command = new GuardedCommand(terminal, lease, process, guard, limits);
+        GuardedCommand command = new GuardedCommand(terminal, leases, process, guard, limits);
         command.signals.listen();
         return command;
+    }
+
+    /** Returns what messages call the lock of a lease. They name it only if there are several. */
+    public static String called(Lease lease, List<Lease> all) {
+        return all.size() == 1 ? "the lock" : "the lock " + TextTable.printable(lease.lock());
     }
 
     /** Passes on a signal that asks the command to end. */
@@ -120,10 +138,12 @@ public final class GuardedCommand {
 
     private int awaitEnd() throws InterruptedException {
         while (!process.waitFor(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
-            if (!lease.isHeld()) {
-                return ended("the lock was lost" + how());
-            } else if (lease.remaining().compareTo(grace.plus(lastMoment)) <= 0) {
-                return ended("the lock cannot be renewed");
+            for (Lease lease : leases) {
+                if (!lease.isHeld()) {
+                    return ended(called(lease, leases) + " was lost" + how(lease));
+                } else if (lease.remaining().compareTo(grace.plus(lastMoment)) <= 0) {
+                    return ended(called(lease, leases) + " cannot be renewed");
+                }
             }
         }
         return process.exitValue();
@@ -133,7 +153,7 @@ public final class GuardedCommand {
      * Returns how the lease was lost. The client learns this a moment after the loss; empty if it
      * does not.
      */
-    private String how() throws InterruptedException {
+    private static String how(Lease lease) throws InterruptedException {
         try {
             Loss loss = lease.lost()
                     .toCompletionStage()
@@ -179,8 +199,12 @@ public final class GuardedCommand {
     }
 
     private boolean isTimeUp(long askedNanos) {
-        boolean isWaitedFor = lease.lost().isComplete() && lease.lost().result() != Loss.EXPIRED;
         return System.nanoTime() - askedNanos >= grace.toNanos()
-                || (!isWaitedFor && lease.remaining().compareTo(lastMoment) <= 0);
+                || leases.stream().anyMatch(this::isRunningOut);
+    }
+
+    private boolean isRunningOut(Lease lease) {
+        boolean isWaitedFor = lease.lost().isComplete() && lease.lost().result() != Loss.EXPIRED;
+        return !isWaitedFor && lease.remaining().compareTo(lastMoment) <= 0;
     }
 }

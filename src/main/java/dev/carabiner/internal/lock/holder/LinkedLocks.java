@@ -90,6 +90,24 @@ public final class LinkedLocks implements Locks {
         return request(name, options, Use.WORK, Optional.empty()).granted();
     }
 
+    /**
+     * Acquires several locks for a caller that may find that it cannot do its work.
+     *
+     * @param unwanted when it completes, the wait ends, and what was granted is released without its
+     *     minimum hold
+     */
+    public Future<LeaseSet> acquireAllUnless(List<String> names, LockOptions options, Future<Void> unwanted) {
+        Promise<LeaseSet> promise = Promise.promise();
+        context.run(() -> {
+            SetAcquisition acquisition = beginAll(names, options, Use.UNKNOWN, Optional.empty());
+            acquisition.outcome().map(LeaseSet.class::cast).onComplete(promise);
+            unwanted.onComplete(now -> context.run(() -> {
+                Future<Void> unused = acquisition.cancel();
+            }));
+        });
+        return promise.future();
+    }
+
     Acquisition request(String name, LockOptions options, Use use, Optional<CallingVerticle> caller) {
         Acquisition acquisition = acquisition(name, options, context.answer());
         context.run(() -> begin(acquisition, scopes.of(caller), use, isStopping(caller)));
