@@ -7,6 +7,7 @@ import dev.carabiner.client.ClientOptions;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.cli.ChildProcess;
+import dev.carabiner.released.FormatThree;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -54,6 +55,8 @@ final class RollingUpgradeIT {
     private static final int RELEASED = 3;
     /** The last format whose members know no data directories. */
     private static final int BEFORE_DIRECTORIES = 3;
+    /** The last format whose members know neither minimum holds nor downgrades. */
+    private static final int BEFORE_KEEPING = 3;
 
     @TempDir
     private Path folder;
@@ -121,14 +124,24 @@ final class RollingUpgradeIT {
         if (oldFormat == BEFORE_DIRECTORIES) {
             assertDirectoryIsRefused();
         }
+        FormatThree atFirstMember = new FormatThree(vertx, url(0));
+        if (oldFormat == BEFORE_KEEPING) {
+            atFirstMember.assertOldMemberServesNewClients();
+        }
 
         replace(0, THIS);
         assertThat(format(0)).isEqualTo(oldFormat);
+        if (oldFormat == BEFORE_KEEPING) {
+            atFirstMember.assertNewMemberWaitsForTheFormat();
+        }
         replace(0, before);
         for (int i = 0; i < 3; i++) {
             replace(i, THIS);
         }
         TestCluster.awaitUntil("the new format", Duration.ofSeconds(60), () -> format(0) == Format.NEWEST);
+        if (oldFormat == BEFORE_KEEPING) {
+            atFirstMember.assertOldCommandsWork(before.orElseThrow(), folder);
+        }
         if (oldFormat == Format.OLDEST) { // Once is enough.
             assertOlderReleaseIsRefused();
         }
