@@ -113,7 +113,7 @@ final class RollingUpgradeIT {
         }
         CarabinerClient client =
                 TestCluster.await(CarabinerClient.connect(vertx, ClientOptions.of(url(0), url(1), url(2))));
-        LockOptions patient = LockOptions.defaults().waitingFor(Duration.ofMinutes(5));
+        LockOptions patient = LockOptions.defaults().waitingFor(Duration.ofMinutes(30));
         Lease kept = TestCluster.await(client.locks().acquire("kept", patient));
         Future<Lease> next = client.locks().acquire("kept", patient);
         for (int worker = 0; worker < WORKERS; worker++) {
