@@ -59,6 +59,7 @@
     <micrometer.version>1.17.2</micrometer.version>
     <!-- The one that this Micrometer is built with. -->
     <prometheus.version>1.7.0</prometheus.version>
+    <shedlock.version>6.10.0</shedlock.version>
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <!-- 1.10 prints a text of its own into every run. -->
@@ -226,6 +227,15 @@
       <artifactId>prometheus-metrics-exposition-textformats</artifactId>
       <version>${prometheus.version}</version>
       <scope>runtime</scope>
+      <optional>true</optional>
+    </dependency>
+
+    <!-- For CarabinerLockProvider. An application that uses it has ShedLock already. -->
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-core</artifactId>
+      <version>${shedlock.version}</version>
+      <scope>provided</scope>
       <optional>true</optional>
     </dependency>
 

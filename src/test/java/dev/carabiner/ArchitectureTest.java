@@ -62,7 +62,8 @@ final class ArchitectureTest {
     private static final String INTERNAL = ROOT + ".internal..";
 
     /** The packages that applications may use. All others are internal. */
-    private static final String[] PUBLIC = {ROOT, ROOT + ".client", ROOT + ".cluster", ROOT + ".config", ROOT + ".ring"
+    private static final String[] PUBLIC = {
+        ROOT, ROOT + ".client", ROOT + ".cluster", ROOT + ".config", ROOT + ".ring", ROOT + ".shedlock"
     };
 
     private static final String HAZELCAST = ROOT + ".internal.hazelcast";
@@ -254,6 +255,15 @@ final class ArchitectureTest {
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.microraft..");
+
+    /** Only applications that use ShedLock have it. */
+    @ArchTest
+    static final ArchRule ONE_PACKAGE_KNOWS_SHEDLOCK = noClasses()
+            .that()
+            .resideOutsideOfPackage(ROOT + ".shedlock")
+            .should()
+            .dependOnClassesThat()
+            .resideInAPackage("net.javacrumbs.shedlock..");
 
     /** These features have faults. Generations do their work. */
     @ArchTest

@@ -29,7 +29,8 @@ public final class JavaSurface {
             "dev.carabiner.client",
             "dev.carabiner.cluster",
             "dev.carabiner.config",
-            "dev.carabiner.ring");
+            "dev.carabiner.ring",
+            "dev.carabiner.shedlock");
 
     private static final Set<Class<?>> IMPLIED = Set.of(Object.class, Record.class, Enum.class);
 

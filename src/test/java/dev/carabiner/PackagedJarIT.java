@@ -24,6 +24,13 @@ final class PackagedJarIT {
     }
 
     @Test
+    void jar_asShipped_hasNothingOfShedLock() throws Exception {
+        try (JarFile jar = new JarFile(Path.of("target", "carabiner.jar").toFile())) {
+            assertThat(jar.stream()).noneMatch(entry -> entry.getName().startsWith("net/javacrumbs/"));
+        }
+    }
+
+    @Test
     void jar_asShipped_hasTheEntriesFromWhichScannersLearnItsLibraries() throws Exception {
         try (JarFile jar = new JarFile(Path.of("target", "carabiner.jar").toFile())) {
             assertThat(Stream.of("com.hazelcast/hazelcast", "io.netty/netty-common", "dev.carabiner/carabiner")

@@ -1,0 +1,59 @@
+package dev.carabiner.shedlock;
+
+import dev.carabiner.BlockingLease;
+import dev.carabiner.ErrorCode;
+import dev.carabiner.LockException;
+import java.time.Duration;
+import java.util.Optional;
+import net.javacrumbs.shedlock.core.AbstractSimpleLock;
+import net.javacrumbs.shedlock.core.ClockProvider;
+import net.javacrumbs.shedlock.core.LockConfiguration;
+import net.javacrumbs.shedlock.core.SimpleLock;
+
+/** The lease of one run of a job, until it is unlocked or extended. */
+final class JobLock extends AbstractSimpleLock {
+    private final BlockingLease lease;
+
+    /** Gives the lease the minimum hold that the configuration has left. */
+    static SimpleLock of(BlockingLease lease, LockConfiguration configuration) {
+        Duration left = Duration.between(ClockProvider.now(), configuration.getLockAtLeastUntil());
+        lease.holdAtLeast(left.isNegative() ? Duration.ZERO : left);
+        return new JobLock(lease, configuration);
+    }
+
+    /** Turns a failure into the exception that ShedLock's providers throw. An interrupt stays set. */
+    static RuntimeException failed(String verb, LockConfiguration configuration, Exception failure) {
+        String reason = failure.getMessage();
+        if (failure instanceof InterruptedException) {
+            Thread.currentThread().interrupt();
+            reason = "the thread was interrupted";
+        }
+        return new net.javacrumbs.shedlock.support.LockException(
+                "lock " + configuration.getName() + " was not " + verb + ": " + reason, failure);
+    }
+
+    private JobLock(BlockingLease lease, LockConfiguration configuration) {
+        super(configuration);
+        this.lease = lease;
+    }
+
+    @Override
+    protected void doUnlock() {
+        lease.close();
+    }
+
+    @Override
+    protected Optional<SimpleLock> doExtend(LockConfiguration next) {
+        try {
+            lease.renew(next.getLockAtMostFor());
+            return Optional.of(of(lease, next));
+        } catch (LockException | InterruptedException failure) {
+            if (failure instanceof LockException refused && refused.code().equals(ErrorCode.LOST.label())) {
+                // ShedLock allows no unlock after this, and the members may still keep the lease.
+                lease.close();
+                return Optional.empty();
+            }
+            throw failed("extended", next, failure);
+        }
+    }
+}
