@@ -21,6 +21,7 @@ import dev.carabiner.internal.member.CloseFutures;
 import dev.carabiner.internal.member.MemberService;
 import dev.carabiner.internal.observe.Observation;
 import dev.carabiner.internal.vertx.Contexts;
+import dev.carabiner.internal.vertx.NettyVersion;
 import dev.carabiner.internal.vertx.Verticles;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -95,10 +96,10 @@ public final class Carabiner {
      * waiting for. Reads the key and certificate files, and fails with an
      * {@link InvalidOptionException} if they are unusable. Fails with an
      * {@link IllegalStateException} that names what is missing or expected if the class path lacks
-     * a library of a member, or has an unsupported version of Hazelcast.
+     * a library of a member, or has an unsupported version of Hazelcast or Netty.
      */
     public static Future<Carabiner> open(VertxOptions vertxOptions, CarabinerOptions options) {
-        Optional<String> missing = MemberLibraries.missing(options);
+        Optional<String> missing = NettyVersion.tooOld().or(() -> MemberLibraries.missing(options));
         if (missing.isPresent()) {
             return Future.failedFuture(new IllegalStateException(missing.get()));
         }
