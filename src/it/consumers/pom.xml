@@ -15,6 +15,9 @@
     <module>client</module>
     <module>drop-in</module>
     <module>member</module>
+    <module>spring</module>
+    <module>spring-3</module>
+    <module>spring-3-netty</module>
     <module>slf4j</module>
     <module>logback</module>
     <module>log4j2</module>

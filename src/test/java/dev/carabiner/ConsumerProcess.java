@@ -35,13 +35,28 @@ final class ConsumerProcess implements AutoCloseable {
     static ConsumerProcess start(
             Path directory, List<String> modules, Map<String, String> environment, String main, String... args)
             throws IOException {
-        List<String> command = TestJvm.java();
         String classPath = modules.stream()
                 .flatMap(module -> Stream.concat(
                         Stream.of(
                                 BUILT.resolve(module).resolve("target/classes").toString()),
                         libraries(module).stream()))
                 .collect(Collectors.joining(File.pathSeparator));
+        return start(directory, classPath, environment, main, args);
+    }
+
+    /** Starts a main class of one module with the libraries of another, in place of its own. */
+    static ConsumerProcess start(Path directory, String module, String libraries, String main, String... args)
+            throws IOException {
+        String classPath = BUILT.resolve(module).resolve("target/classes")
+                + File.pathSeparator
+                + String.join(File.pathSeparator, libraries(libraries));
+        return start(directory, classPath, Map.of(), main, args);
+    }
+
+    private static ConsumerProcess start(
+            Path directory, String classPath, Map<String, String> environment, String main, String... args)
+            throws IOException {
+        List<String> command = TestJvm.java();
         // Log4j logs only errors unless it is told otherwise.
         command.addAll(List.of("-Dlog4j2.level=INFO", "-cp", classPath, main));
         command.addAll(List.of(args));
@@ -78,7 +93,8 @@ final class ConsumerProcess implements AutoCloseable {
                 .findFirst();
     }
 
-    private String text() {
+    /** What the application has written so far. */
+    String text() {
         try {
             return Files.readString(output);
         } catch (IOException unreadable) {

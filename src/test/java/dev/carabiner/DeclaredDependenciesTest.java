@@ -24,7 +24,7 @@ final class DeclaredDependenciesTest {
         String version = found(Pattern.compile("<version>(.*?)</version>"), Path.of("pom.xml"))
                 .findFirst()
                 .orElseThrow();
-        List<String> tried = Stream.of("client", "drop-in", "member")
+        List<String> tried = Stream.of("client", "drop-in", "member", "spring")
                 .flatMap(name -> found(DEPENDENCIES, CONSUMERS.resolve(name).resolve("pom.xml")))
                 .map(block -> block.replace("<version>@project.version@</version>", version))
                 .toList();
@@ -37,6 +37,22 @@ final class DeclaredDependenciesTest {
             assertThat(shown).containsAll(tried);
             assertThat(tried).containsAll(shown);
         }
+    }
+
+    /** Only the applications have Spring, so this is what compiles and runs those samples. */
+    @Test
+    void springSamples_inTheDocumentation_areThoseOfTheApplicationsThatTheBuildRuns() {
+        Path page = Path.of("src", "site", "markdown", "spring.md");
+        Pattern code = Pattern.compile("(?s)import .*");
+        Pattern properties = Pattern.compile("(?s)<properties>.*?</properties>");
+
+        assertThat(found(Pattern.compile("(?s)(?<=```java\n).*?(?=```)"), page))
+                .containsExactlyElementsOf(Stream.of("Application", "Jobs", "Registry")
+                        .flatMap(type -> found(code, CONSUMERS.resolve("spring/src/main/java/app/" + type + ".java")))
+                        .toList());
+        assertThat(found(properties, page))
+                .containsExactlyElementsOf(found(properties, CONSUMERS.resolve("spring-3-netty/pom.xml"))
+                        .toList());
     }
 
     /** What matches in a file, without white space. */

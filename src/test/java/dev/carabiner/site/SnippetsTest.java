@@ -35,7 +35,10 @@ class SnippetsTest {
     void javaSamples_compile(@TempDir Path classes) {
         List<JavaFileObject> samples = new ArrayList<>();
         for (Page page : Page.all()) {
-            page.blocks("java").forEach(code -> samples.add(sample(page, samples.size(), code)));
+            // Those for Spring are compiled in src/it: see DeclaredDependenciesTest.
+            page.blocks("java").stream()
+                    .filter(code -> !code.contains("import org.springframework."))
+                    .forEach(code -> samples.add(sample(page, samples.size(), code)));
         }
         assertThat(samples).hasSizeGreaterThan(10);
         DiagnosticCollector<JavaFileObject> mistakes = new DiagnosticCollector<>();
@@ -52,7 +55,7 @@ class SnippetsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"testing, NightlyReportIT", "java, CronOnOneMember", "keyed, ShardedCounter"})
+    @CsvSource({"testing, NightlyReportIT", "java, CronOnOneMember", "keyed, ShardedCounter", "run-once, HourlyReport"})
     void example_thatTheBuildRuns_isShownUnchanged(String page, String type) throws IOException {
         String source = Files.readString(Path.of("src/test/java/dev/carabiner/examples", type + ".java"));
 
