@@ -140,8 +140,8 @@ public record LockOptions(
      * slightly different moments.
      *
      * <p>The members keep the lock after the release, also if this process ends. If it dies before
-     * the release, the lease ends with its time to live. They refuse to keep a lock for longer than
-     * {@code locks.ttl.max}: the release then fails with {@code bad_request}, and the lease expires.
+     * the release, the lease ends with its time to live. If the duration is beyond the members'
+     * {@code locks.ttl.max}, the acquire fails with {@code bad_request}.
      */
     public LockOptions heldAtLeast(Duration duration) {
         return new LockOptions(mode, permits, limit, ttl, waiting, renewing, holder, endsWithVerticle, duration);

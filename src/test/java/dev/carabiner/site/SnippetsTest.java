@@ -81,7 +81,7 @@ class SnippetsTest {
                         %1$s() {
                             super(null, null, null, null);
                         }
-                        void sample() {
+                        void sample() throws Exception {
                     """.formatted(name)
                         + IMPORT.matcher(code).replaceAll("") + "}}");
     }

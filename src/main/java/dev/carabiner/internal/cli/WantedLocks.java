@@ -4,9 +4,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.LeaseSet;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
-import dev.carabiner.OperationFailure;
 import dev.carabiner.client.CarabinerClient;
-import dev.carabiner.internal.base.text.DurationText;
 import dev.carabiner.internal.cli.terminal.Terminal;
 import dev.carabiner.internal.cli.terminal.TextTable;
 import dev.carabiner.internal.lock.holder.LinkedLocks;
@@ -14,18 +12,12 @@ import dev.carabiner.internal.protocol.Op;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
-import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Acquires the locks that {@code carabiner lock} names, and words a refusal for its user. */
 final class WantedLocks {
-    private static final Pattern TTL_BOUNDS = Pattern.compile("ttl: .* to (\\d+)\\)");
-
     private final CarabinerClient client;
     private final List<String> names;
     private final LockOptions options;
@@ -39,8 +31,7 @@ final class WantedLocks {
 
     Future<LeaseSet> acquire() {
         LinkedLocks locks = (LinkedLocks) client.locks();
-        return checkMinimumHold().compose(allowed -> locks.acquireAllUnless(names, options, unwanted.future())
-                .recover(this::explained));
+        return locks.acquireAllUnless(names, options, unwanted.future()).recover(this::explained);
     }
 
     /** Ends the wait, or releases the locks without their minimum hold. Closing the client waits for that. */
@@ -48,35 +39,13 @@ final class WantedLocks {
         unwanted.complete();
     }
 
-    /**
-     * Members refuse too long a minimum hold only at the release, when the command has run. A time to
-     * live has the same limit, so this asks to renew a lease that does not exist.
-     */
-    private Future<Void> checkMinimumHold() {
-        Duration hold = options.atLeast();
-        if (hold.compareTo(options.ttl()) <= 0) {
-            return Future.succeededFuture();
-        }
-        JsonObject args =
-                JsonObject.of("lock", names.get(0), "leaseId", UUID.randomUUID().toString(), "ttl", hold.toMillis());
-        return client.call(Op.LOCK_RENEW.label(), args).<Void>mapEmpty().recover(failure -> longestTtl(failure)
-                .filter(longest -> longest.compareTo(hold) < 0)
-                .map(longest -> Future.<Void>failedFuture(new OperationFailure(
-                        ErrorCode.BAD_REQUEST,
-                        "--at-least: " + DurationText.format(hold) + " (expected: at most "
-                                + DurationText.format(longest) + ", the members' locks.ttl.max)")))
-                .orElseGet(Future::succeededFuture));
-    }
-
-    private static Optional<Duration> longestTtl(Throwable refusal) {
-        return Optional.of(TTL_BOUNDS.matcher(Terminal.reason(refusal)))
-                .filter(Matcher::matches)
-                .map(bounds -> Duration.ofMillis(Long.parseLong(bounds.group(1))));
-    }
-
     /** The holder puts the name of the lock before its refusal. That is of use only if there are several. */
     private Future<LeaseSet> explained(Throwable failure) {
         String message = Terminal.reason(failure);
+        if (message.startsWith("atLeast: ") && !names.contains("atLeast")) {
+            return Future.failedFuture(
+                    new LockException(ErrorCode.BAD_REQUEST.label(), message.replaceFirst("atLeast", "--at-least")));
+        }
         Optional<String> refusing = names.stream()
                 .filter(name -> message.startsWith(name + ": "))
                 .max(Comparator.comparingInt(String::length));

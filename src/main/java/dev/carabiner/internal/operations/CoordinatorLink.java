@@ -113,6 +113,14 @@ public final class CoordinatorLink implements LockLink {
     }
 
     @Override
+    public Future<Void> checkHold(LeaseKey unused, long millis) {
+        return millis > bounds.ttlMax().toMillis()
+                ? Future.failedFuture(
+                        LockBounds.holdTooLong(millis, bounds.ttlMax().toMillis()))
+                : Future.succeededFuture();
+    }
+
+    @Override
     public Future<Void> downgrade(LeaseKey key, FencingToken token) {
         return call(Op.LOCK_DOWNGRADE, here -> here.operations().downgrade(lease(key, token), principal))
                 .mapEmpty();

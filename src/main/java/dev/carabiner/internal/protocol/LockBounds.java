@@ -1,5 +1,7 @@
 package dev.carabiner.internal.protocol;
 
+import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.base.text.DurationText;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import java.time.Duration;
 
@@ -36,5 +38,13 @@ public record LockBounds(Duration ttlDefault, Duration ttlMin, Duration ttlMax, 
     /** Returns how long a lock stays taken after its release, or refuses that with {@code bad_request}. */
     public Duration after(long millis) {
         return Arguments.millis("after", millis, Duration.ZERO, ttlMax);
+    }
+
+    /** The refusal of a minimum hold that no release could ask for. */
+    public static OperationFailure holdTooLong(long millis, long mostMillis) {
+        return BadRequests.because(
+                "atLeast",
+                DurationText.format(Duration.ofMillis(millis)),
+                "at most " + DurationText.format(Duration.ofMillis(mostMillis)) + ", the members' locks.ttl.max");
     }
 }

@@ -2,7 +2,7 @@
  * The shared vocabulary of Carabiner: operations with their arguments and results, and events,
  * to and from JSON.
  *
- * <p>May use {@code dev.carabiner}, {@code ring}, {@code lock.rules}, and
+ * <p>May use {@code dev.carabiner}, {@code ring}, {@code base.text}, {@code lock.rules}, and
  * JSON and buffers of Vert.x. It knows no gateway, member or clock.
  *
  * <p>Entry class: {@link Op}. Each operation has a record of arguments with a static {@code parse},

@@ -117,6 +117,12 @@ final class SimulationLink implements LockLink {
         throw new UnsupportedOperationException("no simulated holder downgrades");
     }
 
+    /** No simulated hold is beyond the limit. */
+    @Override
+    public Future<Void> checkHold(LeaseKey unused, long millis) {
+        return Future.succeededFuture();
+    }
+
     @Override
     public Future<Void> cancel(LeaseKey key) {
         return send(call(Call.Kind.CANCEL, key), 0, link -> link.cancel(key), cancelled -> Outcome.ok(0));

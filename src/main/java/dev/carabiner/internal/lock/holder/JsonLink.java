@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.holder;
 
+import dev.carabiner.ErrorCode;
 import dev.carabiner.Leader;
 import dev.carabiner.Lease;
 import dev.carabiner.internal.lock.rules.FencingToken;
@@ -7,6 +8,7 @@ import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockMode;
+import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockEvents;
 import dev.carabiner.internal.protocol.Op;
 import io.vertx.core.Future;
@@ -14,10 +16,15 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The link of a client: it speaks the public protocol. */
 public final class JsonLink implements LockLink {
+    private static final Pattern TTL_BOUNDS = Pattern.compile("ttl: .* to (\\d{1,18})\\)");
+
     private final BiFunction<String, JsonObject, Future<JsonObject>> calls;
+    private volatile long acceptedHoldMillis;
     private volatile Listener listener = (leaseId, token, how, reason) -> {};
 
     /** @param calls sends an operation with its arguments to a member */
@@ -65,6 +72,26 @@ public final class JsonLink implements LockLink {
     public Future<Void> releaseAfter(LeaseKey key, FencingToken token, long afterMillis) {
         return call(Op.LOCK_RELEASE, lease(key).put("token", token.value()).put("after", afterMillis))
                 .mapEmpty();
+    }
+
+    /** A time to live has the same limit, in all releases. So this asks to renew a lease that does not exist. */
+    @Override
+    public Future<Void> checkHold(LeaseKey unused, long millis) {
+        if (millis <= acceptedHoldMillis) {
+            return Future.succeededFuture();
+        }
+        return call(Op.LOCK_RENEW, lease(unused).put("ttl", millis))
+                .<Void>mapEmpty()
+                .recover(failure -> {
+                    Matcher bounds = TTL_BOUNDS.matcher(String.valueOf(failure.getMessage()));
+                    if (bounds.matches() && Long.parseLong(bounds.group(1)) < millis) {
+                        return Future.failedFuture(LockBounds.holdTooLong(millis, Long.parseLong(bounds.group(1))));
+                    }
+                    if (ServiceErrors.code(failure) == ErrorCode.LOST) {
+                        acceptedHoldMillis = millis;
+                    }
+                    return Future.succeededFuture();
+                });
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.carabiner.BlockingLocks;
 import dev.carabiner.Election;
 import dev.carabiner.Lease;
 import dev.carabiner.LeaseSet;
+import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
 import dev.carabiner.LockRequest;
 import dev.carabiner.Locks;
@@ -11,6 +12,8 @@ import dev.carabiner.SingletonDeployment;
 import dev.carabiner.SingletonOptions;
 import dev.carabiner.internal.lock.holder.CallerScope.Use;
 import dev.carabiner.internal.lock.holder.HolderContext.CallingVerticle;
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.protocol.AcquireArgs;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
@@ -24,6 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -110,13 +115,30 @@ public final class LinkedLocks implements Locks {
 
     Acquisition request(String name, LockOptions options, Use use, Optional<CallingVerticle> caller) {
         Acquisition acquisition = acquisition(name, options, context.answer());
-        context.run(() -> begin(acquisition, scopes.of(caller), use, isStopping(caller)));
+        context.run(() -> {
+            checkHold(name, options, acquisition::giveUp);
+            begin(acquisition, scopes.of(caller), use, isStopping(caller));
+        });
         return acquisition;
     }
 
     private Acquisition acquisition(String name, LockOptions options, Promise<Lease> caller) {
         LockOptions named = options.holder().isEmpty() ? options.heldBy(holder) : options;
         return new Acquisition(context, link, name, named, bound, caller);
+    }
+
+    /**
+     * Members refuse too long a minimum hold only at the release, when the work is done. So this asks
+     * beside the acquire; a refusal needs no commit, and arrives before the grant.
+     */
+    private void checkHold(String name, LockOptions options, Consumer<LockException> giveUp) {
+        if (options.atLeast().compareTo(options.ttl()) > 0) {
+            Future.<Void>succeededFuture()
+                    .compose(now -> link.checkHold(
+                            new LeaseKey(AcquireArgs.lock(name), context.newLeaseId()),
+                            TimeUnit.MILLISECONDS.convert(options.atLeast())))
+                    .onFailure(refused -> context.run(() -> giveUp.accept(ServiceErrors.forCaller(refused))));
+        }
     }
 
     private boolean isStopping(Optional<CallingVerticle> caller) {
@@ -168,6 +190,7 @@ public final class LinkedLocks implements Locks {
             return acquisition;
         });
         all.outcome().onSuccess(set -> set.linked().forEach(lease -> scope.add(lease, use)));
+        names.stream().limit(1).forEach(name -> checkHold(name, options, all::refuse));
         all.begin(names);
         return all;
     }

@@ -40,6 +40,14 @@ public interface LockLink {
     /** Releases a lease, whose lock stays taken for so much longer. Members of format 3 refuse this. */
     Future<Void> releaseAfter(LeaseKey key, FencingToken token, long afterMillis);
 
+    /**
+     * Asks whether the service would keep a lock for so long, and changes nothing.
+     *
+     * @param unused a lock that the caller may take, with a lease id that it never uses
+     * @return fails with {@code bad_request} if it is known that it would not
+     */
+    Future<Void> checkHold(LeaseKey unused, long millis);
+
     /** Makes an exclusive lease a shared one. */
     Future<Void> downgrade(LeaseKey key, FencingToken token);
 

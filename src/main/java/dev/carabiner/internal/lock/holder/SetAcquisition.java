@@ -134,10 +134,15 @@ final class SetAcquisition {
             outcome.future().result().holdAtLeast(Duration.ZERO);
             return giveBack(List.of());
         }
-        if (!over) {
-            giveUp(ServiceErrors.timeout("the request was cancelled"));
-        }
+        refuse(ServiceErrors.timeout("the request was cancelled"));
         return outcome.future().otherwiseEmpty().mapEmpty();
+    }
+
+    /** Gives up the acquire, unless it has ended. */
+    void refuse(LockException why) {
+        if (!over) {
+            giveUp(why);
+        }
     }
 
     private void giveUp(LockException why) {

@@ -1,5 +1,7 @@
 package dev.carabiner.internal.lock.messages;
 
+import java.util.List;
+
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.ShardState;
@@ -29,7 +31,7 @@ public final class StoredTokens {
         BinaryLocks.skipNumbers(in, 1);
         Optional<String> unusedOwner = in.optional(BinaryReader::id);
         FencingToken last = readCommit(in);
-        in.skipList(BinaryReader::id);
+        List<String> unusedCoordinators = in.list(BinaryReader::id);
         in.skipList(lease -> {
             BinaryLocks.skipLease(lease);
             lease.skipList(invocation -> BinaryLocks.skipNumbers(invocation, 2));
@@ -54,7 +56,7 @@ public final class StoredTokens {
         in.skipText();
         in.skipList(lease -> {
             BinaryLocks.skipLease(lease);
-            lease.skipList(BinaryLocks::readInvocation);
+            var unused = lease.list(BinaryLocks::readInvocation);
         });
     }
 

@@ -12,6 +12,7 @@ import dev.carabiner.internal.protocol.LockFailures;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a holder never frees a lock before its minimum hold is over. */
@@ -115,6 +116,29 @@ final class MinimumHoldTest {
         time.passMillis(60_000);
         assertThat(released.succeeded()).isTrue();
         assertThat(link.isQuiet()).isTrue();
+    }
+
+    @Test
+    void acquire_withAHoldBeyondTheLimit_isRefusedAndHoldsNothing() {
+        LockOptions tooLong = OPTIONS.heldAtLeast(Duration.ofHours(25));
+
+        List<Future<?>> refused = List.of(locks.acquire("jobs", tooLong), locks.acquireAll(List.of("a", "b"), tooLong));
+
+        link.take("lock.acquire");
+        link.take("lock.acquire");
+        link.answer(link.take("lock.cancel"), new JsonObject());
+        link.answer(link.take("lock.cancel"), new JsonObject());
+        assertThat(refused)
+                .map(failed -> failed.cause().getMessage())
+                .containsOnly("atLeast: 25h (expected: at most 24h, the members' locks.ttl.max)");
+    }
+
+    @Test
+    void acquire_withAHoldThatWasAllowedBefore_doesNotAskAgain() {
+        acquired(OPTIONS);
+        acquired(OPTIONS);
+
+        assertThat(link.holdChecks()).isOne();
     }
 
     @Test

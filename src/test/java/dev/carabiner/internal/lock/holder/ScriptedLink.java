@@ -15,6 +15,7 @@ final class ScriptedLink {
     private final List<Asked> all = new ArrayList<>();
     private final JsonLink json = new JsonLink(this::call);
     private long newestToken;
+    private int holdChecks;
 
     ScriptedLink(ManualHolder time) {
         this.time = time;
@@ -33,10 +34,28 @@ final class ScriptedLink {
     }
 
     private Future<JsonObject> call(String op, JsonObject args) {
+        if (op.equals("lock.renew") && !args.containsKey("token")) {
+            return holdChecked(args.getLong("ttl"));
+        }
         Asked asked = new Asked(op, args, Promise.promise());
         open.add(asked);
         all.add(asked);
         return asked.answer().future();
+    }
+
+    private Future<JsonObject> holdChecked(long millis) {
+        holdChecks++;
+        return Future.failedFuture(
+                millis > 86_400_000
+                        ? new OperationFailure(
+                                ErrorCode.BAD_REQUEST,
+                                "ttl: " + millis + " (expected: an integer, milliseconds, 100 to 86400000)")
+                        : new OperationFailure(ErrorCode.LOST, "not held"));
+    }
+
+    /** How often the holder has asked whether a minimum hold is allowed. */
+    int holdChecks() {
+        return holdChecks;
     }
 
     void reconnect() {
