@@ -42,8 +42,13 @@ public final class SimMembers {
     }
 
     public SimMembers(long seed) {
+        this(seed, Duration.ofSeconds(seed % 3 == 0 ? seed % 40 : 0));
+    }
+
+    /** @param upgrade members that start before this time are of the release before */
+    public SimMembers(long seed, Duration upgrade) {
         this.scheduler = new SimScheduler(seed);
-        this.upgrade = Duration.ofSeconds(seed % 3 == 0 ? seed % 40 : 0);
+        this.upgrade = upgrade;
         this.network = new SimNetwork(scheduler);
         this.engine = new SimEngine(scheduler, network);
         this.hints = new SimHints(network);

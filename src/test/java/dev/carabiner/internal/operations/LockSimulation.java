@@ -12,6 +12,7 @@ import dev.carabiner.sim.locks.AnswerCheck;
 import dev.carabiner.sim.locks.BreakCheck;
 import dev.carabiner.sim.locks.Call;
 import dev.carabiner.sim.locks.CountCheck;
+import dev.carabiner.sim.locks.DowngradeCheck;
 import dev.carabiner.sim.locks.EarlyEndCheck;
 import dev.carabiner.sim.locks.EndedCheck;
 import dev.carabiner.sim.locks.ExclusionCheck;
@@ -19,21 +20,26 @@ import dev.carabiner.sim.locks.ExpiryCheck;
 import dev.carabiner.sim.locks.GhostCheck;
 import dev.carabiner.sim.locks.GraceCheck;
 import dev.carabiner.sim.locks.GrantedAsAskedCheck;
+import dev.carabiner.sim.locks.HeldAtLeastCheck;
 import dev.carabiner.sim.locks.IdleLockCheck;
 import dev.carabiner.sim.locks.LateEndCheck;
 import dev.carabiner.sim.locks.LockCheck;
 import dev.carabiner.sim.locks.LockHistory;
+import dev.carabiner.sim.locks.MinimumHoldCheck;
 import dev.carabiner.sim.locks.NoSecondGraceCheck;
 import dev.carabiner.sim.locks.OrderCheck;
 import dev.carabiner.sim.locks.Outcome;
 import dev.carabiner.sim.locks.PlaceCheck;
 import dev.carabiner.sim.locks.RenewalCheck;
+import dev.carabiner.sim.locks.SetCheck;
 import dev.carabiner.sim.locks.SingleGrantCheck;
+import dev.carabiner.sim.locks.Situations;
 import dev.carabiner.sim.locks.TokenCheck;
 import dev.carabiner.sim.locks.TruthCheck;
 import dev.carabiner.sim.locks.UnconfirmedCheck;
 import dev.carabiner.sim.locks.WithdrawalCheck;
 import dev.carabiner.sim.locks.WorkCheck;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -68,7 +74,10 @@ final class LockSimulation {
             new ExpiryCheck(),
             new CountCheck(),
             new OrderCheck(),
-            new PlaceCheck());
+            new PlaceCheck(),
+            new SetCheck(),
+            new HeldAtLeastCheck(),
+            new DowngradeCheck());
 
     private final SimulationProfile profile;
     private final SimulationCluster cluster;
@@ -127,6 +136,7 @@ final class LockSimulation {
         if (scheduler.chance(0.6)) {
             cluster.applications().startClient();
         }
+        Future<Void> rivalsServed = cluster.applications().startRivals();
         SimulationStorm storm = new SimulationStorm(cluster, profile, clients);
         storm.rage();
         calmNanos = scheduler.nowNanos();
@@ -134,6 +144,7 @@ final class LockSimulation {
         cluster.applications().calmDown();
         serves();
         clients.forEach(SimulationClient::stop);
+        await("the last set of each rival", scheduler.nowNanos() + QUIET.toNanos(), rivalsServed::isComplete);
         comesToRest();
         return judge();
     }
@@ -275,6 +286,7 @@ final class LockSimulation {
         if (membersWork) {
             checks.add(new UnconfirmedCheck());
         }
+        checks.add(new MinimumHoldCheck(membersWork ? 0 : calmNanos + HEALING.toNanos(), profile.coldStartGrace()));
         boolean promptly =
                 membersWork && profile.hasNone(Fault.BUS, Fault.ONE_WAY, Fault.CRASH, Fault.RESTART, Fault.LOSS);
         checks.add(new GhostCheck(promptly));
@@ -306,6 +318,7 @@ final class LockSimulation {
                 .mapToLong(stands -> stands.get(stands.size() - 1).epoch())
                 .sum();
         Map<String, Integer> reached = new HashMap<>(history.reached());
+        reached.putAll(Situations.of(history));
         reached.put("several breaks in one batch", history.batchesOfBreaks());
         reached.put("a leader's write", (int)
                 (profile.consensus() ? cluster.members().register().leaderWrites() : 0));

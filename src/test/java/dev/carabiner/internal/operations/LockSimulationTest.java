@@ -3,6 +3,8 @@ package dev.carabiner.internal.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.sim.SimThreads;
+import dev.carabiner.sim.locks.Situations.Situation;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,8 +24,11 @@ import org.junit.jupiter.api.Test;
  * {@code -Dcarabiner.seed=S} runs one and prints its events.
  */
 class LockSimulationTest {
-    /** The number of seeds that a build can wait for; a nightly run can use more. */
-    private static final int SEEDS = Integer.getInteger("carabiner.seeds", 400);
+    /** The number of seeds that a build can wait for. They reach every {@link Situation}. */
+    private static final int COVERING_SEEDS = 400;
+
+    /** A nightly run can use more. */
+    private static final int SEEDS = Integer.getInteger("carabiner.seeds", COVERING_SEEDS);
 
     /** The first seed, so that a nightly run can continue where the last one ended. */
     private static final long FIRST = Long.getLong("carabiner.first", 1);
@@ -60,6 +65,16 @@ class LockSimulationTest {
         assertThat(tally.failures()).as("each with the command that replays it").isEmpty();
         // Otherwise the faults are so strong, or so weak, that the run proves nothing.
         assertThat(tally.grantsPerMinute()).isBetween(20L, 300L);
+        if (tally.seeds() == SEEDS && SEEDS >= COVERING_SEEDS) {
+            assertThat(tally.reached())
+                    .containsKeys(Arrays.stream(Situation.values())
+                            .map(Situation::name)
+                            .toArray(String[]::new));
+            for (Situation usual :
+                    List.of(Situation.SEED_WITH_SET, Situation.SEED_WITH_MINIMUM_HOLD, Situation.SEED_WITH_DOWNGRADE)) {
+                assertThat(tally.reached().get(usual.name())).as(usual.name()).isGreaterThan(SEEDS * 3 / 4);
+            }
+        }
     }
 
     private static void tell(long seed) {

@@ -37,6 +37,7 @@ final class SimulationApplication {
     private final LinkedLocks locks;
     private final Promise<Void> calm = Promise.promise();
     private final Promise<Void> vertxClosed = Promise.promise();
+    private final Promise<Void> timeToClose = Promise.promise();
 
     // Owned by the simulation, which has one thread.
     private final Map<String, Demand> demands = new HashMap<>();
@@ -84,6 +85,17 @@ final class SimulationApplication {
         });
     }
 
+    /** Starts callers outside verticles that ask for sets and nothing else. Completes when each has had its last. */
+    Future<Void> startRivals(int rivals) {
+        List<Future<Void>> served = new ArrayList<>();
+        for (int i = 0; i < rivals; i++) {
+            served.add(
+                    new SimulationSets(this, new SimulationCaller(this, context.name(), holder.loopOutsideVerticles()))
+                            .compete());
+        }
+        return Future.all(served).mapEmpty();
+    }
+
     private void deployNext() {
         if (!ending) {
             SimulationVerticle verticle = verticle();
@@ -103,6 +115,21 @@ final class SimulationApplication {
         SimulationVerticle verticle = new SimulationVerticle(this, context.name() + "/v" + verticles.size());
         verticles.add(verticle);
         return verticle;
+    }
+
+    /** Perhaps ends a caller that has just got a lease with a minimum hold, so that the holder must release it. */
+    void endPerhaps(SimulationCaller caller) {
+        if (oneIn(2)) {
+            timeToClose.tryComplete();
+        } else {
+            verticles.stream().filter(verticle -> verticle.caller() == caller).forEach(SimulationVerticle::undeploy);
+        }
+    }
+
+    /** Completes when a client should close: after that time, or at a moment that is rare otherwise. */
+    Future<Void> timeToClose(Duration latest) {
+        context.runAfter(latest, timeToClose::tryComplete);
+        return timeToClose.future();
     }
 
     /** The first step of a member's shutdown, before it hands its shards over. */
@@ -178,9 +205,9 @@ final class SimulationApplication {
         return demand;
     }
 
-    /** Records work under the grant with this token, from now until {@code ended}. */
-    Work work(Demand demand, long token, Future<Void> ended) {
-        Work work = demand.work(token, now());
+    /** Records work under the grant of this lock with this token, from now until {@code ended}. */
+    Work work(Demand demand, String lock, long token, Future<Void> ended) {
+        Work work = demand.work(lock, token, now());
         reached("work under " + demand.kind);
         note(demand + " begins to work with token " + token);
         ended.onComplete(end -> {

@@ -2,18 +2,23 @@ package dev.carabiner.internal.operations;
 
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimScheduler;
+import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The applications of a run: one in some lives of members, and perhaps one in a client. The client
- * closes now and then, and another one follows it.
+ * closes now and then, and another one follows it. In every run, one more client has rivals that
+ * ask for overlapping sets.
  */
 final class SimulationApplications {
+    private static final int RIVALS = 2;
+
     private final SimulationCluster cluster;
     private final SimulationProfile profile;
     private final SimScheduler scheduler;
@@ -22,6 +27,7 @@ final class SimulationApplications {
     private final List<SimulationApplication> all = new ArrayList<>();
     private final Map<SimulationNode, SimulationApplication> inMembers = new HashMap<>();
     private Optional<Client> client = Optional.empty();
+    private Optional<Client> rivals = Optional.empty();
     /** Whether no further application starts. Some runs have none, which makes them cheaper. */
     private boolean over;
 
@@ -47,6 +53,16 @@ final class SimulationApplications {
         return Optional.ofNullable(inMembers.get(node));
     }
 
+    /** Starts the rivals. Completes when each has been granted a set after the faults. */
+    Future<Void> startRivals() {
+        SimContext context = scheduler.context("rivals", profile.drift() / 2);
+        SimulationSocket socket = new SimulationSocket(cluster, profile, context);
+        rivals = Optional.of(new Client(context, socket));
+        SimulationApplication application = new SimulationApplication(cluster, context, socket);
+        all.add(application);
+        return application.startRivals(RIVALS);
+    }
+
     void startClient() {
         if (over) {
             return;
@@ -56,13 +72,15 @@ final class SimulationApplications {
         client = Optional.of(started);
         SimulationApplication application = new SimulationApplication(cluster, context, started.socket());
         start(application);
-        context.runAfter(scheduler.between(Duration.ZERO, Duration.ofSeconds(40)), () -> {
-            cluster.history().reached("a close of a client");
-            application
-                    .close()
-                    .onSuccess(closed -> context.runAfter(
-                            scheduler.between(Duration.ZERO, Duration.ofSeconds(2)), () -> replace(started)));
-        });
+        application
+                .timeToClose(scheduler.between(Duration.ZERO, Duration.ofSeconds(40)))
+                .onSuccess(now -> context.run(() -> {
+                    cluster.history().reached("a close of a client");
+                    application
+                            .close()
+                            .onSuccess(closed -> context.runAfter(
+                                    scheduler.between(Duration.ZERO, Duration.ofSeconds(2)), () -> replace(started)));
+                }));
     }
 
     private void start(SimulationApplication application) {
@@ -104,7 +122,7 @@ final class SimulationApplications {
 
     /** Lets the client notice soon that a member has closed its sockets. */
     void disconnected(SimulationNode node) {
-        client.ifPresent(running -> running.context()
+        Stream.concat(client.stream(), rivals.stream()).forEach(running -> running.context()
                 .runAfter(scheduler.between(Duration.ZERO, Duration.ofSeconds(1)), () -> running.socket()
                         .disconnected(node)));
     }

@@ -17,10 +17,10 @@ final class SimulationBelief {
     private static final long MARGIN_NANOS = Duration.ofMillis(20).toNanos();
 
     private final SimulationClient client;
-    private final LeaseRequest request;
 
     // Owned by the simulation, which has one thread.
     private final List<Hold> holds = new ArrayList<>();
+    private LeaseRequest request;
     private long deadlineNanos;
 
     SimulationBelief(SimulationClient client, LeaseRequest request) {
@@ -48,6 +48,18 @@ final class SimulationBelief {
 
     private static long lessMargin(long millis) {
         return millis * 1_000_000 / 100 * 99;
+    }
+
+    /** From now on the holder relies on no more than a reader's lease. */
+    void downgrade() {
+        request = Hold.shared(request);
+        List<Hold> running = holds.stream()
+                .filter(hold -> hold.untilNanos() > client.scheduler().nowNanos())
+                .toList();
+        for (Hold hold : running) {
+            holds.add(client.history().hold(client.name(), request, hold.token, hold.untilNanos()));
+            hold.endAt(client.scheduler().nowNanos());
+        }
     }
 
     void stop() {

@@ -15,6 +15,7 @@ import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 
 /**
@@ -24,7 +25,7 @@ import java.util.Random;
  */
 final class SimulationCaller {
     /** A lock for long work, which would starve the scripted clients on one of theirs. */
-    private static final String TASKS = "tasks";
+    static final String TASKS = "tasks";
 
     private static final int OPEN_LIMIT = 3;
 
@@ -78,7 +79,7 @@ final class SimulationCaller {
     }
 
     private Future<?> ask() {
-        return switch (random.nextInt(8)) {
+        return switch (random.nextInt(10)) {
             case 0 -> acquire(Demand.Kind.ACQUIRE);
             case 1 -> acquire(Demand.Kind.WITH_VERTICLE);
             case 2 -> campaign();
@@ -89,6 +90,7 @@ final class SimulationCaller {
                         .filter(locks -> !isGone())
                         .map(this::getLock)
                         .orElseGet(this::withLock);
+            case 5, 6 -> new SimulationSets(application, this).ask();
             default -> withLock();
         };
     }
@@ -97,11 +99,19 @@ final class SimulationCaller {
         return application.oneIn(6) ? SimulationClient.LOCKS.get(0).value() : TASKS + random.nextInt(2);
     }
 
-    private LockOptions options(Demand demand) {
+    LockOptions options(Demand demand) {
         LockOptions options =
                 LockOptions.defaults().withTtl(application.anyTtl()).heldBy(demand.name);
         LockOptions waiting = application.oneIn(4) ? options.waitingForEver() : options.waitingFor(anyWait());
-        return demand.kind == Demand.Kind.WITH_VERTICLE ? waiting.endingWithVerticle() : waiting;
+        LockOptions inMode = application.oneIn(5) ? waiting.shared() : waiting;
+        LockOptions kept = application.oneIn(3) ? inMode.heldAtLeast(anyMinimumHold(demand)) : inMode;
+        demand.options = demand.kind == Demand.Kind.WITH_VERTICLE ? kept.endingWithVerticle() : kept;
+        return demand.options;
+    }
+
+    /** Mostly short for sets, which would otherwise do little but wait for each other. */
+    private Duration anyMinimumHold(Demand demand) {
+        return Duration.ofMillis(1 + random.nextInt(demand.names.isEmpty() || application.oneIn(4) ? 8_000 : 1_000));
     }
 
     private Duration anyWait() {
@@ -113,7 +123,7 @@ final class SimulationCaller {
         return application
                 .locks()
                 .withLock(anyLock(), options(demand), lease -> work(demand, lease))
-                .onFailure(this::refused);
+                .onFailure(failure -> refused(demand, failure));
     }
 
     private Future<?> acquire(Demand.Kind kind) {
@@ -148,14 +158,16 @@ final class SimulationCaller {
     /** Works under a lease that the library does not see in use, and releases it. */
     private Future<?> hold(Demand demand, Future<Lease> granted) {
         Promise<Void> over = Promise.promise();
-        granted.onFailure(this::refused).onFailure(over::fail).onSuccess(lease -> {
-            // A caller that has cancelled leaves the lease to the library.
-            if (demand.cancelledNanos == HolderLife.NEVER && lease.isHeld()) {
-                work(demand, lease).onSuccess(done -> lease.release().onComplete(over));
-            } else {
-                over.complete();
-            }
-        });
+        granted.onFailure(failure -> refused(demand, failure))
+                .onFailure(over::fail)
+                .onSuccess(lease -> {
+                    // A caller that has cancelled leaves the lease to the library.
+                    if (demand.cancelledNanos == HolderLife.NEVER && lease.isHeld()) {
+                        work(demand, lease).onSuccess(done -> lease.release().onComplete(over));
+                    } else {
+                        over.complete();
+                    }
+                });
         return over.future();
     }
 
@@ -187,12 +199,29 @@ final class SimulationCaller {
     private Future<Void> work(Demand demand, Lease lease) {
         Promise<Void> done = Promise.promise();
         Work work = begin(demand, lease.token(), lease.lock(), done);
+        if (demand.kind != Demand.Kind.WITH_LOCK && !demand.options.atLeast().isZero()) {
+            application.endPerhaps(this);
+        }
+        downgradePerhaps(demand, work, lease);
         listen(work, lease).onSuccess(how -> {
             if (application.oneIn(2)) {
                 loop.within(Duration.ofMillis(100), done::tryComplete);
             }
         });
         return done.future();
+    }
+
+    /** Lets the work of some writers go on as that of readers. */
+    void downgradePerhaps(Demand demand, Work work, Lease lease) {
+        if (application.oneIn(3)) {
+            loop.within(Duration.ofMillis(100), () -> {
+                if (work.endedNanos == HolderLife.NEVER) {
+                    application.note(demand + " downgrades " + lease);
+                    work.downgradedNanos = application.now();
+                    lease.downgrade().onFailure(this::refused);
+                }
+            });
+        }
     }
 
     /** Notes when the work is told that it has lost its lease. */
@@ -208,8 +237,13 @@ final class SimulationCaller {
 
     /** Begins work that completes {@code done}: after any time, or only at the end of the run. */
     private Work begin(Demand demand, long token, String lock, Promise<Void> done) {
-        Work work = application.work(demand, token, done.future());
-        boolean contended = lock.equals(SimulationClient.LOCKS.get(0).value());
+        Work work = application.work(demand, lock, token, done.future());
+        endLater(demand, lock.equals(SimulationClient.LOCKS.get(0).value()), done);
+        return work;
+    }
+
+    /** @param contended whether the work must be short, because others need its locks */
+    void endLater(Demand demand, boolean contended, Promise<Void> done) {
         // As if it waited for a timer, which Vert.x cancels with the verticle.
         boolean endless = !contended
                 && demand.kind != Demand.Kind.ACQUIRE
@@ -222,7 +256,6 @@ final class SimulationCaller {
             loop.within(contended ? Duration.ofMillis(600) : anyLength(), done::tryComplete);
         }
         application.whenCalm(() -> loop.run(done::tryComplete));
-        return work;
     }
 
     /** Draws the longest time that work, a start or a stop takes. */
@@ -248,6 +281,16 @@ final class SimulationCaller {
         Promise<Void> done = loop.promise();
         Future.join(List.copyOf(finiteWork)).onComplete(ended -> done.complete());
         return done.future();
+    }
+
+    /** Notes a failure, unless it is that of work which has run. */
+    void refused(Demand demand, Throwable failure) {
+        application.note(demand + " fails: " + failure.getMessage());
+        if (!demand.hasWorked() && failure instanceof LockException refusal) {
+            demand.emptyHandedNanos = application.now();
+            demand.refusal = Optional.of(refusal.code());
+        }
+        refused(failure);
     }
 
     /** Fails the run for a bug that a future has caught, and for locks that closed too early. */

@@ -29,6 +29,12 @@ final class SimulationClient {
     static final List<LockName> LOCKS =
             List.of(new LockName("jobs"), new LockName("leader"), new LockName("files"), new LockName("seats"));
 
+    /** The lock that one client of some runs keeps for several terms. It would starve the others on theirs. */
+    private static final LockName NIGHTLY = new LockName("nightly");
+
+    /** A long minimum hold begins before this time, so that it costs the run little. */
+    private static final Duration EARLY = Duration.ofSeconds(20);
+
     private static final int SEATS = 3;
 
     private final SimulationCluster cluster;
@@ -53,6 +59,10 @@ final class SimulationClient {
      */
     private final List<SimulationBelief> forgotten = new ArrayList<>();
 
+    /** Ids that a client does not use again, because a late downgrade would change the lease under it. */
+    private final Set<LeaseKey> downgraded = new HashSet<>();
+
+    private boolean wantsNightly;
     private long lastArrivalNanos;
     private int life;
     private int leases;
@@ -65,6 +75,7 @@ final class SimulationClient {
         this.profile = profile;
         this.name = name;
         this.context = cluster.scheduler().context(name, profile.drift() / 2);
+        this.wantsNightly = name.equals("c0") && cluster.scheduler().seed() % 5 == 1;
     }
 
     SimContext context() {
@@ -119,7 +130,8 @@ final class SimulationClient {
     private void begin() {
         if (!stopped && lease.isEmpty()) {
             boolean again = profile.has(Fault.IDS_AGAIN)
-                    && lastKey.filter(key -> !ending.contains(key)).isPresent()
+                    && lastKey.filter(key -> !ending.contains(key) && !downgraded.contains(key))
+                            .isPresent()
                     && (insists || random().nextInt(3) == 0);
             insists = false;
             LeaseRequest request = again ? request(lastKey.orElseThrow()) : request();
@@ -136,7 +148,7 @@ final class SimulationClient {
 
     private LeaseRequest request() {
         int kind = random().nextInt(profile.has(Fault.CROWD) ? 2 : LOCKS.size());
-        LeaseKey key = new LeaseKey(LOCKS.get(kind), new LeaseId(name + "-" + ++leases));
+        LeaseKey key = new LeaseKey(isTimeForNightly() ? NIGHTLY : LOCKS.get(kind), new LeaseId(name + "-" + ++leases));
         return request(key);
     }
 
@@ -153,12 +165,25 @@ final class SimulationClient {
         int kind = LOCKS.indexOf(key.lock());
         LockMode mode =
                 switch (kind) {
-                    case 0, 1 -> LockMode.EXCLUSIVE;
                     case 2 -> random().nextInt(3) == 0 ? LockMode.EXCLUSIVE : LockMode.SHARED;
-                    default -> LockMode.PERMIT;
+                    case 3 -> LockMode.PERMIT;
+                    default -> LockMode.EXCLUSIVE;
                 };
         int limit = mode == LockMode.PERMIT ? SEATS : 1;
         return new LeaseRequest(key, mode, 1 + random().nextInt(limit) / 2, limit, ttlMillis, name, "{}", "");
+    }
+
+    private boolean isTimeForNightly() {
+        return wantsNightly && scheduler().elapsed().compareTo(EARLY) < 0;
+    }
+
+    /** Draws how long a lock is to stay taken after its release; mostly 0. */
+    long minimumHoldMillis(LockName lock) {
+        if (lock.equals(NIGHTLY) && isTimeForNightly()) {
+            wantsNightly = false;
+            return (random().nextInt(8) == 0 ? 60_000 : 30_000) + random().nextInt(4) * 1_000L;
+        }
+        return random().nextInt(6) == 0 ? 1 + random().nextInt(random().nextInt(5) == 0 ? 6_000 : 600) : 0;
     }
 
     private long waitMillis() {
@@ -205,6 +230,10 @@ final class SimulationClient {
 
     void ending(LeaseKey key) {
         ending.add(key);
+    }
+
+    void downgrades(LeaseKey key) {
+        downgraded.add(key);
     }
 
     void ended(LeaseKey key) {

@@ -51,7 +51,8 @@ final class SimulationCluster {
 
     /** @param seed of all that happens */
     SimulationCluster(long seed, SimulationProfile profile) {
-        this.members = new SimMembers(seed);
+        // Members of the release before keep no lock and downgrade none, so few runs have them.
+        this.members = new SimMembers(seed, Duration.ofSeconds(seed % 9 == 0 ? seed % 40 : 0));
         this.bus = profile.connections()
                 ? SimBus.onConnections(members.network())
                 : SimBus.ofSingleMessages(members.network());

@@ -3,6 +3,7 @@ package dev.carabiner.internal.operations;
 import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.lock.rules.LockMode;
 import dev.carabiner.internal.operations.SimulationProfile.Fault;
 import dev.carabiner.sim.locks.Call;
 import dev.carabiner.sim.locks.Outcome;
@@ -19,7 +20,8 @@ import org.jspecify.annotations.Nullable;
  * Drives one lease of a client, from the first request to the last. The client counts time as a
  * careful holder does, each attempt from its own sending, and stops a margin before the end.
  * Otherwise it does everything that clients do: it repeats requests at the same or another member,
- * gives up, cancels, loses its socket, and releases late, twice or never.
+ * gives up, cancels, loses its socket, downgrades, and releases late, twice or never, with a minimum
+ * hold or without.
  */
 final class SimulationLease {
     private static final int RETRIES = 5;
@@ -221,8 +223,41 @@ final class SimulationLease {
         if (client.profile().has(Fault.SOCKETS_CHANGE) && client.random().nextInt(2) == 0) {
             client.after(client.scheduler().between(Duration.ZERO, Duration.ofMillis(500)), this::changeSocket);
         }
+        // The writers of a lock that has readers downgrade often. Others try it too.
+        boolean amongReaders =
+                key().lock().equals(SimulationClient.LOCKS.get(2)) && request.mode() == LockMode.EXCLUSIVE;
+        if (client.random().nextInt(amongReaders ? 2 : 8) == 0) {
+            client.after(Duration.ofMillis(client.random().nextInt(200)), this::downgrade);
+        }
         int bound = client.random().nextInt(6) == 0 ? 12_000 : 600;
         client.after(Duration.ofMillis(client.random().nextInt(bound)), this::enough);
+    }
+
+    private void downgrade() {
+        if (stage != Stage.HOLDING) {
+            return;
+        }
+        if (request.mode() == LockMode.EXCLUSIVE) {
+            belief.downgrade();
+        }
+        client.downgrades(key());
+        askToDowngrade(client.home(), 0);
+        if (chance(0.2)) {
+            client.after(
+                    client.scheduler().between(Duration.ZERO, Duration.ofSeconds(12)),
+                    () -> askToDowngrade(client.anyNode(), 3));
+        }
+    }
+
+    private void askToDowngrade(Optional<SimulationNode> to, int tries) {
+        to.ifPresent(through -> ask(Call.Kind.DOWNGRADE, through, meaning(node -> node::downgrade), outcome -> {
+            if (outcome.code().equals(Outcome.OK)) {
+                // The document shows whether a reader is left waiting.
+                ask(Call.Kind.GET, through, node -> node::get, document -> {});
+            } else if (outcome.code().equals("unavailable") && tries < 3) {
+                askToDowngrade(client.anyNode(), tries + 1);
+            }
+        }));
     }
 
     private void renewLater() {
@@ -385,25 +420,60 @@ final class SimulationLease {
         } else if (chance(0.08)) {
             cancel(client.home());
         } else {
-            release(client.home(), 0);
+            long afterMillis = client.minimumHoldMillis(key().lock());
+            release(client.home(), afterMillis, 0);
+            if (afterMillis > 0 && chance(0.7)) {
+                client.after(
+                        client.scheduler().between(Duration.ZERO, Duration.ofMillis(afterMillis)),
+                        () -> disturb(afterMillis));
+            }
         }
     }
 
-    private void release(Optional<SimulationNode> to, int tries) {
+    /** Sends one of the requests that must neither prolong nor shorten a minimum hold. */
+    private void disturb(long afterMillis) {
+        switch (client.random().nextInt(8)) {
+            case 0 -> release(client.anyNode(), 0, 3);
+            case 1 -> release(client.anyNode(), 1 + client.random().nextInt(6_000), 3);
+            case 2 -> lateCopyOfRenewal(Optional.empty());
+            case 3 -> lateCopy();
+            case 4 -> check();
+            case 5 -> {
+                // A cancel names no grant, so it would end the next lease of this id.
+                if (!client.profile().has(Fault.IDS_AGAIN)) {
+                    client.anyNode()
+                            .ifPresent(through -> ask(
+                                    Call.Kind.CANCEL,
+                                    through,
+                                    node -> call -> node.cancel(client.socket(node), call),
+                                    end -> {}));
+                }
+            }
+            default -> release(client.anyNode(), Math.min(afterMillis, 6_000), 3);
+        }
+    }
+
+    private void release(Optional<SimulationNode> to, long afterMillis, int tries) {
         belief.stop();
         over();
         if (to.isEmpty()) {
             return;
         }
-        ask(Call.Kind.RELEASE, to.get(), meaning(node -> call -> node.release(client.socket(node), call)), outcome -> {
+        Function<SimulationNode, Function<Call, Future<Outcome>>> operation = meaning(node -> call -> {
+            call.millis = afterMillis;
+            return node.release(client.socket(node), call);
+        });
+        ask(Call.Kind.RELEASE, to.get(), operation, outcome -> {
             if (outcome.code().equals("unavailable") && tries < 3) {
-                release(client.anyNode(), tries + 1);
+                release(client.anyNode(), afterMillis, tries + 1);
+            } else if (outcome.code().equals("bad_request")) {
+                release(client.anyNode(), 0, tries);
             }
         });
         if (chance(0.1)) {
             client.after(
                     client.scheduler().between(Duration.ZERO, Duration.ofSeconds(12)),
-                    () -> release(client.anyNode(), 3));
+                    () -> release(client.anyNode(), Math.min(afterMillis, 6_000), 3));
         }
         if (chance(0.1)) {
             client.after(client.scheduler().between(Duration.ZERO, Duration.ofSeconds(12)), this::lateCopy);
@@ -460,7 +530,9 @@ final class SimulationLease {
                 .apply(call)
                 .onSuccess(outcome -> client.receive(() -> {
                     heard(call, outcome);
-                    if (ends && !outcome.code().equals("unavailable")) {
+                    if (ends
+                            && !outcome.code().equals("unavailable")
+                            && !outcome.code().equals("bad_request")) {
                         client.ended(key());
                     }
                     then.accept(outcome);

@@ -81,6 +81,7 @@ final class SimulationLink implements LockLink {
                 request.key().leaseId().value(), first -> new Asker(demandOf.apply(request), request.key()));
         Call call = call(Call.Kind.ACQUIRE, request.key());
         call.request = Optional.of(request);
+        call.millis = waitMillis;
         return send(
                 call,
                 waitMillis,
@@ -104,17 +105,25 @@ final class SimulationLink implements LockLink {
 
     @Override
     public Future<Long> renewFor(LeaseKey key, FencingToken token, long ttlMillis) {
-        throw new UnsupportedOperationException("no simulated holder asks for another time to live");
+        Call call = call(Call.Kind.RENEW, key);
+        call.token = token.value();
+        call.millis = ttlMillis;
+        return send(call, 0, link -> link.renewFor(key, token, ttlMillis), ttl -> Outcome.renewed(token.value(), ttl));
     }
 
     @Override
     public Future<Void> releaseAfter(LeaseKey key, FencingToken token, long afterMillis) {
-        throw new UnsupportedOperationException("no simulated holder has a minimum hold");
+        Call call = call(Call.Kind.RELEASE, key);
+        call.token = token.value();
+        call.millis = afterMillis;
+        return send(call, 0, link -> link.releaseAfter(key, token, afterMillis), released -> Outcome.ok(token.value()));
     }
 
     @Override
     public Future<Void> downgrade(LeaseKey key, FencingToken token) {
-        throw new UnsupportedOperationException("no simulated holder downgrades");
+        Call call = call(Call.Kind.DOWNGRADE, key);
+        call.token = token.value();
+        return send(call, 0, link -> link.downgrade(key, token), shared -> Outcome.ok(token.value()));
     }
 
     /** No simulated hold is beyond the limit. */
@@ -145,7 +154,7 @@ final class SimulationLink implements LockLink {
             Call call, long waitMillis, Function<LockLink, Future<T>> operation, Function<T, Outcome> outcome) {
         return route.send(call, waitMillis, (node, link) -> {
                     call.arrivedNanos = history.now();
-                    Future<T> answer = operation.apply(link);
+                    Future<T> answer = node.ifKnown(call, () -> operation.apply(link));
                     Future<Outcome> unused = node.track(call, waitMillis, answer.map(outcome));
                     return answer;
                 })

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.operations;
 
+import dev.carabiner.ErrorCode;
 import dev.carabiner.MemberState;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.rules.Grant;
@@ -30,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * One life of a member as its gateways see it, with a check of the time limits that they promise
@@ -38,6 +40,8 @@ import java.util.Optional;
 final class SimulationNode {
     /** How long calls may be late after their member has stood still. */
     private static final long BOUND_NANOS = SimulationProfile.ANSWER_LIMIT.toNanos();
+
+    private static final int KEEPING_FORMAT = 4;
 
     private final SimMember member;
     private final LockMember locks;
@@ -166,8 +170,31 @@ final class SimulationNode {
         return track(
                 call,
                 0,
-                socket.release(new ReleaseArgs(args(call), Duration.ZERO), Principal.ANYBODY)
+                ifKnown(
+                                call,
+                                () -> socket.release(
+                                        new ReleaseArgs(args(call), Duration.ofMillis(call.millis)), Principal.ANYBODY))
                         .map(released -> Outcome.ok(released.token())));
+    }
+
+    Future<Outcome> downgrade(Call call) {
+        return track(
+                call,
+                0,
+                ifKnown(call, () -> operations.downgrade(args(call), Principal.ANYBODY))
+                        .map(shared -> Outcome.ok(shared.token())));
+    }
+
+    /** Serves a call as a gateway does. That of a member of format 3 knows no minimum hold. */
+    <T> Future<T> ifKnown(Call call, Supplier<Future<T>> operation) {
+        if (member.format() < KEEPING_FORMAT && call.kind == Call.Kind.RELEASE && call.millis > 0) {
+            return Future.failedFuture(new OperationFailure(ErrorCode.BAD_REQUEST, "after: unknown field"));
+        }
+        try {
+            return operation.get();
+        } catch (OperationFailure refused) {
+            return Future.failedFuture(refused);
+        }
     }
 
     Future<Outcome> cancel(SessionLeases socket, Call call) {

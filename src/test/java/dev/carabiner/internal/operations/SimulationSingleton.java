@@ -59,7 +59,8 @@ final class SimulationSingleton implements Deployer {
             });
         }
         return instance.deploy(() -> {
-                    var work = application.work(demand, leadership.term(), instance.undeployed());
+                    var work = application.work(
+                            demand, leadership.lease().lock(), leadership.term(), instance.undeployed());
                     instance.started().onComplete(started -> work.startedNanos = application.now());
                     var unused = instance.caller().listen(work, leadership.lease());
                 })

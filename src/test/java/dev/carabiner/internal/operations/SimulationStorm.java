@@ -323,7 +323,8 @@ final class SimulationStorm {
     }
 
     private void breakLeases(SimulationNode node) {
-        LockName lock = SimulationClient.LOCKS.get(random.nextInt(SimulationClient.LOCKS.size()));
+        List<LockName> locks = random.nextInt(4) == 0 ? SimulationSets.LOCKS : SimulationClient.LOCKS;
+        LockName lock = locks.get(random.nextInt(locks.size()));
         Optional<LeaseId> one = random.nextInt(3) == 0 ? cluster.anyLease(lock) : Optional.empty();
         cluster.history().reached("a break");
         LeaseKey key = new LeaseKey(lock, one.orElse(new LeaseId("all")));

@@ -34,7 +34,7 @@ public final class AnswerCheck implements LockCheck {
         for (int i = stands.size() - 1; i >= 0; i--) {
             Stand stand = stands.get(i);
             if (stand.writer().equals(told.said().owner())) {
-                boolean holds = stand.holds(told.key(), told.token());
+                boolean holds = stand.isInUse(told.key(), told.token());
                 if (holds || exactly) {
                     return holds;
                 }

@@ -15,6 +15,7 @@ public final class Call {
         ACQUIRE,
         RENEW,
         RELEASE,
+        DOWNGRADE,
         CANCEL,
         GET,
         CHECK,
@@ -38,6 +39,12 @@ public final class Call {
      * 0 if the call names none.
      */
     public long token;
+
+    /**
+     * The time that a production holder or a release asks for: the wait of an acquire, the other time
+     * to live of a renewal, or the minimum hold of a release; 0 if there is none.
+     */
+    public long millis;
 
     /** How the member answered, whether or not the answer reached the client. */
     public Optional<Outcome> outcome = Optional.empty();
@@ -72,6 +79,7 @@ public final class Call {
 
     @Override
     public String toString() {
-        return "call " + id + " " + kind + " " + key + " by " + client + " at " + member;
+        return "call " + id + " " + kind + " " + key + (millis == 0 ? "" : " for " + millis + " ms") + " by " + client
+                + " at " + member;
     }
 }

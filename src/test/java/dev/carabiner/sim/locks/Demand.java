@@ -2,6 +2,7 @@ package dev.carabiner.sim.locks;
 
 import static dev.carabiner.sim.locks.HolderLife.NEVER;
 
+import dev.carabiner.LockOptions;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,11 +23,27 @@ public final class Demand {
     public final String name;
     public final Kind kind;
     final Origin origin;
+    final long askedNanos;
 
     // Owned by the simulation, which has one thread.
     public final List<Call> calls = new ArrayList<>();
     /** When the application cancelled the request, or closed the singleton. */
     public long cancelledNanos = NEVER;
+
+    /** The names of a set, as the application wrote them; empty if it asked for one lock. */
+    public List<String> names = List.of();
+
+    /** The wait and the minimum hold that the application asked for. */
+    public LockOptions options = LockOptions.defaults();
+
+    /** When the application heard that it has no lease to work under. */
+    public long emptyHandedNanos = NEVER;
+
+    /** The code with which the holder refused it, before any work began. */
+    public Optional<String> refusal = Optional.empty();
+
+    /** When the listener of a set's {@code lost()} ran. */
+    public long toldNanos = NEVER;
 
     final List<Work> works = new ArrayList<>();
     private final Map<LeaseKey, Long> reportedLost = new HashMap<>();
@@ -59,16 +76,18 @@ public final class Demand {
         }
     }
 
-    Demand(String name, Kind kind, Origin origin) {
+    Demand(String name, Kind kind, Origin origin, long askedNanos) {
+        this.askedNanos = askedNanos;
         this.name = name;
         this.kind = kind;
         this.origin = origin;
         origin.demands.add(this);
     }
 
-    /** Notes that work begins under the grant with this token. */
-    public Work work(long token, long nowNanos) {
-        Call grant = grants().filter(call -> call.outcome.orElseThrow().token() == token)
+    /** Notes that work begins under the grant of this lock with this token. */
+    public Work work(String lock, long token, long nowNanos) {
+        Call grant = grants().filter(call -> call.key.lock().value().equals(lock)
+                        && call.outcome.orElseThrow().token() == token)
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(this + " got token " + token + " from no member"));
         Work work = new Work(this, grant, nowNanos);
@@ -88,6 +107,14 @@ public final class Demand {
 
     long reportedLostNanos(LeaseKey key) {
         return reportedLost.getOrDefault(key, NEVER);
+    }
+
+    public boolean hasWorked() {
+        return !works.isEmpty();
+    }
+
+    boolean isSet() {
+        return !names.isEmpty();
     }
 
     HolderLife life() {

@@ -40,7 +40,7 @@ public final class EarlyEndCheck implements LockCheck {
                 .findFirst();
     }
 
-    private static Optional<String> notRenewed(LockHistory history, Work work) {
+    static Optional<String> notRenewed(LockHistory history, Work work) {
         Duration half = Duration.ofMillis(work.request().ttlMillis() / 2);
         long until = Math.min(work.unawareUntilNanos(), work.demand.reportedLostNanos(work.key()));
         // A holder with a slow clock takes a long wait to have ended later than it did.

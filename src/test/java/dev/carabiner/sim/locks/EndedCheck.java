@@ -121,6 +121,8 @@ public final class EndedCheck implements LockCheck {
             return false; // Its key names no lease; those that it ended are named by token.
         }
         boolean byHolder = call.kind == Call.Kind.RELEASE || call.kind == Call.Kind.CANCEL;
-        return byHolder ? outcome.code().equals(Outcome.OK) : call.kind == Call.Kind.RENEW && outcome.saysEnded();
+        return byHolder
+                ? outcome.code().equals(Outcome.OK)
+                : (call.kind == Call.Kind.RENEW || call.kind == Call.Kind.DOWNGRADE) && outcome.saysEnded();
     }
 }

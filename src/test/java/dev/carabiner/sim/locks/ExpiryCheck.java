@@ -40,7 +40,7 @@ public final class ExpiryCheck implements LockCheck {
                 if (stand.life() != before.life()) {
                     continue;
                 }
-                for (HeldLease lease : before.grantedSince(stand)) {
+                for (HeldLease lease : stand.endedSince(before)) {
                     if (!history.isBroken(lease, stand)
                             && !isUndone(answers, commands.getOrDefault(lease.key(), List.of()), lease, stand)) {
                         long unconfirmed =
@@ -87,6 +87,8 @@ public final class ExpiryCheck implements LockCheck {
                 .toList();
         return commands.stream()
                 .filter(asked -> asked.reached(end.writer(), end.formedNanos() + 1))
-                .anyMatch(asked -> answers.mayEnd(lease, asked.command, arrived, end.formedNanos()));
+                .anyMatch(asked -> end.same(lease).isPresent()
+                        ? asked.command instanceof LockCommand.Keep keep && GrantAnswers.means(keep.token(), lease)
+                        : answers.mayEnd(lease, asked.command, arrived, end.formedNanos()));
     }
 }

@@ -99,7 +99,8 @@ final class GrantAnswers {
                 .toList();
     }
 
-    private static boolean means(Optional<?> named, HeldLease lease) {
+    /** Whether a command that names this token, or none, refers to that grant. */
+    static boolean means(Optional<?> named, HeldLease lease) {
         return named.isEmpty() || named.get().equals(lease.token());
     }
 

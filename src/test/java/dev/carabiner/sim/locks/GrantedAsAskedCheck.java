@@ -4,9 +4,11 @@ import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A client that is told of a grant holds the lock as requested: in that mode, with that
@@ -17,26 +19,40 @@ public final class GrantedAsAskedCheck implements LockCheck {
 
     @Override
     public Optional<String> violation(LockHistory history) {
-        Map<Grant, LeaseRequest> held = new HashMap<>();
+        Map<Grant, Set<LeaseRequest>> held = new HashMap<>();
         for (List<Stand> stands : history.stands()) {
             for (Stand stand : stands) {
                 for (HeldLease lease : stand.all()) {
-                    held.put(new Grant(lease.key(), lease.token().value()), lease.request());
+                    held.computeIfAbsent(new Grant(lease.key(), lease.token().value()), first -> new HashSet<>())
+                            .add(lease.request());
                 }
             }
         }
         for (Call call : history.calls()) {
             if (call.kind == Call.Kind.ACQUIRE
                     && call.outcome.filter(end -> end.code().equals(Outcome.OK)).isPresent()) {
-                LeaseRequest stands =
+                Set<LeaseRequest> stands =
                         held.get(new Grant(call.key, call.outcome.get().token()));
                 // A lease that was granted and ended within one batch never stood in a register.
-                if (stands != null && call.request.filter(stands::equals).isEmpty()) {
+                if (stands != null
+                        && call.request
+                                .filter(asked -> stands.contains(asked) || isDowngraded(history, call, stands))
+                                .isEmpty()) {
                     return Optional.of(call + " asked for " + call.request + " and was told of token "
                             + call.outcome.get().token() + ", which is " + stands);
                 }
             }
         }
         return Optional.empty();
+    }
+
+    /** Whether the client's own downgrade had made the lease shared, in the very batch of its grant. */
+    private static boolean isDowngraded(LockHistory history, Call acquire, Set<LeaseRequest> stands) {
+        return stands.contains(Hold.shared(acquire.request.orElseThrow()))
+                && history.calls().stream()
+                        .anyMatch(call -> call.kind == Call.Kind.DOWNGRADE
+                                && call.key.equals(acquire.key)
+                                && call.token == 0
+                                && call.sentNanos < acquire.answeredNanos);
     }
 }

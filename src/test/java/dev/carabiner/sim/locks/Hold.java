@@ -1,6 +1,7 @@
 package dev.carabiner.sim.locks;
 
 import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.lock.rules.LockMode;
 
 /**
  * A span of true time in which a client, by its own clock and what it was told, believed to
@@ -21,6 +22,19 @@ public final class Hold {
         this.token = token;
         this.fromNanos = fromNanos;
         this.untilNanos = untilNanos;
+    }
+
+    /** What an exclusive lease is after its downgrade. */
+    public static LeaseRequest shared(LeaseRequest request) {
+        return new LeaseRequest(
+                request.key(),
+                LockMode.SHARED,
+                1,
+                1,
+                request.ttlMillis(),
+                request.holder(),
+                request.metadata(),
+                request.subject());
     }
 
     public long untilNanos() {

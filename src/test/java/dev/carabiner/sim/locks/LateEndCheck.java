@@ -35,7 +35,8 @@ public final class LateEndCheck implements LockCheck {
 
     /** From when the caller wants no grant. */
     private static long unwantedNanos(Demand demand) {
-        return Math.min(Math.min(demand.origin.goneNanos, demand.cancelledNanos), closedNanos(demand));
+        long left = Math.min(demand.origin.goneNanos, demand.cancelledNanos);
+        return Math.min(Math.min(left, demand.emptyHandedNanos), closedNanos(demand));
     }
 
     private static long closedNanos(Demand demand) {
@@ -62,13 +63,14 @@ public final class LateEndCheck implements LockCheck {
         }
         Optional<Work> work = demand.workUnder(key);
         long over = work.map(running -> Math.min(running.endedNanos, boundNanos(history, demand)))
-                .orElseGet(() -> unwantedNanos(demand));
+                .orElseGet(() -> demand.isSet() ? givenBackNanos(history, demand) : unwantedNanos(demand));
         long due =
                 demand.life().reacted(Math.max(over, grant.get().receivedNanos.orElseThrow()));
         if (due >= history.now()) {
             return Optional.empty();
         }
-        if (demand.calls(key, Call.Kind.RENEW).anyMatch(call -> call.sentNanos > due)) {
+        // HeldAtLeastCheck judges the renewals that ask for another time to live.
+        if (demand.calls(key, Call.Kind.RENEW).anyMatch(call -> call.sentNanos > due && call.millis == 0)) {
             return Optional.of("is still renewed after " + LockHistory.seconds(due));
         }
         boolean leftToExpire = demand.kind.showsItsWork()
@@ -79,6 +81,12 @@ public final class LateEndCheck implements LockCheck {
                                 .mayEverHaveExpired(due, history.drift())
                 ? Optional.empty()
                 : Optional.of("is not released by " + LockHistory.seconds(due));
+    }
+
+    /** A set gives its leases back before it fails, and no later than the other leases of its caller end. */
+    private static long givenBackNanos(LockHistory history, Demand set) {
+        long closed = Math.min(closedNanos(set), closeBoundNanos(history, set.life()));
+        return Math.min(set.emptyHandedNanos, Math.min(closed, goneBoundNanos(history, set.origin)));
     }
 
     /** When the library must end a lease although its work still runs. */

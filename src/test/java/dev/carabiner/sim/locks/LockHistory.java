@@ -114,7 +114,7 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
     }
 
     public Demand demand(String name, Demand.Kind kind, Demand.Origin origin) {
-        Demand demand = new Demand(name, kind, origin);
+        Demand demand = new Demand(name, kind, origin, now());
         demands.add(demand);
         return demand;
     }
@@ -438,6 +438,12 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
                         && command.lock().equals(lease.key().lock())
                         && command.tokens().contains(lease.token()))
                 .anyMatch(asked -> asked.reached(end.writer(), end.formedNanos() + 1));
+    }
+
+    /** Whether the writer of {@code stand} had been sent such a command before its content was settled. */
+    boolean wasAsked(Stand stand, Predicate<LockCommand> which) {
+        return asked.values().stream()
+                .anyMatch(one -> which.test(one.command) && one.reached(stand.writer(), stand.formedNanos() + 1));
     }
 
     List<Asked> breaks() {

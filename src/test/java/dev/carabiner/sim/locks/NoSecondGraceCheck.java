@@ -1,6 +1,5 @@
 package dev.carabiner.sim.locks;
 
-import dev.carabiner.internal.lock.rules.FencingToken;
 import java.util.List;
 import java.util.Optional;
 
@@ -15,15 +14,6 @@ public final class NoSecondGraceCheck implements LockCheck {
     }
 
     private static Optional<Stand> newAgain(List<Stand> stands) {
-        return stands.stream()
-                .dropWhile(NoSecondGraceCheck::looksNew)
-                .filter(NoSecondGraceCheck::looksNew)
-                .findFirst();
-    }
-
-    /** Whether the last token is a base. */
-    private static boolean looksNew(Stand stand) {
-        long last = stand.lastToken();
-        return last == 0 || new FencingToken(last - 1).nextBase().value() == last;
+        return stands.stream().dropWhile(Stand::isNew).filter(Stand::isNew).findFirst();
     }
 }

@@ -1,5 +1,6 @@
 package dev.carabiner.sim.locks;
 
+import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LockName;
@@ -32,6 +33,33 @@ public record Stand(int shard, int life, long atNanos, long formedNanos, String 
                 .anyMatch(lease -> lease.key().equals(key) && lease.token().value() == token);
     }
 
+    /** The leases of this lock that their holders have not released. */
+    List<HeldLease> inUse(LockName lock) {
+        return held(lock).stream().filter(lease -> !lease.isKept()).toList();
+    }
+
+    Optional<HeldLease> findInUse(LeaseKey key) {
+        return find(key).filter(lease -> !lease.isKept());
+    }
+
+    /** Whether this grant stands, and its holder has not released it. */
+    boolean isInUse(LeaseKey key, long token) {
+        return findInUse(key).filter(lease -> lease.token().value() == token).isPresent();
+    }
+
+    /** What this value has of the grant of that lease. */
+    Optional<HeldLease> same(HeldLease lease) {
+        return find(lease.key()).filter(here -> here.token().equals(lease.token()));
+    }
+
+    /** The leases that were in use in {@code before}, and are gone or only kept in this value. */
+    List<HeldLease> endedSince(Stand before) {
+        return before.all().stream()
+                .filter(lease ->
+                        !lease.isKept() && !isInUse(lease.key(), lease.token().value()))
+                .toList();
+    }
+
     public List<HeldLease> all() {
         return state.map(now ->
                         now.leases().values().stream().flatMap(List::stream).toList())
@@ -44,6 +72,12 @@ public record Stand(int shard, int life, long atNanos, long formedNanos, String 
 
     public long lastToken() {
         return state.map(now -> now.lastToken().value()).orElse(0L);
+    }
+
+    /** Whether the last token is a base, so that an owner that claims the shard waits out a grace. */
+    boolean isNew() {
+        long last = lastToken();
+        return last == 0 || new FencingToken(last - 1).nextBase().value() == last;
     }
 
     /** Whether a token floor made this value, and no owner. It grants nothing, but may bring back lost leases. */

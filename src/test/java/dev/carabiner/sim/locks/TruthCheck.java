@@ -2,11 +2,13 @@ package dev.carabiner.sim.locks;
 
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.HeldLease;
+import dev.carabiner.internal.lock.rules.LockMode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Every answer was true in the register at some moment between the request and the answer. */
 public final class TruthCheck implements LockCheck {
@@ -27,10 +29,11 @@ public final class TruthCheck implements LockCheck {
             case ACQUIRE -> acquired(stands, call, outcome);
             case RENEW ->
                 outcome.code().equals(Outcome.OK)
-                        ? stands.stream().anyMatch(stand -> stand.holds(call.key, outcome.token()))
+                        ? stands.stream().anyMatch(stand -> stand.isInUse(call.key, outcome.token()))
                         : !outcome.code().equals("lost") || isFreeAt(stands, call);
             case RELEASE ->
                 (!outcome.code().equals(Outcome.OK) && !outcome.code().equals("lost")) || isFreeAt(stands, call);
+            case DOWNGRADE -> downgraded(history, stands, call, outcome);
             case CANCEL -> !outcome.code().equals(Outcome.OK) || isFreeAt(stands, call);
             case GET -> !outcome.code().equals(Outcome.OK) || documented(stands, call, outcome);
             case CHECK -> checked(stands, call, outcome);
@@ -40,10 +43,29 @@ public final class TruthCheck implements LockCheck {
 
     private static boolean acquired(List<Stand> stands, Call call, Outcome outcome) {
         return switch (outcome.code()) {
-            case Outcome.OK -> atOnce(stands, stand -> stand.holds(call.key, outcome.token()));
+            case Outcome.OK -> atOnce(stands, stand -> stand.isInUse(call.key, outcome.token()));
             // Waiting requests are ahead of a new one too.
             case "held" -> atOnce(stands, stand -> !stand.held(call.key.lock()).isEmpty());
             case "timeout", "lost" -> isFreeAt(stands, call);
+            default -> true;
+        };
+    }
+
+    private static boolean downgraded(LockHistory history, List<Stand> stands, Call call, Outcome outcome) {
+        Stream<HeldLease> leases = stands.stream().flatMap(stand -> stand.findInUse(call.key).stream());
+        return switch (outcome.code()) {
+            case Outcome.OK ->
+                leases.anyMatch(lease -> lease.token().value() == outcome.token()
+                        && lease.request().mode() == LockMode.SHARED);
+            // No client holds a grant of which no owner has told.
+            case "lost" ->
+                isFreeAt(stands, call)
+                        || leases.anyMatch(lease -> GrantAnswers.of(history).of(lease).stream()
+                                .allMatch(told -> told.said().atNanos() >= call.sentNanos));
+            case "conflict" ->
+                atOnce(stands, stand -> stand.findInUse(call.key)
+                        .filter(lease -> lease.request().mode() == LockMode.PERMIT)
+                        .isPresent());
             default -> true;
         };
     }
@@ -56,13 +78,17 @@ public final class TruthCheck implements LockCheck {
         return switch (outcome.code()) {
             case Outcome.OK -> {
                 boolean current = outcome.holders().contains(call.token);
-                yield stands.stream().anyMatch(stand -> tokens(stand, call).contains(call.token) == current);
+                yield stands.stream().anyMatch(stand -> isCurrent(stand, call) == current);
             }
             case "stale" ->
-                stands.stream()
-                        .anyMatch(stand -> !tokens(stand, call).contains(call.token) && stand.lastToken() > call.token);
+                stands.stream().anyMatch(stand -> !isCurrent(stand, call) && stand.lastToken() > call.token);
             default -> true;
         };
+    }
+
+    private static boolean isCurrent(Stand stand, Call call) {
+        return stand.inUse(call.key.lock()).stream()
+                .anyMatch(lease -> lease.token().value() == call.token);
     }
 
     private static Set<Long> tokens(Stand stand, Call call) {
@@ -84,13 +110,13 @@ public final class TruthCheck implements LockCheck {
     }
 
     /**
-     * Whether the lease did not stand at one moment. Two values with two grants of one lease id
+     * Whether the lease was not in use at one moment. Two values with two grants of one lease id
      * have such a moment between them: one batch has ended the first grant and made the second.
      */
     private static boolean isFreeAt(List<Stand> stands, Call call) {
         Optional<FencingToken> before = Optional.empty();
         for (Stand stand : stands) {
-            Optional<FencingToken> held = stand.find(call.key)
+            Optional<FencingToken> held = stand.findInUse(call.key)
                     .map(HeldLease::token)
                     .filter(token ->
                             call.meant().isEmpty() || call.meant().get().equals(token));

@@ -34,7 +34,7 @@ public final class UnconfirmedCheck implements LockCheck {
                 Stand stand = stands.get(i);
                 stand.grantedSince(stands.get(i - 1))
                         .forEach(lease -> grants.put(lease.token().value(), stand));
-                for (HeldLease lease : stands.get(i - 1).grantedSince(stand)) {
+                for (HeldLease lease : stand.endedSince(stands.get(i - 1))) {
                     Stand grant = grants.get(lease.token().value());
                     if (grant != null
                             && grant.epoch() == stand.epoch()

@@ -4,6 +4,7 @@ import static dev.carabiner.sim.locks.HolderLife.NEVER;
 
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** What an application did under one lease. Times are true times, in nanoseconds. */
@@ -27,6 +28,9 @@ public final class Work {
 
     public long endedNanos = NEVER;
 
+    /** When it stopped writing, and asked for a downgrade. */
+    public long downgradedNanos = NEVER;
+
     Work(Demand demand, Call grant, long beganNanos) {
         this.demand = demand;
         this.grant = grant;
@@ -43,6 +47,18 @@ public final class Work {
 
     long token() {
         return grant.outcome.orElseThrow().token();
+    }
+
+    /** What the work relies on in a span: a writer's lease until its downgrade, then a reader's. */
+    List<Hold> holds(long fromNanos, long untilNanos) {
+        return List.of(
+                new Hold(demand.toString(), request(), token(), fromNanos, Math.min(untilNanos, downgradedNanos)),
+                new Hold(
+                        demand.toString(),
+                        Hold.shared(request()),
+                        token(),
+                        Math.max(fromNanos, downgradedNanos),
+                        untilNanos));
     }
 
     /** Until when the work ran without having been told. */

@@ -38,8 +38,7 @@ public final class WorkCheck implements LockCheck {
         for (Work work : history.works()) {
             long until = Math.min(work.unawareUntilNanos(), unprotectedNanos(history, work));
             for (HolderLife.Span span : work.demand.life().awake(work.beganNanos, until)) {
-                holds.add(new Hold(
-                        work.demand.toString(), work.request(), work.token(), span.fromNanos(), span.untilNanos()));
+                holds.addAll(work.holds(span.fromNanos(), span.untilNanos()));
             }
         }
         ExclusionCheck.endTheBroken(history, holds);

@@ -1,0 +1,72 @@
+package dev.carabiner.sim.mutants;
+
+import static dev.carabiner.sim.mutants.Mutant.edit;
+
+import java.util.List;
+
+/** Mutants of the minimum hold, at the owner and at the holder. */
+final class KeepingMutants {
+    private static final String ENDINGS = "internal.lock.rules.Endings";
+    private static final String BATCH = "internal.lock.rules.Batch";
+    private static final String OWNERSHIP = "internal.lock.rules.Ownership";
+    private static final String LEASE = "internal.lock.holder.LinkedLease";
+    private static final String HOLD = "internal.lock.holder.MinimumHold";
+
+    static final List<Mutant> ALL = List.of(
+            Mutant.of(
+                    "kept: a retry prolongs it",
+                    "A repeated release changes nothing.",
+                    edit(
+                            ENDINGS,
+                            "LockReply keep(LockCommand.Keep command) {",
+                            "LockReply keep(LockCommand.Keep command) { ShardState.find(batch.held(command.key().lock()), command.key())"
+                                    + ".filter(HeldLease::isKept).ifPresent(kept -> batch.keep(kept, kept.keptMillis()));")),
+            Mutant.of(
+                    "kept: still in use",
+                    "A kept lease is released to every command of its holder.",
+                    edit(BATCH, ".filter(lease -> !lease.isKept())", "")),
+            Mutant.of(
+                    "kept: its token is current",
+                    "The holder of a kept lease works no more.",
+                    edit("internal.lock.rules.LockRules", ".filter(holder -> !holder.lease().isKept())", "")),
+            Mutant.of(
+                    "kept: for one term only",
+                    "A long minimum hold goes on after its first term.",
+                    edit(ENDINGS, "lease.laterMillis() > 0", "false")),
+            Mutant.of(
+                    "kept: a new owner counts its time to live",
+                    "A new owner counts the time that the release asked for.",
+                    edit(
+                            OWNERSHIP,
+                            "remaining.getOrDefault(lease.key(), lease.termMillis())",
+                            "remaining.getOrDefault(lease.key(), lease.ttlMillis())")),
+            Mutant.of(
+                    "kept: a handover begins it anew",
+                    "A former owner passes on what is left of a minimum hold.",
+                    edit(OWNERSHIP, "timer != null && timer.armed", "timer != null && timer.armed && !lease.isKept()")),
+            Mutant.of(
+                    "kept: its end is reported as a loss",
+                    "The holder of a kept lease hears of no loss.",
+                    edit(
+                            ENDINGS,
+                            "if (lease.isKept()) {",
+                            "if (lease.isKept()) { batch.push(new Push.LeaseLost("
+                                    + "batch.toStep().next().owner().orElseThrow(), timer.key, lease.token(), Push.Loss.EXPIRED, \"\"));")),
+            Mutant.of(
+                    "kept: a close releases plainly",
+                    "A close and an undeployment send the minimum hold too.",
+                    edit(LEASE, "tellGone().transform(", "holdAtLeast(Duration.ZERO); tellGone().transform(")),
+            Mutant.of(
+                    "kept: an old member gets a plain release",
+                    "Where members refuse a minimum hold, the lease is left to expire.",
+                    edit(
+                            HOLD,
+                            "leaveToExpire().onComplete(renewed)",
+                            "link.release(key, terms.token()).onComplete(renewed)")),
+            Mutant.of(
+                    "kept: an old member gets no renewal",
+                    "Where members refuse a minimum hold, the holder renews for the remainder.",
+                    edit(HOLD, "untilNanos - terms.untilNanos() <= 0", "terms.ttlMillis() > 0")));
+
+    private KeepingMutants() {}
+}
