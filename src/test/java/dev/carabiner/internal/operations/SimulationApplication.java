@@ -139,6 +139,7 @@ final class SimulationApplication {
     }
 
     private void beginToEnd() {
+        life.endingNanos = Math.min(life.endingNanos, now());
         ending = true;
         singleton.ifPresent(SimulationSingleton::ending);
     }

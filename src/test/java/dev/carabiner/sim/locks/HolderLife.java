@@ -1,5 +1,7 @@
 package dev.carabiner.sim.locks;
 
+import static dev.carabiner.sim.locks.HolderLife.NEVER;
+
 import dev.carabiner.sim.SimContext;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +19,9 @@ public final class HolderLife {
     final boolean inMember;
 
     // Owned by the simulation, which has one thread.
+    /** When the process began to shut down. */
+    public long endingNanos = NEVER;
+
     /** When the locks were asked to close. */
     public long closingNanos = NEVER;
     /** When the locks reported that they have closed. */

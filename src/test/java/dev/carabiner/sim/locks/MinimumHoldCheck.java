@@ -82,7 +82,7 @@ public final class MinimumHoldCheck implements LockCheck {
         Stand before = kept.before();
         for (Stand stand :
                 Stream.concat(kept.stands().stream(), kept.end().stream()).toList()) {
-            boolean first = stand == kept.first();
+            boolean first = stand.equals(kept.first());
             boolean claim = stand.epoch() != before.epoch();
             boolean ends = stand.same(kept.lease()).isEmpty();
             Optional<Long> handed = handedMillis(stand, kept);

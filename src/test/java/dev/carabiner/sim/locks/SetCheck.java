@@ -86,7 +86,7 @@ public final class SetCheck implements LockCheck {
     private static Optional<String> failsWithoutCause(LockHistory history, SetProgress set) {
         Demand demand = set.demand();
         long failed = demand.emptyHandedNanos;
-        if (demand.refusal.isEmpty() || Math.min(demand.origin.goneNanos, demand.life().closingNanos) <= failed) {
+        if (demand.refusal.isEmpty() || Math.min(demand.origin.goneNanos, demand.life().endingNanos) <= failed) {
             return Optional.empty();
         }
         boolean caused =
@@ -97,22 +97,22 @@ public final class SetCheck implements LockCheck {
                                         .plusMillis(ROUNDING_MILLIS)
                                         .compareTo(demand.options.waiting())
                                 >= 0;
-                    case "lost" ->
-                        demand.grants()
-                                .anyMatch(grant -> demand.reportedLostNanos(grant.key) <= failed
-                                        || new Work(demand, grant, failed).mayEverHaveExpired(failed, history.drift()));
-                    // A member that shuts down withdraws the waits of the verticles that stop.
+                    case "lost" -> mayHaveLost(history, demand);
                     case "unavailable" ->
-                        demand.calls.stream().anyMatch(call -> !call.heard(Outcome.OK))
-                                || demand.life().inMember
-                                || demand.grants().anyMatch(grant -> new Work(demand, grant, failed)
-                                        .mayEverHaveExpired(failed, history.drift()));
+                        mayHaveLost(history, demand) || demand.calls.stream().anyMatch(call -> !call.heard(Outcome.OK));
                     default -> false;
                 };
         return caused
                 ? Optional.empty()
                 : Optional.of("fails with " + demand.refusal.get() + " at " + LockHistory.seconds(failed)
                         + ", without a cause");
+    }
+
+    private static boolean mayHaveLost(LockHistory history, Demand set) {
+        long failed = set.emptyHandedNanos;
+        return set.grants()
+                .anyMatch(grant -> set.reportedLostNanos(grant.key) <= failed
+                        || new Work(set, grant, failed).mayEverHaveExpired(failed, history.drift()));
     }
 
     /** The set is lost with the first of its leases, and not otherwise. */
