@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  *       one it waits up to {@link #CATCH_UP_DELAY}, and leaves with later entries. A follower that
  *       fails therefore delays a commit by that time.
  *   <li>Where voters have disks, each append costs two syncs. So while one is in flight, no other one
- *       leaves for the same purpose, and the entries that arrive meanwhile share the next.
+ *       leaves for the same purpose, and the entries that arrive meanwhile share the next. The same
+ *       follower gets them all, for no follower applies an entry early. The other one catches up every
+ *       {@link #STORED_LAG_LIMIT}, unless a commit is overdue.
  *   <li>An append that only tells how far the log is committed is left out. The next append tells
  *       the same, or else the next heartbeat.
  * </ul>
@@ -41,6 +43,11 @@ final class Replication {
 
     /** How many entries may wait. */
     static final int HELD_LIMIT = 32;
+
+    /** How long entries that are committed may wait where voters have disks, and how many. */
+    static final Duration STORED_LAG_LIMIT = Duration.ofMillis(50);
+
+    static final int STORED_HELD_LIMIT = 512;
 
     private static final int APPEND_BYTES_LIMIT = 512 << 10;
 
@@ -74,6 +81,7 @@ final class Replication {
         private boolean held;
 
         private long appendedNanos;
+        private long sentNanos;
         private long sentIndex;
         private long matchIndex;
         /** How far before {@link #append} the leader looks for the end of this follower's log. */
@@ -149,7 +157,7 @@ final class Replication {
         Follower requester = requesterOf(operation);
         if (operation.isInternal()) {
             followers.values().forEach(follower -> follower.urgentIndex = index);
-        } else if (requester != null) {
+        } else if (requester != null && !durable) {
             requester.urgentIndex = index;
         } else {
             awaitedIndex = index;
@@ -222,7 +230,8 @@ final class Replication {
                 release(follower);
             } else if (follower.held && !catchingUp) {
                 catchingUp = true;
-                Timers.Timer unused = timers.after(CATCH_UP_DELAY, this::catchUp);
+                long dueIndex = log.lastIndex();
+                Timers.Timer unused = timers.after(CATCH_UP_DELAY, () -> catchUp(dueIndex));
             }
         }
     }
@@ -232,7 +241,7 @@ final class Replication {
             return false;
         }
         return generation.majority() > 2
-                || log.lastIndex() - follower.sentIndex >= HELD_LIMIT
+                || log.lastIndex() - follower.sentIndex >= (durable ? STORED_HELD_LIMIT : HELD_LIMIT)
                 || follower.urgentIndex > log.lastApplied()
                 || (follower == quickest && awaitedIndex > log.lastApplied());
     }
@@ -248,10 +257,14 @@ final class Replication {
         return false;
     }
 
-    private void catchUp() {
+    /** @param dueIndex the entry that should be committed by now */
+    private void catchUp(long dueIndex) {
         catchingUp = false;
+        boolean mayLag = durable && log.lastApplied() >= dueIndex;
         for (Follower follower : followers.values()) {
-            if (follower.held) {
+            if (follower.held && mayLag && ticker.nanoTime() - follower.sentNanos < STORED_LAG_LIMIT.toNanos()) {
+                flushSoon();
+            } else if (follower.held) {
                 release(follower);
             }
         }
@@ -283,6 +296,7 @@ final class Replication {
         if (follower.unansweredNanos.isEmpty()) {
             follower.unansweredNanos = OptionalLong.of(ticker.nanoTime());
         }
+        follower.sentNanos = ticker.nanoTime();
         send.accept(follower.id, fitting);
         if (!fitting.getLogEntries().isEmpty()) {
             log.store();

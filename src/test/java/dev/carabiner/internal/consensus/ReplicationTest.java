@@ -118,8 +118,29 @@ class ReplicationTest {
 
         replication.matched("dir:1:b", 4);
         applied = 4;
+        replication.offer("dir:1:b", appendAfter(4));
         propose(replication, OF_C);
-        assertThat(sentWithin(Duration.ZERO)).containsExactly("dir:2:c[4, 5, 6]");
+        assertThat(sentWithin(Duration.ZERO)).containsExactly("dir:1:b[5, 6]");
+    }
+
+    @Test
+    void entries_besideDisks_reachTheOtherFollowerLateIfTheyAreCommitted() {
+        Replication replication = leading("dir:1:b", "dir:2:c");
+        propose(replication, READ, "dir:1:b", "dir:2:c");
+        assertThat(sentWithin(Duration.ZERO)).containsExactly("dir:1:b[4]");
+        replication.matched("dir:1:b", 4);
+        applied = 4;
+
+        assertThat(sentWithin(Replication.STORED_LAG_LIMIT.minusMillis(1))).isEmpty();
+        assertThat(sentWithin(Duration.ofMillis(1))).containsExactly("dir:2:c[4]");
+    }
+
+    @Test
+    void entries_besideDisks_reachTheOtherFollowerSoonIfTheirCommitIsOverdue() {
+        Replication replication = leading("dir:1:b", "dir:2:c");
+        propose(replication, READ, "dir:1:b", "dir:2:c");
+
+        assertThat(sentWithin(Replication.CATCH_UP_DELAY)).containsExactly("dir:1:b[4]", "dir:2:c[4]");
     }
 
     @Test
