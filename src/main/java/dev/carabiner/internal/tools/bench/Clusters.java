@@ -50,7 +50,10 @@ final class Clusters implements AutoCloseable {
                     Api.LOCKS.separate(1),
                     Api.LOCKS.separate(64));
             // Redisson has one JVM to compile for, where the others share the processors among three.
-            Duration whole = rounds.warmUp().dividedBy(setup == Setup.REDISSON ? 2 : 1);
+            // Members that wait for a disk run their code less often, so the compilers begin later.
+            Duration whole = rounds.warmUp()
+                    .multipliedBy(setup == Setup.DURABLE ? 2 : 1)
+                    .dividedBy(setup == Setup.REDISSON ? 2 : 1);
             Duration part =
                     whole.dividedBy(mix.size()).dividedBy(cluster.members().size());
             for (JsonObject order : mix) {
