@@ -981,19 +981,28 @@ export class Lease {
   async #sendRelease() {
     const { link, clock } = this.#context;
     const { atLeast, from } = this.#hold;
-    const left = () => Math.ceil(atLeast - (clock.now() - from));
-    const after = atLeast > 0 ? left() : 0;
+    const after = atLeast > 0 ? Math.ceil(atLeast - (clock.now() - from)) : 0;
     try {
       await link.call('lock.release', after > 0 ? { ...this.#args(), after } : this.#args());
     } catch (failure) {
       if (after <= 0 || !isTooOld(failure)) {
         throw failure;
       }
-      // Where members cannot keep a lock, the lease does. A plain release would let the job run again.
-      if (from + atLeast > this.#until) {
-        // A shorter time to live than the present one may be below what the members accept.
-        await link.call('lock.renew', { ...this.#args(), ttl: Math.max(left(), this.#ttl) });
-      }
+      await this.leaveToExpire(); // A plain release would let the job run again.
+    }
+  }
+
+  /**
+   * Not for applications: keeps the lock by the lease itself, where members cannot keep it or work still runs.
+   *
+   * @returns {Promise<void>}
+   */
+  async leaveToExpire() {
+    const { atLeast, from } = this.#hold;
+    if (atLeast > 0 && from + atLeast > this.#until) {
+      // A shorter time to live than the present one may be below what the members accept.
+      const ttl = Math.max(Math.ceil(atLeast - (this.#context.clock.now() - from)), this.#ttl);
+      await this.#context.link.call('lock.renew', { ...this.#args(), ttl });
     }
   }
 
@@ -1851,7 +1860,9 @@ export class Client {
     }
     for (const lease of [...leases]) {
       lease.lose('closed'); // Work under it may still go on.
-      if (!works.has(lease)) {
+      if (works.has(lease)) {
+        waits.push(lease.leaveToExpire().catch(() => {}));
+      } else {
         lease.release().catch(() => {});
       }
     }

@@ -132,3 +132,14 @@ test('a watch gets the state again if it has missed that a lock is kept, and onl
 
   assert.deepEqual(seen, ['watching', 'renewed', 'watching']);
 });
+
+test('close under work that outlasts it leaves the lease to expire after its hold', async () => {
+  client.locks.request('a', { ttl: 60_000, atLeast: 300_000 }, () => new Promise(() => {}));
+  await time.pass(0);
+  const closed = client.close();
+  await time.pass(14_000);
+  await closed;
+
+  assert.deepEqual(afters(), []);
+  assert.ok(members.asked('lock.renew').at(-1).args.ttl >= 289_000);
+});

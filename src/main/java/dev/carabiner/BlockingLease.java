@@ -39,12 +39,17 @@ public interface BlockingLease extends AutoCloseable {
     void onLost(Consumer<Lease.Loss> listener);
 
     /**
-     * Renews the lease now, with this time to live from now on. Never brings its end nearer. Fails as
+     * Renews the lease now, with this time to live from now on. Never brings its end nearer, and a lease
+     * that is renewed automatically never gets a shorter time to live. Fails as
      * {@link Lease#renew} does.
      */
     void renew(Duration ttl) throws InterruptedException;
 
-    /** Replaces the {@linkplain LockOptions#heldAtLeast minimum hold} by one that counts from now. Sends no request. */
+    /**
+     * Replaces the {@linkplain LockOptions#heldAtLeast minimum hold} by one that counts from now. Sends
+     * no request, so more than {@code locks.ttl.max} is refused only at the release: {@link #close} logs
+     * that, and the lease expires.
+     */
     void holdAtLeast(Duration duration);
 
     /** As {@link Lease#downgrade}. */

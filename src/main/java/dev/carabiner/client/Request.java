@@ -32,6 +32,7 @@ final class Request {
     private static final long FOR_EVER_MILLIS = Duration.ofDays(36_500).toMillis();
 
     private static final String WAIT = "wait";
+    private static final String AFTER = "after";
     private static final String WAITED = "waited";
 
     /** Ignores the result. */
@@ -48,6 +49,7 @@ final class Request {
     private final boolean named;
     private final long calledNanos;
     private final long waitMillis;
+    private final long afterMillis;
     private final Outcome outcome;
 
     // Owned by the context of the link.
@@ -79,12 +81,13 @@ final class Request {
         if (!named) {
             args.put("leaseId", UUID.randomUUID().toString());
         }
-        this.waitMillis = acquires ? waitOf(args) : 0;
+        this.waitMillis = acquires ? millisOf(args, WAIT) : 0;
+        this.afterMillis = op.equals(Op.LOCK_RELEASE.label()) ? millisOf(args, AFTER) : 0;
     }
 
-    /** The wait in milliseconds; 0 if it is not a number, which the member will refuse. */
-    private static long waitOf(JsonObject args) {
-        return args.getValue(WAIT) instanceof Number millis ? Math.max(0, millis.longValue()) : 0;
+    /** A time in milliseconds; 0 if it is not a number, which the member will refuse. */
+    private static long millisOf(JsonObject args, String field) {
+        return args.getValue(field) instanceof Number millis ? Math.max(0, millis.longValue()) : 0;
     }
 
     String op() {
@@ -135,6 +138,9 @@ final class Request {
     String message(long id, long nowNanos) {
         if (waitMillis > 0) {
             args.put(WAIT, Math.max(1, waitMillis - millisSinceCall(nowNanos)));
+        }
+        if (afterMillis > 0) { // A repeat must not prolong a minimum hold.
+            args.put(AFTER, Math.max(1, afterMillis - millisSinceCall(nowNanos)));
         }
         String text =
                 new JsonObject().put("id", id).put("op", op).put("args", args).encode();

@@ -4,6 +4,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.Registration;
 import dev.carabiner.internal.protocol.BadRequests;
+import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RequestFrame;
 import dev.carabiner.internal.vertx.CallerPromise;
@@ -328,7 +329,7 @@ final class SocketLink {
         @Override
         public Boolean failure(ServerMessage.Failure message) {
             message.id().flatMap(calls::remove).ifPresent(call -> call.refuse(message.failure()));
-            return message.failure().code() == ErrorCode.UNAVAILABLE;
+            return message.failure().code() == ErrorCode.UNAVAILABLE && !LockFailures.isOfFormat(message.failure());
         }
 
         @Override

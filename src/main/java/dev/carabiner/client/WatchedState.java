@@ -3,9 +3,9 @@ package dev.carabiner.client;
 import dev.carabiner.internal.protocol.LockEvents;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -18,7 +18,9 @@ final class WatchedState {
     private static final String LOCKS = "locks:";
 
     private final String topic;
-    private final Set<HeldLease> leases = new HashSet<>();
+    /** Each with whether it is only kept. */
+    private final Map<HeldLease, Boolean> leases = new HashMap<>();
+
     private long version;
 
     private record HeldLease(String lock, long token) {}
@@ -32,7 +34,8 @@ final class WatchedState {
                 topic.startsWith(LOCKS) ? objects(state, "locks").toList() : List.of(state);
         for (JsonObject lock : locks) {
             objects(lock, "holders")
-                    .forEach(holder -> leases.add(new HeldLease(lock.getString("lock"), holder.getLong("token"))));
+                    .forEach(holder ->
+                            leases.put(new HeldLease(lock.getString("lock"), holder.getLong("token")), isKept(holder)));
         }
     }
 
@@ -43,10 +46,14 @@ final class WatchedState {
         } else if (event.equals(LockEvents.CHANGED) && covers(data.getString("lock", ""))) {
             HeldLease lease = new HeldLease(data.getString("lock", ""), data.getLong("token", 0L));
             switch (data.getString("cause", "")) {
-                case "granted", "renewed" -> leases.add(lease);
+                case "granted", "renewed" -> leases.put(lease, isKept(data));
                 default -> leases.remove(lease);
             }
         }
+    }
+
+    private static boolean isKept(JsonObject lease) {
+        return lease.getBoolean("kept", false);
     }
 
     boolean matches(WatchedState other) {

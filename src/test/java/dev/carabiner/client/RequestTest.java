@@ -43,6 +43,14 @@ final class RequestTest {
     }
 
     @Test
+    void message_ofAReleaseSentAgain_hasWhatIsLeftOfTheMinimumHold() {
+        Request request = request("lock.release", lock().put("after", 55_000));
+
+        assertThat(args(request.message(3, at(4_000))).getLong("after")).isEqualTo(51_000);
+        assertThat(args(request.message(3, at(60_000))).getLong("after")).isEqualTo(1);
+    }
+
+    @Test
     void message_sentAgain_hasTheSameIdsAndWhatIsLeftOfTheWait() {
         Request request = acquire(5_000);
 

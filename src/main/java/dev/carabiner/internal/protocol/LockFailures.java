@@ -12,7 +12,7 @@ import java.util.Optional;
 /** Translates the refusals of a shard into the errors that gateways return. */
 public final class LockFailures {
     /** The field in the details of a failure that names the format which the cluster still writes. */
-    public static final String FORMAT = "format";
+    private static final String FORMAT = "format";
 
     private LockFailures() {}
 
@@ -23,6 +23,11 @@ public final class LockFailures {
                 what + ": the cluster writes format " + written + " (expected: " + needed
                         + ", to which it changes once all members are upgraded)",
                 JsonObject.of(FORMAT, written));
+    }
+
+    /** Whether an error is one of {@link #needsFormat}: the member is well, and has done nothing. */
+    public static boolean isOfFormat(OperationFailure failure) {
+        return failure.details().containsKey(FORMAT);
     }
 
     /** The error for a refusal, as {@code reader} may see it. */

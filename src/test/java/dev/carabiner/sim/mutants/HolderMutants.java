@@ -42,7 +42,7 @@ final class HolderMutants {
                     "Work is told when its lease is left to expire.",
                     edit(
                             LEASE,
-                            "tellGone().onComplete(heard -> settled.complete());",
+                            "tellGone().onComplete(heard -> prolonged.onComplete(answered -> context.run(settled::complete)));",
                             "stop(Stage.LOST); settled.complete();")),
             Mutant.of(
                     "holder of the last member has no owner",

@@ -53,8 +53,8 @@ final class LinkedLease implements Lease, Holding {
      */
     private volatile long untilNanos;
 
-    /** Written on the holder's context only. */
-    private volatile boolean downgraded;
+    /** How many downgrades may have had their effect. Written on the holder's context only. */
+    private volatile int downgrades;
 
     /** Until when the lock stays taken although the lease is released. */
     private volatile OptionalLong keptUntilNanos = OptionalLong.empty();
@@ -62,6 +62,8 @@ final class LinkedLease implements Lease, Holding {
     // Owned by the holder's context.
     /** The grant, or the renewal that lasts longest. */
     private Terms latest;
+
+    private boolean renewing;
 
     /** Whether the lease is lost here, but the service may still keep it. */
     private boolean lingers;
@@ -92,6 +94,7 @@ final class LinkedLease implements Lease, Holding {
         this.granted = terms;
         this.renewals = renewing ? Optional.of(new RenewalLoop(context, this::sendRenewal)) : Optional.empty();
         this.latest = terms;
+        this.renewing = renewing;
         this.untilNanos = terms.untilNanos();
     }
 
@@ -142,9 +145,9 @@ final class LinkedLease implements Lease, Holding {
                 : OptionalLong.of(context.nanoTime() + LeaseClock.nanos(duration));
     }
 
-    /** Whether the holder has asked for a downgrade, and so must not write any more. */
+    /** Whether the lease is downgraded or may be, so that its holder must not write any more. */
     boolean isDowngraded() {
-        return downgraded;
+        return downgrades > 0;
     }
 
     @Override
@@ -217,16 +220,29 @@ final class LinkedLease implements Lease, Holding {
 
     /** Ends the automatic renewal, so that the lease runs out. */
     void stopRenewing() {
+        renewing = false;
         renewals.ifPresent(RenewalLoop::stop);
     }
 
     Future<Void> renewHere(long ttlMillis) {
-        return ifHeld(() -> sendRenewal(() -> link.renewFor(key, granted.token(), ttlMillis)));
+        // Later renewals keep the new time, and the loop would find out too late that it is shorter.
+        long asked = renewing ? Math.max(ttlMillis, latest.ttlMillis()) : ttlMillis;
+        return ifHeld(() -> sendRenewal(() -> link.renewFor(key, granted.token(), asked)));
     }
 
     Future<Void> downgradeHere() {
-        downgraded = true;
-        return ifHeld(() -> answered(link.downgrade(key, granted.token()), shared -> {}));
+        return ifHeld(() -> {
+            countDowngrades(1);
+            Future<Void> request = link.downgrade(key, granted.token());
+            request.onFailure(
+                    failure -> context.run(() -> countDowngrades(ServiceErrors.hadNoEffect(failure) ? -1 : 0)));
+            return answered(request, shared -> {});
+        });
+    }
+
+    @SuppressWarnings("NonAtomicVolatileUpdate") // It has one writer.
+    private void countDowngrades(int more) {
+        downgrades += more;
     }
 
     private Future<Void> ifHeld(Supplier<Future<Void>> request) {
@@ -293,12 +309,14 @@ final class LinkedLease implements Lease, Holding {
         }
     }
 
-    /** Tells the holder, whose work may still run, and leaves the lease to expire. */
+    /** Tells the holder, whose work may still run, and leaves the lease to expire after its minimum hold. */
     void abandon() {
         if (stage == Stage.HELD) {
             LOG.log(Level.WARNING, "work under lock {0} did not end in time; its lease is left to expire", lock());
             lingers = true;
-            tellGone().onComplete(heard -> settled.complete());
+            Future<Void> prolonged =
+                    minimumHold().map(MinimumHold::leaveToExpire).orElseGet(Future::succeededFuture);
+            tellGone().onComplete(heard -> prolonged.onComplete(answered -> context.run(settled::complete)));
         }
     }
 
@@ -350,10 +368,16 @@ final class LinkedLease implements Lease, Holding {
     }
 
     private Future<Boolean> sendRelease() {
-        OptionalLong kept = keptUntilNanos;
-        RetriedRelease release = kept.isPresent()
-                ? RetriedRelease.release(new MinimumHold(context, link, key, latest, kept.getAsLong()))
-                : RetriedRelease.release(context, link, key, granted.token(), latest.ttlMillis());
+        RetriedRelease release = minimumHold()
+                .map(RetriedRelease::release)
+                .orElseGet(() -> RetriedRelease.release(context, link, key, granted.token(), latest.ttlMillis()));
         return release.answered();
+    }
+
+    private Optional<MinimumHold> minimumHold() {
+        OptionalLong kept = keptUntilNanos;
+        return kept.isPresent()
+                ? Optional.of(new MinimumHold(context, link, key, latest, kept.getAsLong()))
+                : Optional.empty();
     }
 }

@@ -29,8 +29,8 @@ record MinimumHold(HolderContext context, LockLink link, LeaseKey key, LinkedLea
         });
     }
 
-    /** Where members cannot keep a lock, the lease does. A plain release would let the job run again. */
-    private Future<Void> leaveToExpire() {
+    /** Keeps the lock by the lease itself, where members cannot keep it or work still runs under it. */
+    Future<Void> leaveToExpire() {
         if (untilNanos - terms.untilNanos() <= 0) {
             return Future.succeededFuture();
         }
@@ -46,7 +46,7 @@ record MinimumHold(HolderContext context, LockLink link, LeaseKey key, LinkedLea
     /** Whether the member is of format 3, or some other member of its cluster is. */
     private static boolean isTooOld(Throwable failure) {
         return failure instanceof OperationFailure refused
-                && (refused.details().containsKey(LockFailures.FORMAT)
+                && (LockFailures.isOfFormat(refused)
                         || (refused.code() == ErrorCode.BAD_REQUEST
                                 && String.valueOf(refused.getMessage()).startsWith("after: unknown field")));
     }

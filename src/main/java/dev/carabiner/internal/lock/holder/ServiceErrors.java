@@ -3,6 +3,7 @@ package dev.carabiner.internal.lock.holder;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.LockException;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.protocol.LockFailures;
 import org.jspecify.annotations.Nullable;
 
 /** Translates failures of the service for a holder and its callers. */
@@ -29,6 +30,13 @@ final class ServiceErrors {
     /** Whether the link had sent the request before, over another connection. */
     static boolean isRepeated(Throwable failure) {
         return failure instanceof OperationFailure refused && refused.details().getBoolean(LockLink.REPEATED, false);
+    }
+
+    /** Whether the service has refused a request for certain, so that it changed nothing. */
+    static boolean hadNoEffect(Throwable failure) {
+        return failure instanceof OperationFailure refused
+                && !isRepeated(refused)
+                && (code(refused) != ErrorCode.UNAVAILABLE || LockFailures.isOfFormat(refused));
     }
 
     /** The failure as the caller gets it. */

@@ -1,11 +1,10 @@
 package dev.carabiner.internal.lock.messages;
 
-import java.util.List;
-
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.ShardState;
 import io.vertx.core.buffer.Buffer;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

@@ -10,6 +10,7 @@ import dev.carabiner.LockRequest;
 import dev.carabiner.internal.lock.holder.ScriptedLink.Asked;
 import dev.carabiner.internal.protocol.LockFailures;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
@@ -70,6 +71,48 @@ final class MinimumHoldTest {
         var unused = locks.close();
 
         releaseWithAfter(30_000);
+    }
+
+    @Test
+    void close_underWorkThatDoesNotEnd_leavesTheLeaseToExpireAfterTheHold() {
+        var unused = locks.withLock(
+                "jobs",
+                OPTIONS.withTtl(Duration.ofMinutes(1)).heldAtLeast(Duration.ofMinutes(5)),
+                lease -> Promise.promise().future());
+        link.grant(link.take("lock.acquire"), 7);
+
+        Future<Void> closed = locks.close();
+        time.passMillis(10_000);
+
+        Asked renewal = link.take("lock.renew");
+        assertThat(renewal.args().getLong("ttl")).isEqualTo(290_000);
+        assertThat(closed.isComplete()).isFalse();
+        link.renew(renewal, 7, 290_000);
+        assertThat(closed.succeeded()).isTrue();
+        assertThat(link.count("lock.release")).isZero();
+    }
+
+    @Test
+    void renew_withAShorterTimeToLive_isAskedForOnlyWithoutAutomaticRenewal() {
+        var unused = ((LinkedLease) acquired(OPTIONS)).renewHere(1_000);
+        assertThat(link.take("lock.renew").args().getLong("ttl")).isEqualTo(9_000);
+
+        unused = ((LinkedLease) acquired(OPTIONS.withoutRenewal())).renewHere(1_000);
+        assertThat(link.take("lock.renew").args().getLong("ttl")).isEqualTo(1_000);
+    }
+
+    @Test
+    void downgrade_countsAsDoneUnlessItIsRefusedForCertain() {
+        LinkedLease lease = (LinkedLease) acquired(LockOptions.defaults());
+
+        var unused = lease.downgrade();
+        link.take("lock.downgrade").answer().fail(LockFailures.needsFormat("lock.downgrade", 4, 3));
+        time.settle();
+        assertThat(lease.isDowngraded()).isFalse();
+
+        unused = lease.downgrade();
+        link.fail(link.take("lock.downgrade"), ErrorCode.UNAVAILABLE);
+        assertThat(lease.isDowngraded()).isTrue();
     }
 
     @Test
