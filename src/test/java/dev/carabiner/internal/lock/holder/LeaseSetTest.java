@@ -3,6 +3,7 @@ package dev.carabiner.internal.lock.holder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
 import dev.carabiner.LeaseSet;
@@ -28,12 +29,14 @@ final class LeaseSetTest {
     private final LinkedLocks locks = link.locks("tester");
     private long lastToken;
 
+    @CanIgnoreReturnValue
     private Asked take(String op, String lock) {
         Asked asked = link.take(op);
         assertThat(asked.args().getString("lock")).isEqualTo(lock);
         return asked;
     }
 
+    @CanIgnoreReturnValue
     private Asked grant(String lock) {
         Asked asked = take("lock.acquire", lock);
         link.grant(asked, ++lastToken);

@@ -2,6 +2,7 @@ package dev.carabiner.internal.lock.holder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
 import dev.carabiner.LockException;
@@ -26,12 +27,14 @@ final class MinimumHoldTest {
     private final ScriptedLink link = new ScriptedLink(time);
     private final LinkedLocks locks = link.locks("tester");
 
+    @CanIgnoreReturnValue
     private Lease acquired(LockOptions options) {
         Future<Lease> lease = locks.acquire("jobs", options);
         link.grant(link.take("lock.acquire"), 7);
         return lease.result();
     }
 
+    @CanIgnoreReturnValue
     private Asked releaseWithAfter(long millis) {
         Asked asked = link.take("lock.release");
         assertThat(asked.args().getLong("after")).isEqualTo(millis);
@@ -118,7 +121,7 @@ final class MinimumHoldTest {
     @Test
     void undeploy_keepsTheLockToo() {
         TestVerticle verticle = new TestVerticle("Billing");
-        time.as(verticle, () -> acquired(OPTIONS.endingWithVerticle()));
+        Lease unusedLease = time.as(verticle, () -> acquired(OPTIONS.endingWithVerticle()));
 
         var unused = verticle.stopped();
 

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.holder;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import io.vertx.core.Future;
@@ -64,6 +65,7 @@ final class ScriptedLink {
     }
 
     /** Takes the oldest unanswered request, which must be for this operation. */
+    @CanIgnoreReturnValue
     Asked take(String op) {
         time.settle();
         if (open.isEmpty() || !open.get(0).op().equals(op)) {
