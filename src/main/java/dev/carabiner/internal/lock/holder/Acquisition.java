@@ -55,6 +55,7 @@ final class Acquisition implements LockRequest {
     private boolean unknown;
 
     private boolean over;
+    private Consumer<LockException> cancelListener = why -> {};
     private Optional<Timers.Timer> timer = Optional.empty();
     private final Backoff backoff = new Backoff(Duration.ofMillis(25), Duration.ofMillis(500));
 
@@ -312,9 +313,9 @@ final class Acquisition implements LockRequest {
         }
     }
 
-    /** Whether the acquire was given up, and its caller is about to be told why. */
-    boolean isFailing() {
-        return over && !outcome.future().isComplete();
+    /** Tells of a failure at once, if the {@link #outcome} has to wait for a cancel. */
+    void onCancel(Consumer<LockException> listener) {
+        cancelListener = listener;
     }
 
     /** Gives up the acquire, unless it has ended. */
@@ -335,6 +336,7 @@ final class Acquisition implements LockRequest {
             RetriedRelease cancelling = RetriedRelease.cancel(context, link, request);
             cancelling.firstTry().onSuccess(tried -> outcome.fail(why));
             Future.join(cancelling.answered(), outcome.future()).onComplete(ended -> settled.complete());
+            cancelListener.accept(why);
         } else {
             outcome.fail(why);
             settled.complete();

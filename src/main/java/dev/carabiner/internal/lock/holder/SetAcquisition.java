@@ -80,6 +80,12 @@ final class SetAcquisition {
                 options.mode(), options.permits(), options.limit(), options.ttl(), wait, true, options.holder());
         Acquisition asking = begin.apply(name, one);
         current = Optional.of(asking);
+        // Others wait for the locks before this one, and a cancel can take seconds.
+        asking.onCancel(why -> {
+            if (!over && !ServiceErrors.is(ErrorCode.TIMEOUT, why)) {
+                refused(name, wait, why);
+            }
+        });
         asking.outcome().onComplete(answer -> {
             if (over) {
                 return;
@@ -108,10 +114,7 @@ final class SetAcquisition {
     }
 
     private void lost(LinkedLease lease) {
-        // A close withdraws the wait and then ends the leases. The wait tells the better reason.
-        if (!over && current.filter(Acquisition::isFailing).isEmpty()) {
-            giveUp(ServiceErrors.lost("the lease of " + lease.lock() + " ended before all locks were granted"));
-        }
+        refuse(ServiceErrors.lost("the lease of " + lease.lock() + " ended before all locks were granted"));
     }
 
     private void deliver() {

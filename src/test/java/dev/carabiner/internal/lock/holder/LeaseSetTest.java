@@ -149,6 +149,21 @@ final class LeaseSetTest {
     }
 
     @Test
+    void acquireAll_whenOneIsNotAnswered_givesBackTheOthersWithoutWaitingForItsCancel() {
+        Future<LeaseSet> set = locks.acquireAll(List.of("a", "b"), LockOptions.defaults());
+        grant("a");
+        Asked unanswered = take("lock.acquire", "b");
+        time.passMillis(2_000);
+
+        link.fail(unanswered, ErrorCode.UNAVAILABLE);
+
+        take("lock.cancel", "b");
+        confirmPlainly("lock.release", "a");
+        time.passMillis(2_000);
+        assertThat(code(set)).isEqualTo("unavailable");
+    }
+
+    @Test
     void acquireAll_whoseVerticleEndsInTheMiddle_leavesNothing() {
         TestVerticle verticle = new TestVerticle("Billing");
         Future<LeaseSet> set = time.as(
