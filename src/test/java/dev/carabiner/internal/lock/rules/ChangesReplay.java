@@ -20,7 +20,7 @@ final class ChangesReplay {
                     assertThat(live.put(change.key(), change.token()))
                             .as("granted twice: %s", change)
                             .isNull();
-                case RENEWED -> assertThat(live).containsEntry(change.key(), change.token());
+                case RENEWED, KEPT, DOWNGRADED -> assertThat(live).containsEntry(change.key(), change.token());
                 case RELEASED, EXPIRED, BROKEN ->
                     assertThat(live.remove(change.key())).as("%s", change).isEqualTo(change.token());
             }
