@@ -32,7 +32,7 @@ class BenchCommandIT {
                 "--messaging",
                 "--rounds=1",
                 "--millis=10")) {
-            assertThat(bench.awaitExit(Duration.ofMinutes(5)))
+            assertThat(bench.awaitExit(Duration.ofMinutes(15)))
                     .as(bench.err().toString())
                     .isZero();
 

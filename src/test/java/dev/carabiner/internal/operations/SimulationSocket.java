@@ -17,10 +17,13 @@ import java.util.function.BiFunction;
 
 /**
  * The route of a production holder in a client. Messages are delayed and keep their order. If a
- * connection ends or an answer is overdue, the calls in flight fail, and any member is tried next.
+ * connection ends, its member has died or an answer is overdue, the calls in flight fail, and any member is tried next.
  */
 final class SimulationSocket implements SimulationLink.Route {
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(4);
+
+    /** A client pings its member, and so notices a death that no closing socket tells of. */
+    private static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(3);
 
     private final SimulationCluster cluster;
     private final SimScheduler scheduler;
@@ -101,6 +104,20 @@ final class SimulationSocket implements SimulationLink.Route {
             this.node = node;
             this.link = node.link(SimulationApplication.BOUNDS);
             link.listen((leaseId, token, how, reason) -> back(() -> listener.lost(leaseId, token, how, reason)));
+            ping();
+        }
+
+        private void ping() {
+            boolean silent = node.context().isKilled();
+            var unused = context.after(SILENCE_TIMEOUT, () -> {
+                if (connection.filter(this::equals).isPresent()) {
+                    if (silent) {
+                        disconnect();
+                    } else {
+                        ping();
+                    }
+                }
+            });
         }
 
         <T> Future<T> send(Call call, long waitMillis, BiFunction<SimulationNode, LockLink, Future<T>> serve) {
