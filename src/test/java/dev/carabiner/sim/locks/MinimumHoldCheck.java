@@ -76,8 +76,9 @@ public final class MinimumHoldCheck implements LockCheck {
         return Optional.empty();
     }
 
-    /** Follows the end of the current term from value to value. */
+    /** Follows the end of the current term from value to value. Parked registers commit nothing, so that time does not count. */
     private Optional<String> endsLate(LockHistory history, Keeping kept) {
+        long began = 0;
         long due = 0;
         Stand before = kept.before();
         for (Stand stand :
@@ -91,7 +92,7 @@ public final class MinimumHoldCheck implements LockCheck {
                 long until = handed.map(left ->
                                 left <= 1 ? 0 : stand.formedNanos() + (long) (left * 1e6 * (1 - history.drift())))
                         .orElse(stand.formedNanos());
-                if (until > due) {
+                if (until > due && history.servedNanos(began, until) > due - began) {
                     return Optional.of("is due at " + LockHistory.seconds(due) + ", but lasts until "
                             + LockHistory.seconds(until) + " by " + stand);
                 }
@@ -101,9 +102,8 @@ public final class MinimumHoldCheck implements LockCheck {
                 long millis = stand.isNew()
                         ? coldStartGrace.toMillis() + term
                         : handedMillis(before, kept).orElse(term);
-                due = Math.max(stand.atNanos(), workingNanos)
-                        + (long) (millis * 1e6 * (1 + history.drift()))
-                        + COMMITS_NANOS;
+                began = Math.max(stand.atNanos(), workingNanos);
+                due = began + (long) (millis * 1e6 * (1 + history.drift())) + COMMITS_NANOS;
             }
             before = stand;
         }
