@@ -5,8 +5,9 @@ import java.util.stream.Stream;
 
 /**
  * A production holder passes on exactly the minimum hold that is left, however the lease comes to be
- * released, and none for what its caller never got. Where members refuse it, the holder renews the
- * lease for the remainder. Other checks show that the service carries these calls out.
+ * released, and none for what its caller never got. Where members refuse it, or work outlasts a
+ * close, the holder renews the lease for the remainder. Other checks show that the service carries
+ * these calls out.
  */
 public final class HeldAtLeastCheck implements LockCheck {
     private static final long ROUNDING_NANOS = 2_000_000;
@@ -70,8 +71,13 @@ public final class HeldAtLeastCheck implements LockCheck {
                 .anyMatch(call -> isTooOld(call)
                         && call.receivedNanos.orElseThrow() <= renewal.sentNanos
                         && renewal.sentNanos <= demand.life().reacted(call.receivedNanos.orElseThrow()));
-        if (!follows) {
-            return Optional.of("follows no refusal of a minimum hold");
+        boolean abandons = workUnder(demand, renewal)
+                .filter(work -> work.endedNanos >= renewal.sentNanos
+                        && work.toldNanos >= renewal.sentNanos
+                        && work.toldNanos <= demand.life().reacted(renewal.sentNanos))
+                .isPresent();
+        if (!follows && !abandons) {
+            return Optional.of("follows no refusal of a minimum hold, and leaves no running work");
         }
         return workUnder(demand, renewal)
                 .filter(work -> renewal.millis != work.request().ttlMillis()
