@@ -139,7 +139,8 @@ final class Request {
         if (waitMillis > 0) {
             args.put(WAIT, Math.max(1, waitMillis - millisSinceCall(nowNanos)));
         }
-        if (afterMillis > 0) { // A repeat must not prolong a minimum hold.
+        // A repeat must not prolong a minimum hold. The first request has what the caller wrote.
+        if (afterMillis > 0 && isSent()) {
             args.put(AFTER, Math.max(1, afterMillis - millisSinceCall(nowNanos)));
         }
         String text =

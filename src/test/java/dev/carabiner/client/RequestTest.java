@@ -46,6 +46,8 @@ final class RequestTest {
     void message_ofAReleaseSentAgain_hasWhatIsLeftOfTheMinimumHold() {
         Request request = request("lock.release", lock().put("after", 55_000));
 
+        assertThat(args(request.message(3, at(5))).getLong("after")).isEqualTo(55_000);
+        request.sent(at(5));
         assertThat(args(request.message(3, at(4_000))).getLong("after")).isEqualTo(51_000);
         assertThat(args(request.message(3, at(60_000))).getLong("after")).isEqualTo(1);
     }
