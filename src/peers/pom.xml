@@ -92,17 +92,4 @@
       </plugin>
     </plugins>
   </build>
-  <profiles>
-    <profile>
-      <id>baseline</id>
-      <activation>
-        <file>
-          <exists>${basedir}/../../target/peers/baseline/carabiner.jar</exists>
-        </file>
-      </activation>
-      <modules>
-        <module>baseline</module>
-      </modules>
-    </profile>
-  </profiles>
 </project>

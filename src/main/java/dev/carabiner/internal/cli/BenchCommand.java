@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
             "",
             "Starts clusters of three members. Each member runs in its own process, with this command's JVM flags,"
                     + " and stops with the command. By default, measures locks and messages and checks them against the"
-                    + " project's aims. That takes up to 15 minutes. Other work on the machine skews the results.",
+                    + " project's aims. That takes about 40 minutes. Other work on the machine skews the results.",
             ""
         },
         exitCodeListHeading = "%nExit status:%n",
@@ -69,8 +69,8 @@ final class BenchCommand implements Callable<Integer> {
             names = "--load",
             paramLabel = "NAME",
             split = ",",
-            description = "Loads to run. Part of --locks: crowd, alone, separate, hot, idle, gateways, renewals,"
-                    + " waits, table. Added by --full: tls, peers, disk, growth, names.")
+            description = "Loads to run. Part of --locks: cold, crowd, alone, separate, hot, idle, gateways,"
+                    + " renewals, waits, names, table. Added by --full: tls, peers, disk, growth.")
     private List<String> named = new ArrayList<>();
 
     @Option(
@@ -86,7 +86,7 @@ final class BenchCommand implements Callable<Integer> {
                     + " etcd. Their files are under DIR until the run ends.")
     private Optional<Path> dataDir = Optional.empty();
 
-    @Option(names = "--full", description = "Run every variant of the selected loads, or of all loads (about an hour).")
+    @Option(names = "--full", description = "Run every variant of the selected loads, or of all loads (over an hour).")
     private boolean full;
 
     @Option(names = "--rounds", paramLabel = "N", description = "Rounds per measurement, 1 to 1000. Default: 5.")

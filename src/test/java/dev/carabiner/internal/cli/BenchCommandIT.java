@@ -19,7 +19,7 @@ class BenchCommandIT {
     @Test
     void bench_withoutPeers_printsEachAim_andEnds() throws Exception {
         // The other loads differ from these only in their clusters, which take long to start.
-        String loads = "--load=crowd,alone,separate,hot,idle,gateways,renewals,waits,table,names";
+        String loads = "--load=cold,crowd,alone,separate,hot,idle,gateways,renewals,waits,table,names";
         Path disk = Files.createDirectory(directory.resolve("disk"));
         try (ChildProcess bench = ChildProcess.start(
                 directory,
@@ -40,11 +40,12 @@ class BenchCommandIT {
             List<String> aims = out.subList(out.indexOf("| load | aim | measured | verdict |") + 2, out.size());
             assertThat(aims)
                     .hasSize(Aim.values().length)
-                    .allMatch(row ->
-                            row.endsWith(row.matches(".*(Redisson|baseline).*") ? "needs --peers |" : "not judged |"));
+                    .allMatch(row -> row.endsWith(row.contains("baseline") ? "needs --peers |" : "not judged |"));
             assertThat(out)
                     .contains("|  | Carabiner | `TreeMap` |", "|  | no TLS | TLS |")
                     .contains("|  | `locks()` with data directories | `locks()` | etcd on the same disk |")
+                    .contains("|  | `locks()` | baseline |", "|  | WebSocket | baseline |")
+                    .anyMatch(line -> line.startsWith("| waits overtaken by a later one | 0 |"))
                     .anyMatch(line -> line.startsWith("| most holders at once | 1 |"));
             assertThat(bench.err()).noneMatch(line -> line.contains("Terminating"));
             assertThat(disk).isEmptyDirectory();

@@ -95,12 +95,13 @@ public final class Bench implements AutoCloseable {
     private void measure(Load load) throws Exception {
         switch (load) {
             case RING -> RingBench.run(stage);
+            case COLD -> new ColdBench(stage).run();
             case CROWD -> new HotLockBench(stage).crowd();
             case ALONE -> new LockBench(stage).alone();
             case SEPARATE -> new LockBench(stage).separate();
             case HOT -> new HotLockBench(stage).run();
             case IDLE -> new LockBench(stage).idle();
-            case GATEWAYS -> GatewayBench.run(stage);
+            case GATEWAYS -> new GatewayBench(stage).run();
             case TLS -> new LockBench(stage).beside(Setup.TLS);
             case MESSAGING -> MessageBench.run(stage);
             case PEERS -> new LockBench(stage).beside(Setup.FENCED_LOCK, Setup.ETCD, Setup.CURATOR);

@@ -87,11 +87,6 @@ final class Clusters implements AutoCloseable {
         return cluster;
     }
 
-    /** Starts a process of this build that is in no cluster. The caller closes it. */
-    BenchProcess outsider() throws IOException {
-        return BenchProcess.start(launcher.ofThisBuild());
-    }
-
     void end(Setup setup) {
         warm.remove(setup);
         Optional.ofNullable(running.remove(setup)).ifPresent(MeasuredCluster::close);

@@ -44,6 +44,16 @@ final class Contest {
         for (Side side : sides) {
             results.add(warmed(side, warmUp));
         }
+        return inTurns(sides, results);
+    }
+
+    /** Plays without any warm-up, for sides that start new processes in each turn. */
+    List<Series> playCold(List<Side> sides) throws InterruptedException {
+        return inTurns(sides, sides.stream().map(side -> Series.of(side.name())).toList());
+    }
+
+    private List<Series> inTurns(List<Side> sides, List<Series> begun) throws InterruptedException {
+        List<Series> results = new ArrayList<>(begun);
         List<Turn> turns = turns();
         for (int round = 0; round < turns.size(); round++) {
             Turn turn = turns.get(round);

@@ -24,6 +24,8 @@ final class Cost {
             Figure.P999,
             "worstWait",
             Figure.WORST_WAIT,
+            "overtaken",
+            Figure.OVERTAKEN,
             "holders",
             Figure.HOLDERS);
 

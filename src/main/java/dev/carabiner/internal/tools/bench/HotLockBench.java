@@ -31,9 +31,10 @@ record HotLockBench(Stage stage) {
     void run() throws InterruptedException {
         List<Series> results = play(new Contention(16, Duration.ZERO));
         Series ours = results.get(0);
-        stage.compare(Aim.HOT_TO_REDISSON, Figure.RATE, ours, results.get(1));
-        stage.compare(Aim.HOT_TO_BASELINE, Figure.RATE, ours, results.get(2));
-        stage.figures().aim(Aim.HOT_WORST_WAIT, ours.values(Figure.WORST_WAIT));
+        stage.compare(Aim.HOT, Figure.RATE, ours, results.get(2));
+        if (ours.values(Figure.OVERTAKEN).rounds().stream().anyMatch(count -> count > 0)) {
+            stage.figures().miss(Aim.HOT, "grants out of order");
+        }
         for (int callers : stage.ifFull(64)) {
             play(new Contention(callers, Duration.ZERO));
         }
@@ -92,8 +93,8 @@ record HotLockBench(Stage stage) {
     private Side.Work work(Setup setup, Place owner, Contention contention) {
         return turn -> {
             MeasuredCluster cluster = stage.clusters().warmed(setup);
-            // A peer gets another lock in each round, so that no unlucky owner decides its figure.
-            String lock = setup.isOurs()
+            // Others get a new lock in each round, so that no unlucky owner decides its figure.
+            String lock = setup.isCarabiner()
                     ? MeasuredCluster.locksOf(cluster.at(owner, turn), 1).getString(0)
                     : "bench-hot-" + turn.number();
             return cluster.work(Api.LOCKS.hot(lock, contention.callers(), contention.hold()), turn);

@@ -26,20 +26,29 @@ public record Launcher(
         return java.apply(own);
     }
 
+    /** @param jar of a release, in the directory of the peers */
+    ProcessBuilder ofRelease(String jar) throws Side.AbsentException {
+        return java.apply(List.of("-jar", amongPeers(jar), "bench-member"));
+    }
+
     /** @param servers the programs that the driver will start */
     ProcessBuilder ofPeer(String folder, String... servers) throws Side.AbsentException {
-        Path driver = peers.orElseThrow(() -> new Side.AbsentException("needs --peers"))
-                .resolve(folder)
-                .resolve("driver.jar");
-        if (!Files.isRegularFile(driver)) {
-            throw new Side.AbsentException("needs " + driver);
-        }
+        String driver = amongPeers(folder + "/driver.jar");
         for (String server : servers) {
             if (!isOnPath(server)) {
                 throw new Side.AbsentException("needs " + server + " on the PATH");
             }
         }
-        return java.apply(List.of("-jar", driver.toString()));
+        return java.apply(List.of("-jar", driver));
+    }
+
+    private String amongPeers(String name) throws Side.AbsentException {
+        Path file = peers.orElseThrow(() -> new Side.AbsentException("needs --peers"))
+                .resolve(name);
+        if (!Files.isRegularFile(file)) {
+            throw new Side.AbsentException("needs " + file);
+        }
+        return file.toString();
     }
 
     private static boolean isOnPath(String program) {

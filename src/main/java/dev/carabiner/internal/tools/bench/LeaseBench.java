@@ -1,6 +1,5 @@
 package dev.carabiner.internal.tools.bench;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.tools.bench.driver.LockCallers;
 import dev.carabiner.internal.tools.bench.driver.Order;
@@ -59,27 +58,27 @@ record LeaseBench(Stage stage, MeasuredCluster cluster) {
         for (int leases : stage.ifFull(1_000)) {
             fill(leases);
         }
-        List<Series> results = fill(stage.rounds().sized(50_000));
-        stage.compare(Aim.TABLE, Figure.MEAN, results.get(0), results.get(1));
+        fill(stage.rounds().sized(50_000));
     }
 
     void names() throws Exception {
         int count = stage.rounds().sized(1_000_000);
         Duration delay = stage.rounds().isQuick() ? Duration.ZERO : FORGETTING_DELAY;
         Thread.sleep(delay.toMillis());
-        Series before = heap("before");
+        double start = heapMegabytes();
         cluster.leader().ask(Order.USE_ONCE.json().put("count", count));
-        Series after = heap("right after");
+        Series after = heap("right after", heapMegabytes(), start);
         Thread.sleep(delay.toMillis());
+        Series later = heap(delay.toSeconds() + " s later", heapMegabytes(), start);
         stage.figures()
                 .table(
                         Stage.counted(count, "locks, each used once"),
-                        List.of(before, after, heap(delay.toSeconds() + " s later")));
+                        List.of(heap("before", start, start), after, later));
+        stage.figures().aim(Aim.NAMES, later.values(Figure.HEAP_ADDED));
     }
 
     /** One caller, at the owner and leader: a cycle is then two commits, and little else. */
-    @CanIgnoreReturnValue
-    private List<Series> fill(int leases) throws Exception {
+    private void fill(int leases) throws Exception {
         BenchProcess owner = cluster.leader();
         JsonObject cycle = Api.LOCKS.separate(1).put("names", MeasuredCluster.locksOf(owner, LockCallers.LOCKS));
         JsonObject few = Order.FILL_SHARD.json().put("count", FEW_LEASES);
@@ -95,14 +94,17 @@ record LeaseBench(Stage stage, MeasuredCluster cluster) {
                 });
         owner.ask(Order.RELEASE.json());
         stage.figures().table("one caller, in a shard with other leases", results);
-        return results;
     }
 
-    private Series heap(String when) throws TimeoutException {
+    private static Series heap(String when, double megabytes, double start) {
+        return Series.of(when, Sample.of(Map.of(Figure.HEAP, megabytes, Figure.HEAP_ADDED, megabytes - start)));
+    }
+
+    private double heapMegabytes() throws TimeoutException {
         double bytes = 0;
         for (BenchProcess member : cluster.members()) {
             bytes += member.ask(Order.WEIGH.json()).getDouble("heap");
         }
-        return Series.of(when, Sample.of(Map.of(Figure.HEAP, bytes / 1e6)));
+        return bytes / 1e6;
     }
 }

@@ -12,6 +12,7 @@ import java.util.Set;
  */
 public enum Load {
     RING,
+    COLD,
     CROWD,
     ALONE,
     SEPARATE,
@@ -29,9 +30,9 @@ public enum Load {
     TABLE,
     REGISTERS;
 
-    /** Returns the loads of a run without flags: those with an aim, and the crowd. */
+    /** Returns the loads of a run without flags: among them are all with an aim. */
     public static Set<Load> usual() {
-        return EnumSet.complementOf(EnumSet.of(RING, TLS, PEERS, DISK, GROWTH, NAMES, REGISTERS));
+        return EnumSet.complementOf(EnumSet.of(RING, TLS, PEERS, DISK, GROWTH, REGISTERS));
     }
 
     /** Whether this load measures the lock service. */
@@ -47,27 +48,25 @@ public enum Load {
     /** Returns the clusters that this load takes over if an earlier one has started them. */
     List<Setup> shared() {
         return switch (this) {
-            case RING, TABLE, REGISTERS -> List.of();
+            case RING, COLD, TABLE, REGISTERS -> List.of();
             case ALONE -> List.of(Setup.CARABINER, Setup.PLAIN);
-            case SEPARATE -> List.of(Setup.CARABINER, Setup.PLAIN, Setup.REDISSON);
+            case SEPARATE -> List.of(Setup.CARABINER, Setup.PLAIN, Setup.REDISSON, Setup.BASELINE);
             case HOT -> List.of(Setup.CARABINER, Setup.REDISSON, Setup.BASELINE);
-            case IDLE -> List.of(Setup.CARABINER, Setup.BASELINE);
+            case IDLE, GATEWAYS -> List.of(Setup.CARABINER, Setup.BASELINE);
             default -> List.of(Setup.CARABINER);
         };
     }
 
     List<Aim> aims() {
         return switch (this) {
-            case ALONE -> List.of(Aim.ALONE_TO_PLAIN, Aim.ALONE_TO_REDISSON);
-            case SEPARATE ->
-                List.of(Aim.LOCKS_TO_PLAIN, Aim.LOCKS_TO_REDISSON, Aim.GET_LOCK_TO_PLAIN, Aim.CPU_TO_BASELINE);
-            case HOT -> List.of(Aim.HOT_TO_REDISSON, Aim.HOT_TO_BASELINE, Aim.HOT_WORST_WAIT);
-            case IDLE -> List.of(Aim.IDLE_TO_BASELINE);
-            case GATEWAYS -> List.of(Aim.WEB_SOCKET, Aim.HTTP);
-            case MESSAGING -> List.of(Aim.KEYED_TO_OTHER, Aim.KEYED_TO_SELF);
+            case COLD -> List.of(Aim.COLD, Aim.COLD_WEB_SOCKET);
+            case ALONE -> List.of(Aim.ALONE);
+            case SEPARATE -> List.of(Aim.SEPARATE, Aim.ALLOCATED);
+            case HOT -> List.of(Aim.HOT);
+            case GATEWAYS -> List.of(Aim.HTTP);
             case RENEWALS -> List.of(Aim.RENEWALS);
-            case WAITS -> List.of(Aim.WAITS_HEAP, Aim.WAITS_THREADS, Aim.WAITS_RATE);
-            case TABLE -> List.of(Aim.TABLE);
+            case WAITS -> List.of(Aim.WAITS);
+            case NAMES -> List.of(Aim.NAMES);
             default -> List.of();
         };
     }

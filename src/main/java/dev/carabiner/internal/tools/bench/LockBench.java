@@ -10,20 +10,19 @@ import java.util.List;
 /** Measures callers inside a member that have locks of their own, and members without callers. */
 record LockBench(Stage stage) {
     void alone() throws InterruptedException {
-        List<Series> results =
-                stage.play(work(1), side(Setup.CARABINER, 1), side(Setup.PLAIN, 1), side(Setup.REDISSON, 1));
-        stage.compare(Aim.ALONE_TO_PLAIN, Figure.MEAN, results.get(0), results.get(1));
-        stage.compare(Aim.ALONE_TO_REDISSON, Figure.MEAN, results.get(0), results.get(2));
+        List<Series> results = stage.play(
+                work(1),
+                side(Setup.CARABINER, 1),
+                side(Setup.PLAIN, 1),
+                side(Setup.REDISSON, 1),
+                side(Setup.BASELINE, 1));
+        stage.compare(Aim.ALONE, Figure.MEAN, results.get(0), results.get(3));
     }
 
     void separate() throws InterruptedException {
         List<Series> results = playAll(64);
-        Series ours = results.get(0);
-        Series plain = results.get(2);
-        stage.compare(Aim.LOCKS_TO_PLAIN, Figure.RATE, ours, plain);
-        stage.compare(Aim.GET_LOCK_TO_PLAIN, Figure.RATE, results.get(1), plain);
-        stage.compare(Aim.LOCKS_TO_REDISSON, Figure.RATE, ours, results.get(3));
-        stage.compare(Aim.CPU_TO_BASELINE, Figure.CPU, ours, results.get(4));
+        stage.compare(Aim.SEPARATE, Figure.RATE, results.get(0), results.get(4));
+        stage.figures().aim(Aim.ALLOCATED, results.get(0).values(Figure.ALLOCATED));
         for (int callers : stage.ifFull(1, 16, 256)) {
             playAll(callers);
         }
@@ -55,11 +54,10 @@ record LockBench(Stage stage) {
     }
 
     void idle() throws InterruptedException {
-        List<Series> results = stage.play(
+        stage.play(
                 "members without callers",
                 resting("Carabiner", Setup.CARABINER),
                 resting(Setup.BASELINE.label(), Setup.BASELINE));
-        stage.compare(Aim.IDLE_TO_BASELINE, Figure.IDLE_CPU, results.get(0), results.get(1));
     }
 
     static String work(int callers) {
@@ -74,7 +72,9 @@ record LockBench(Stage stage) {
                 stage.clusters().side("drop-in `getLock`", Setup.CARABINER, Api.GET_LOCK.separate(callers)),
                 side(Setup.PLAIN, callers),
                 side(Setup.REDISSON, callers),
-                side(Setup.BASELINE, callers));
+                side(Setup.BASELINE, callers),
+                // With fewer turns than this build, the baseline would be less warm.
+                stage.clusters().side("baseline, `getLock`", Setup.BASELINE, Api.GET_LOCK.separate(callers)));
     }
 
     private Side side(Setup setup, int callers) {

@@ -62,7 +62,7 @@ final class MeasuredCluster implements AutoCloseable {
     /** Lets callers on one member follow an order for a turn. */
     @CanIgnoreReturnValue
     Sample work(JsonObject order, Turn turn) throws TimeoutException, InterruptedException {
-        return setup.isOurs()
+        return setup.isCarabiner()
                 ? Cost.ofWork(members, at(turn.callers(), turn), order, turn).at(turn.callers())
                 : Cost.ofWork(members, members.get(turn.number() % members.size()), order, turn);
     }

@@ -1,10 +1,6 @@
 package dev.carabiner.internal.tools.bench;
 
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.internal.tools.bench.driver.Order;
-import dev.carabiner.internal.tools.bench.report.Aim;
-import dev.carabiner.internal.tools.bench.report.Figure;
-import dev.carabiner.internal.tools.bench.report.Series;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
@@ -19,20 +15,17 @@ record MessageBench(Stage stage, List<BenchProcess> members) {
         MeasuredCluster cluster = stage.clusters().started(Setup.CARABINER);
         cluster.askAll(Order.CONSUME.json());
         MessageBench bench = new MessageBench(stage, cluster.members());
-        List<Series> remote = bench.play(OTHER, 1, stage.rounds().warmUp().dividedBy(3));
-        stage.compare(Aim.KEYED_TO_OTHER, Figure.MEAN, remote.get(0), remote.get(1));
-        List<Series> local = bench.play(SELF, 1, Duration.ZERO);
-        stage.compare(Aim.KEYED_TO_SELF, Figure.MEAN, local.get(0), local.get(1));
+        bench.play(OTHER, 1, stage.rounds().warmUp().dividedBy(3));
+        bench.play(SELF, 1, Duration.ZERO);
         for (int callers : stage.ifFull(16, 64)) {
             bench.play(OTHER, callers, Duration.ZERO);
         }
     }
 
-    @CanIgnoreReturnValue
-    private List<Series> play(int to, int callers, Duration warmUp) throws Exception {
+    private void play(int to, int callers, Duration warmUp) throws Exception {
         String name = members.get(to).ask(Order.DESCRIBE.json()).getString("name");
         JsonObject order = Order.REQUEST.json().put("to", name).put("callers", callers);
-        return stage.play(
+        stage.play(
                 "requests to " + (to == SELF ? "the member itself, " : "another member, ") + callers + " in flight",
                 warmUp,
                 side("keyed", order.copy().put("keyed", true)),

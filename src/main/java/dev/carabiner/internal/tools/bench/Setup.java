@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The clusters that the bench can start. */
 enum Setup {
@@ -24,8 +23,12 @@ enum Setup {
     FIVE_VOTERS("5 members, 5 voters"),
     REGISTERS("no TLS"),
     REGISTERS_TLS("TLS"),
-    PLAIN("plain `SharedData`"),
+    /** One process that is no member, with callers that use a gateway. */
+    CLIENT("client"),
+    BASELINE_CLIENT("baseline's client"),
+    /** Three members of a release. They follow the same orders, so those must stay compatible. */
     BASELINE("baseline"),
+    PLAIN("plain `SharedData`"),
     REDISSON("Redisson"),
     FENCED_LOCK("Hazelcast `FencedLock`"),
     ETCD("etcd"),
@@ -40,24 +43,21 @@ enum Setup {
 
     /** Returns the labels of the clusters that are not of this build. */
     static Set<String> peerLabels() {
-        return Stream.of(values())
-                .filter(setup -> !setup.isOurs())
-                .map(Setup::label)
-                .collect(Collectors.toSet());
+        return EnumSet.range(BASELINE, CURATOR).stream().map(Setup::label).collect(Collectors.toSet());
     }
 
     String label() {
         return label;
     }
 
-    /** Whether the members are of this build, and so can say who leads. */
-    boolean isOurs() {
-        return EnumSet.range(CARABINER, REGISTERS_TLS).contains(this);
+    /** Whether the members can say who leads, and which locks they own. */
+    boolean isCarabiner() {
+        return this == BASELINE || EnumSet.range(CARABINER, REGISTERS_TLS).contains(this);
     }
 
     ProcessBuilder process(Launcher launcher) throws Side.AbsentException {
         return switch (this) {
-            case BASELINE -> launcher.ofPeer("baseline");
+            case BASELINE, BASELINE_CLIENT -> launcher.ofRelease("49e6137/carabiner.jar");
             case REDISSON -> launcher.ofPeer("redisson", "redis-server");
             case FENCED_LOCK -> launcher.ofPeer("fenced-lock");
             case ETCD, ETCD_ON_DISK -> launcher.ofPeer("etcd", "etcd");
@@ -69,7 +69,7 @@ enum Setup {
     /** Returns the order with which each process starts. */
     List<JsonObject> starts(Callable<BenchCertificate> certificate, Callable<BenchDisk> disk) throws Exception {
         return switch (this) {
-            case CARABINER -> BenchSettings.ofCluster(Software.CARABINER, 3, 3, Map.of());
+            case CARABINER, BASELINE -> BenchSettings.ofCluster(Software.CARABINER, 3, 3, Map.of());
             case TLS ->
                 BenchSettings.ofCluster(
                         Software.CARABINER, 3, 3, certificate.call().settings());
@@ -86,7 +86,8 @@ enum Setup {
                 BenchSettings.ofCluster(
                         Software.REGISTERS, 3, 3, certificate.call().settings());
             case PLAIN -> BenchSettings.ofCluster(Software.PLAIN, 3, 3, Map.of());
-            case BASELINE, FENCED_LOCK -> BenchSettings.ofPeer(3);
+            case CLIENT, BASELINE_CLIENT -> List.of(Software.CLIENT.order(Map.of(), 0));
+            case FENCED_LOCK -> BenchSettings.ofPeer(3);
             case REDISSON, ETCD, CURATOR -> BenchSettings.ofPeer(1);
             case ETCD_ON_DISK -> BenchSettings.ofDurablePeer(disk.call());
         };

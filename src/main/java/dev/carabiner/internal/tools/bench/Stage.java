@@ -26,7 +26,11 @@ record Stage(Rounds rounds, Bench.Extent extent, Contest contest, Clusters clust
     /** @param warmUp how long the sides work at first, in all */
     @CanIgnoreReturnValue
     List<Series> play(String work, Duration warmUp, Side... sides) throws InterruptedException {
-        List<Series> results = contest.play(List.of(sides), warmUp.dividedBy(sides.length));
+        return show(work, contest.play(List.of(sides), warmUp.dividedBy(sides.length)));
+    }
+
+    /** Prints the table of these results, adds it to the chart, and returns them. */
+    List<Series> show(String work, List<Series> results) {
         figures.table(work, results);
         chart.add(work, results);
         return results;

@@ -38,9 +38,7 @@ final class WaitBench {
             measure(stage, count);
         }
         WaitBench done = measure(stage, 100_000);
-        stage.figures().aim(Aim.WAITS_HEAP, done.queue.values(Figure.HEAP_OF_WAIT));
-        stage.figures().aim(Aim.WAITS_THREADS, done.queue.values(Figure.THREADS));
-        stage.compare(Aim.WAITS_RATE, Figure.RATE, done.queue, done.hot);
+        stage.figures().aim(Aim.WAITS, done.queue.values(Figure.HEAP_OF_WAIT));
     }
 
     @CanIgnoreReturnValue

@@ -41,6 +41,19 @@ class ContestTest {
     }
 
     @Test
+    void playCold_letsNoSideWorkBeforeItsFirstRound() throws Exception {
+        Side.Work counted = turn -> {
+            events.add("turn" + turn.number());
+            return Sample.of(Map.of(Figure.RATE, (double) events.size()));
+        };
+
+        List<Series> results = contest.playCold(List.of(new Side("a", counted), new Side("b", counted)));
+
+        assertThat(results.get(0).values(Figure.RATE).rounds()).containsExactly(1.0, 4.0, 5.0);
+        assertThat(results.get(1).values(Figure.RATE).rounds()).containsExactly(2.0, 3.0, 6.0);
+    }
+
+    @Test
     void around_measuresWithoutTheBurdenBeforeAndAfter_inTheSameTurns() throws Exception {
         List<Series> results = contest.around(side("a"), "burdened", () -> events.add("on"), () -> events.add("off"));
 

@@ -22,6 +22,9 @@ public final class LockCallers {
     // Owned by the context of the callers.
     private long waitedNanos;
     private long worstWaitNanos;
+    private long asked;
+    private long youngestGranted;
+    private long overtaken;
     private int holders;
     private int mostHolders;
 
@@ -34,8 +37,8 @@ public final class LockCallers {
     /**
      * Runs a {@link ClosedLoop}. Each caller has locks of its own, unless the order has
      * {@code names} for them. If it names a {@code hot} lock, all contend for that one, and keep it
-     * for {@code holdMillis}. The answer then also has the {@code worstWait} over the mean wait, and
-     * the most {@code holders} at the same time.
+     * for {@code holdMillis}. The answer then also has the {@code worstWait} over the mean wait, how
+     * many waits were {@code overtaken} by a later one, and the most {@code holders} at once.
      *
      * @param lockers gives the locker of each caller
      */
@@ -65,11 +68,14 @@ public final class LockCallers {
     private Supplier<Future<?>> contend(Locker locker) {
         return () -> {
             long askedNanos = System.nanoTime();
-            return locker.acquire(hot).compose(held -> hold(held, System.nanoTime() - askedNanos));
+            long ticket = asked++;
+            return locker.acquire(hot).compose(held -> hold(held, ticket, System.nanoTime() - askedNanos));
         };
     }
 
-    private Future<?> hold(Locker.Held held, long waitNanos) {
+    private Future<?> hold(Locker.Held held, long ticket, long waitNanos) {
+        overtaken += ticket < youngestGranted ? 1 : 0;
+        youngestGranted = Math.max(youngestGranted, ticket);
         waitedNanos += waitNanos;
         worstWaitNanos = Math.max(worstWaitNanos, waitNanos);
         if (holdMillis == 0) {
@@ -83,7 +89,8 @@ public final class LockCallers {
     }
 
     private JsonObject withWaits(JsonObject done) {
-        done.put("worstWait", worstWaitNanos * done.getDouble("operations") / waitedNanos);
+        done.put("worstWait", worstWaitNanos * done.getDouble("operations") / waitedNanos)
+                .put("overtaken", overtaken);
         // Callers on one context that release at once could never be seen together.
         return holdMillis == 0 ? done : done.put("holders", mostHolders);
     }

@@ -20,7 +20,7 @@ public final class Chart {
 
     private record Panel(String work, List<Series> sides) {}
 
-    /** @param peers the names of the sides that are not Carabiner */
+    /** @param peers how the names of the sides begin that are not of this build */
     public Chart(Set<String> peers) {
         this.peers = Set.copyOf(peers);
     }
@@ -30,7 +30,7 @@ public final class Chart {
         List<Series> measured = sides.stream()
                 .filter(side -> side.values(Figure.RATE).isKnown())
                 .toList();
-        if (measured.stream().anyMatch(side -> peers.contains(side.side()))) {
+        if (measured.stream().anyMatch(this::isPeer)) {
             panels.add(new Panel(work, measured));
         }
     }
@@ -67,9 +67,13 @@ public final class Chart {
         return svg.append("</svg>\n").toString();
     }
 
+    private boolean isPeer(Series side) {
+        return peers.stream().anyMatch(side.side()::startsWith);
+    }
+
     private String bar(Series side, double scale) {
         Values rate = side.values(Figure.RATE);
-        boolean isPeer = peers.contains(side.side());
+        boolean isPeer = isPeer(side);
         // What a name has in parentheses is for the tables, and too long here.
         String name = (isPeer ? "" : "Carabiner, ") + side.side().replaceAll(" \\(.*", "");
         double low = BAR_LEFT + Collections.min(rate.rounds()) * scale;

@@ -7,6 +7,7 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -20,6 +21,7 @@ public final class Figures {
     private final PrintWriter out;
     private final Style style;
     private final Map<Aim, Values> aims = new EnumMap<>(Aim.class);
+    private final Map<Aim, String> misses = new EnumMap<>(Aim.class);
     private String load = "";
 
     /** How figures are printed. */
@@ -82,6 +84,11 @@ public final class Figures {
         aims.put(aim, measured);
     }
 
+    /** Notes that an aim is missed whatever its figure is, and however short the run. */
+    public void miss(Aim aim, String reason) {
+        misses.put(aim, reason);
+    }
+
     /** Says that the load has failed: at once, and in the rows of those aims that it has left open. */
     public void failure(List<Aim> ofLoad, String reason) {
         ofLoad.forEach(aim -> aims.putIfAbsent(aim, Values.missing(reason)));
@@ -107,8 +114,12 @@ public final class Figures {
         print("| load | aim | measured | verdict |");
         print("|---|---|--:|---|");
         aims.forEach((aim, values) -> {
-            String verdict = values.isKnown() ? judge.apply(aim, values.median()) : NOT_MEASURED;
-            String why = values.absence().map(reason -> ": " + reason).orElse("");
+            String byFigure = values.isKnown() ? judge.apply(aim, values.median()) : NOT_MEASURED;
+            String verdict = misses.containsKey(aim) ? "missed" : byFigure;
+            String why = Optional.ofNullable(misses.get(aim))
+                    .or(values::absence)
+                    .map(reason -> ": " + reason)
+                    .orElse("");
             line(Stream.of(aim.work(), aim.demand(), values.text(), verdict + why));
             print(JsonObject.of("work", aim.work(), "aim", aim.demand(), "verdict", verdict)
                     .mergeIn(values.toJson()));

@@ -39,11 +39,6 @@ public record Values(List<Double> rounds, Optional<String> absence) {
                 .toList());
     }
 
-    /** Converts the values to another unit. */
-    public Values times(double factor) {
-        return new Values(rounds.stream().map(value -> value * factor).toList(), absence);
-    }
-
     boolean isKnown() {
         return absence.isEmpty();
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
@@ -53,5 +54,23 @@ class ClosedLoopIT {
                 .await(30, TimeUnit.SECONDS);
 
         assertThat(work.getInteger("holders")).isEqualTo(2);
+    }
+
+    @Test
+    void run_lockThatServesTheLaterCallerFirst_countsOneOvertakenWait(Vertx vertx) throws Exception {
+        Promise<Locker.Held> earlier = Promise.promise();
+        Locker.Held later = () -> {
+            earlier.complete(Future::succeededFuture);
+            return Future.succeededFuture();
+        };
+        order.put("hot", "a").put("holdMillis", 0).put("millis", 0);
+
+        JsonObject work = LockCallers.run(
+                        vertx.getOrCreateContext(),
+                        order,
+                        caller -> name -> caller == 0 ? earlier.future() : Future.succeededFuture(later))
+                .await(30, TimeUnit.SECONDS);
+
+        assertThat(work.getInteger("overtaken")).isEqualTo(1);
     }
 }

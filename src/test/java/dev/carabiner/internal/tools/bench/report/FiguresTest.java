@@ -25,9 +25,10 @@ class FiguresTest {
                         "| rate with callers at the leader | 50 |  |  |",
                         "| callers, round by round | L F |  |  |",
                         "Redisson: not measured: absent",
-                        "| separate locks, 64 in flight, `locks()` | at least 4 x plain `SharedData` | 4 (3 to 5) | met |",
-                        "| separate locks, 64 in flight, `locks()` | at least 3.5 x Redisson |  | not measured: broken |",
-                        "| worst wait for that lock | at most 3 x the mean | 4 (3 to 5) | missed |");
+                        "| `locks()`, 64 in flight, warm | at least 1.6 x the baseline | 4 (3 to 5) | met |",
+                        "| one hot lock, 16 callers | at least 1.5 x the baseline, in order | 4 (3 to 5) | missed: unfair |",
+                        "| one caller | at most 0.8 x the time of the baseline | 4 (3 to 5) | missed |",
+                        "| allocated for a cycle | at most 14,000 bytes |  | not measured: broken |");
     }
 
     @Test
@@ -38,7 +39,8 @@ class FiguresTest {
         assertThat(lines.get(0)).isEqualTo(new JsonObject("""
                 {"load": "separate", "work": "64 in flight", "side": "ours", "figure": "operations a second",
                  "median": 40.0, "lowest": 30.0, "highest": 50.0, "rounds": [50.0, 30.0]}"""));
-        assertThat(lines.stream().map(line -> line.getString("verdict", ""))).endsWith("met", "not measured", "missed");
+        assertThat(lines.stream().map(line -> line.getString("verdict", "")))
+                .endsWith("met", "missed", "missed", "not measured");
     }
 
     private void print(Figures.Style style) {
@@ -48,9 +50,11 @@ class FiguresTest {
         Figures figures = new Figures(new PrintWriter(text), style);
         figures.begin("separate");
         figures.table("64 in flight", List.of(ours, plain, Series.of("Redisson").failed("absent")));
-        figures.aim(Aim.HOT_WORST_WAIT, ratio);
-        figures.aim(Aim.LOCKS_TO_PLAIN, ratio);
-        figures.failure(List.of(Aim.LOCKS_TO_PLAIN, Aim.LOCKS_TO_REDISSON), "broken");
+        figures.aim(Aim.ALONE, ratio);
+        figures.aim(Aim.SEPARATE, ratio);
+        figures.aim(Aim.HOT, ratio);
+        figures.miss(Aim.HOT, "unfair");
+        figures.failure(List.of(Aim.SEPARATE, Aim.ALLOCATED), "broken");
         figures.judgeAims();
     }
 

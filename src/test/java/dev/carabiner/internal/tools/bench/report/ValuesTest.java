@@ -17,7 +17,7 @@ class ValuesTest {
     void over_missingValuesOrZero_isMissing() {
         assertThat(ours.over(Values.missing("gone")).absence()).contains("gone");
         assertThat(Values.missing("gone").over(ours).absence()).contains("gone");
-        assertThat(ours.over(ours.times(0)).isKnown()).isFalse();
+        assertThat(ours.over(Values.of(List.of(1.0, 0.0, 1.0, 1.0))).isKnown()).isFalse();
     }
 
     @Test
