@@ -1,10 +1,13 @@
 package dev.carabiner.internal.vertx;
 
 import dev.carabiner.internal.ports.Timers;
+import io.netty.channel.EventLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
 import io.vertx.core.internal.ContextInternal;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +22,14 @@ public final class ContextTimers implements Timers {
     /** Differs between the members of one host, which should not all wake at once. */
     private static final long FIRST_TICK_NANOS = System.nanoTime();
 
+    private static final long SLOT_NANOS = 1_000_000;
+
     private final ContextInternal context;
+    /**
+     * A lock sets and cancels some ten time-outs. Those that end in the same millisecond share one
+     * timer of the event loop. Owned by the context.
+     */
+    private final Map<Long, Slot> slots = new HashMap<>();
 
     public ContextTimers(Context context) {
         this.context = (ContextInternal) context;
@@ -27,21 +37,41 @@ public final class ContextTimers implements Timers {
 
     @Override
     public Timer after(Duration delay, Runnable task) {
-        Task timer = new Task(task);
         if (delay.isNegative() || delay.isZero()) {
+            Task timer = new Task(task);
             context.runOnContext(timer);
-        } else {
-            // A lock sets and cancels some ten timers. Those of Vert.x do the same as this, and
-            // also enter each into one map that all threads share.
-            timer.scheduled =
-                    context.nettyEventLoop().schedule(timer, TimeUnit.NANOSECONDS.convert(delay), TimeUnit.NANOSECONDS);
+            return timer;
         }
-        return timer;
+        return at(sinceFirstTick(), delay, task);
     }
 
     @Override
     public Timer within(Duration delay, Runnable task) {
-        return after(untilTick(delay, System.nanoTime() - FIRST_TICK_NANOS), task);
+        long now = sinceFirstTick();
+        return delay.compareTo(TICK_INTERVAL) < 0 ? after(delay, task) : at(now, untilTick(delay, now), task);
+    }
+
+    private static long sinceFirstTick() {
+        return System.nanoTime() - FIRST_TICK_NANOS;
+    }
+
+    /** The timers of Vert.x do the same, and also enter each into one map that all threads share. */
+    private Timer at(long nowNanos, Duration delay, Runnable task) {
+        long nanos = Math.min(TimeUnit.NANOSECONDS.convert(delay), Long.MAX_VALUE / 2);
+        EventLoop loop = context.nettyEventLoop();
+        if (delay.compareTo(TICK_INTERVAL) < 0 || !context.isEventLoopContext() || !loop.inEventLoop()) {
+            Task timer = new Task(task);
+            timer.scheduled = loop.schedule(timer, nanos, TimeUnit.NANOSECONDS);
+            return timer;
+        }
+        Long number = (nowNanos + nanos + SLOT_NANOS - 1) / SLOT_NANOS;
+        Slot slot = slots.get(number);
+        if (slot == null) {
+            slot = new Slot(number);
+            slot.scheduled = loop.schedule(slot, number * SLOT_NANOS - nowNanos, TimeUnit.NANOSECONDS);
+            slots.put(number, slot);
+        }
+        return slot.add(task);
     }
 
     @Override
@@ -91,6 +121,69 @@ public final class ContextTimers implements Timers {
             if (scheduled != null) {
                 scheduled.cancel(false);
             }
+        }
+    }
+
+    /** The tasks of one millisecond, in the order in which they were set. */
+    private final class Slot implements Runnable {
+        private final Long number;
+        /** Closes the ring of the tasks, and is none of them. */
+        private final Shared head = new Shared(this, () -> {});
+
+        private @Nullable ScheduledFuture<?> scheduled;
+
+        Slot(Long number) {
+            this.number = number;
+        }
+
+        Timer add(Runnable task) {
+            Shared timer = new Shared(this, task);
+            timer.before = head.before;
+            timer.next = head;
+            head.before.next = timer;
+            head.before = timer;
+            return timer;
+        }
+
+        void endIfEmpty() {
+            if (head.next == head && slots.remove(number, this) && scheduled != null) {
+                scheduled.cancel(false);
+            }
+        }
+
+        @Override
+        public void run() {
+            slots.remove(number, this);
+            for (Shared due = head.next; due != head; due = head.next) {
+                due.unlink();
+                context.dispatch(due.task);
+            }
+        }
+    }
+
+    /** A task in a slot. It forms a ring by itself once it has run, or is cancelled. */
+    private static final class Shared implements Timer {
+        private final Slot slot;
+        private final Runnable task;
+        private Shared before = this;
+        private Shared next = this;
+
+        Shared(Slot slot, Runnable task) {
+            this.slot = slot;
+            this.task = task;
+        }
+
+        void unlink() {
+            before.next = next;
+            next.before = before;
+            before = this;
+            next = this;
+        }
+
+        @Override
+        public void cancel() {
+            unlink();
+            slot.endIfEmpty();
         }
     }
 }

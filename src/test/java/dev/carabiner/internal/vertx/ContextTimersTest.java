@@ -8,6 +8,8 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
@@ -30,6 +32,34 @@ class ContextTimersTest {
         });
 
         assertThat(ran.future().await(30, TimeUnit.SECONDS)).isSameAs(context);
+        assertThat(Duration.ofNanos(System.nanoTime() - beganNanos)).isGreaterThanOrEqualTo(delay);
+    }
+
+    @Test
+    void timers_ofOneMillisecond_runInOrder_whateverTheOthersDo(Vertx vertx) throws TimeoutException {
+        Context context = Contexts.create(vertx).exceptionHandler(expected -> {});
+        Timers timers = new ContextTimers(context);
+        Duration delay = Duration.ofMillis(150);
+        List<Integer> ran = new ArrayList<>();
+        List<Timers.Timer> set = new ArrayList<>();
+        Promise<Context> last = Promise.promise();
+        long beganNanos = System.nanoTime();
+        context.runOnContext(now -> {
+            timers.after(delay, () -> ran.add(-1)).cancel();
+            for (int i = 0; i < 100; i++) {
+                int number = i;
+                set.add(timers.after(delay, () -> {
+                    ran.add(number);
+                    set.get(number).cancel();
+                    set.get(number + 1).cancel();
+                    throw new IllegalStateException("expected");
+                }));
+            }
+            Timers.Timer unused = timers.after(delay, () -> last.complete(Vertx.currentContext()));
+        });
+
+        assertThat(last.future().await(30, TimeUnit.SECONDS)).isSameAs(context);
+        assertThat(ran).hasSize(50).isSorted().allMatch(number -> number % 2 == 0);
         assertThat(Duration.ofNanos(System.nanoTime() - beganNanos)).isGreaterThanOrEqualTo(delay);
     }
 
