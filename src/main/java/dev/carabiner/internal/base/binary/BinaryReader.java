@@ -136,6 +136,14 @@ public final class BinaryReader {
         return Buffers.wrap(Arrays.copyOfRange(bytes, offset + position - length, offset + position), length);
     }
 
+    /** As {@link #bytes}, but the result shares the memory of the input. */
+    public Buffer slice() {
+        int length = smallNumber();
+        need(length);
+        position += length;
+        return buffer.slice(position - length, position);
+    }
+
     public <T> Optional<T> optional(Function<BinaryReader, T> read) {
         return flag() ? Optional.of(read.apply(this)) : Optional.empty();
     }

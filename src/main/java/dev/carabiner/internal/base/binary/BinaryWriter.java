@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the compact form: whole numbers with seven bits in each byte, low bits first, and texts
@@ -18,18 +19,34 @@ public final class BinaryWriter {
     private static final int UUID_BYTES = 16;
     private static final int NUMBER_BYTES_LIMIT = 10;
 
+    /** Longer arrays are handed out, not copied. */
+    private static final int SPARE_BYTES_LIMIT = 64 << 10;
+
+    /**
+     * The array of the last writer that this thread has finished. Writing there and copying the result
+     * takes less memory than guessing its length.
+     */
+    private static final ThreadLocal<byte @Nullable []> SPARE = new ThreadLocal<>();
+
     private final int format;
 
     // An array, because a buffer checks its bounds in several layers for each byte.
     private byte[] bytes;
     private int length;
+    private boolean finished;
 
     public BinaryWriter(int expectedBytes) {
         this(expectedBytes, Format.NEWEST);
     }
 
     private BinaryWriter(int expectedBytes, int format) {
-        this.bytes = new byte[expectedBytes];
+        byte[] spare = SPARE.get();
+        if (spare != null && spare.length >= expectedBytes) {
+            SPARE.set(null);
+            this.bytes = spare;
+        } else {
+            this.bytes = new byte[expectedBytes];
+        }
         this.format = format;
     }
 
@@ -60,12 +77,18 @@ public final class BinaryWriter {
 
     /** Returns what was written. Write nothing more afterwards. */
     public Buffer toBuffer() {
-        return Buffers.wrap(bytes, length);
+        return Buffers.wrap(bytes.length > SPARE_BYTES_LIMIT ? bytes : toArray(), length);
     }
 
-    /** Returns a copy of what was written, which takes no more memory than it needs. */
+    /** Returns what was written, in no more memory than it needs. Write nothing more afterwards. */
     public byte[] toArray() {
-        return Arrays.copyOf(bytes, length);
+        byte[] used = bytes;
+        bytes = Arrays.copyOf(used, length);
+        if (!finished && used.length <= SPARE_BYTES_LIMIT) {
+            SPARE.set(used);
+        }
+        finished = true;
+        return bytes;
     }
 
     @CanIgnoreReturnValue
@@ -95,6 +118,23 @@ public final class BinaryWriter {
 
     @CanIgnoreReturnValue
     public BinaryWriter text(String value) {
+        int start = length;
+        int count = value.length();
+        number(count).reserve(count);
+        for (int at = 0; at < count; at++) {
+            char c = value.charAt(at);
+            if (c >= 0x80) {
+                length = start;
+                return unicode(value);
+            }
+            bytes[length + at] = (byte) c;
+        }
+        length += count;
+        return this;
+    }
+
+    @CanIgnoreReturnValue
+    private BinaryWriter unicode(String value) {
         byte[] encoded = value.getBytes(StandardCharsets.UTF_8);
         number(encoded.length);
         reserve(encoded.length);

@@ -2,6 +2,7 @@ package dev.carabiner.internal.base.binary;
 
 import dev.carabiner.internal.vertx.Buffers;
 import io.vertx.core.buffer.Buffer;
+import java.util.Objects;
 import java.util.zip.Checksum;
 import org.jspecify.annotations.Nullable;
 
@@ -14,13 +15,24 @@ public final class GrowingBytes {
     /** Room for some continuations of a short value, which would otherwise move several times. */
     private static final int SPARE_BYTES = 1 << 10;
 
-    /** What this value and its continuations are written to, one behind the other. */
-    private final @Nullable Buffer memory;
+    /** What a value and its continuations are written to, one behind the other. */
+    private static final class Memory {
+        private final byte[] bytes;
+        private int used;
 
-    private final Buffer value;
+        Memory(int capacity) {
+            bytes = new byte[capacity];
+        }
+    }
 
-    private GrowingBytes(@Nullable Buffer memory, Buffer value) {
+    private final @Nullable Memory memory;
+    private final int length;
+    /** Made when it is first asked for: voters seldom read what they keep. */
+    private @Nullable Buffer value;
+
+    private GrowingBytes(@Nullable Memory memory, int length, @Nullable Buffer value) {
         this.memory = memory;
+        this.length = length;
         this.value = value;
     }
 
@@ -30,45 +42,50 @@ public final class GrowingBytes {
      * @param value must not change from now on
      */
     public static GrowingBytes of(Buffer value) {
-        return new GrowingBytes(null, value);
+        return new GrowingBytes(null, value.length(), value);
     }
 
     /** Returns these bytes, followed by more. */
     public GrowingBytes plus(Buffer more) {
-        Buffer shared = memory;
-        if (shared == null || shared.length() != value.length()) {
-            shared = Buffer.buffer(2 * value.length() + more.length() + SPARE_BYTES)
-                    .appendBuffer(value);
+        int added = more.length();
+        Memory shared = memory;
+        if (shared == null || shared.used != length || shared.bytes.length - length < added) {
+            shared = new Memory(2 * length + added + SPARE_BYTES);
+            toBuffer().getBytes(0, length, shared.bytes, 0);
         }
-        shared.appendBuffer(more);
-        return new GrowingBytes(shared, shared.slice(0, shared.length()));
+        more.getBytes(0, added, shared.bytes, length);
+        shared.used = length + added;
+        return new GrowingBytes(shared, shared.used, null);
     }
 
     /** Returns the bytes, always as the same object. It must not be changed. */
     public Buffer toBuffer() {
+        if (value == null) {
+            value = Buffers.wrap(Objects.requireNonNull(memory).bytes, length);
+        }
         return value;
     }
 
     public void addTo(Checksum sum) {
-        sum.update(Buffers.view(value));
+        sum.update(Buffers.view(toBuffer()));
     }
 
     public int length() {
-        return value.length();
+        return length;
     }
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof GrowingBytes that && value.equals(that.value);
+        return other instanceof GrowingBytes that && toBuffer().equals(that.toBuffer());
     }
 
     @Override
     public int hashCode() {
-        return value.hashCode();
+        return toBuffer().hashCode();
     }
 
     @Override
     public String toString() {
-        return value.length() + " bytes";
+        return length + " bytes";
     }
 }

@@ -68,4 +68,20 @@ final class BinaryReaderTest {
         return net.jqwik.api.Arbitraries.strings().all().filter(text -> text.codePoints()
                 .noneMatch(c -> c >= 0xD800 && c <= 0xDFFF));
     }
+
+    @Example
+    void writers_thatShareAThread_keepTheirOwnBytes() {
+        Buffer first = new BinaryWriter(8).text("first").toBuffer();
+        BinaryWriter outer = new BinaryWriter(8).text("Zoë");
+        Buffer inner = new BinaryWriter(8).text("inner").toBuffer();
+        Buffer whole = outer.bytes(inner).toBuffer();
+        Buffer again = outer.toBuffer();
+        Buffer unused = new BinaryWriter(1).text("overwrites").toBuffer();
+
+        BinaryReader in = new BinaryReader(whole);
+        assertThat(in.text()).isEqualTo("Zoë");
+        assertThat(new BinaryReader(in.slice()).text()).isEqualTo("inner");
+        assertThat(again).isEqualTo(whole);
+        assertThat(new BinaryReader(first).text()).isEqualTo("first");
+    }
 }
