@@ -43,23 +43,7 @@ class StoredJournalIT {
 
     @Test
     void format1_hasItsLeasesAndCounters(@TempDir Path directory) throws Exception {
-        Files.write(directory.resolve("journal"), JournalNoise.real());
-        CarabinerOptions options = CarabinerOptions.defaults()
-                .with(Map.of(
-                        "cluster.name",
-                        "stored",
-                        "locks.shards",
-                        "4",
-                        "data.dir",
-                        directory.toString(),
-                        "cluster.port",
-                        "0",
-                        "cluster.meshPort",
-                        "0",
-                        "http.port",
-                        "0"));
-
-        Carabiner member = Carabiner.join(new VertxOptions(), options).await(60, SECONDS);
+        Carabiner member = resume(directory, JournalNoise.real());
         try {
             assertThat(member.name()).isEqualTo("one");
             assertThat(leases(member, "orders"))
@@ -81,6 +65,39 @@ class StoredJournalIT {
         }
     }
 
+    @Test
+    void format1_withTurnsAndMinimumHolds_hasItsLeases(@TempDir Path directory) throws Exception {
+        byte[] journal = Files.readAllBytes(Path.of("src/test/resources/journals/format-1-turns/journal"));
+        assertThat(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(journal)))
+                .isEqualTo("12802f8d3cea1189fc7bc881e82110f5b928497aff17642dbac09b98e0f9ac67");
+
+        Carabiner member = resume(directory, journal);
+        try {
+            assertThat(lock(member, "job-9")
+                            .getJsonArray("holders")
+                            .getJsonObject(0)
+                            .getLong("token"))
+                    .isEqualTo(1885663295176712L);
+            for (int job = 0; job < 12; job++) {
+                List<Boolean> kept = lock(member, "job-" + job).getJsonArray("holders").stream()
+                        .map(lease -> ((JsonObject) lease).getBoolean("kept", false))
+                        .toList();
+                // In turn, the locks are held, kept after their release, and free.
+                assertThat(kept).as("job-" + job).isEqualTo(job % 3 == 2 ? List.of() : List.of(job % 3 == 1));
+            }
+        } finally {
+            member.close().await(60, SECONDS);
+        }
+    }
+
+    private static Carabiner resume(Path directory, byte[] journal) throws Exception {
+        Files.write(directory.resolve("journal"), journal);
+        CarabinerOptions options = CarabinerOptions.defaults()
+                .with(Map.of("cluster.name", "stored", "locks.shards", "4", "data.dir", directory.toString()))
+                .with(Map.of("cluster.port", "0", "cluster.meshPort", "0", "http.port", "0"));
+        return Carabiner.join(new VertxOptions(), options).await(60, SECONDS);
+    }
+
     private static long counter(Carabiner member, String name) throws Exception {
         return member.vertx()
                 .sharedData()
@@ -89,13 +106,17 @@ class StoredJournalIT {
                 .await(60, SECONDS);
     }
 
-    private static List<String> leases(Carabiner member, String name) throws Exception {
+    private static JsonObject lock(Carabiner member, String name) throws Exception {
         HttpRequest request = HttpRequest.newBuilder(URI.create(member.http() + "/v1/locks/" + name))
                 .timeout(Duration.ofSeconds(60))
                 .build();
         HttpResponse<String> response = HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
-        JsonObject lock = new JsonObject(response.body());
+        return new JsonObject(response.body());
+    }
+
+    private static List<String> leases(Carabiner member, String name) throws Exception {
+        JsonObject lock = lock(member, name);
         List<String> leases = new ArrayList<>();
         for (Object each : lock.getJsonArray("holders")) {
             JsonObject lease = (JsonObject) each;

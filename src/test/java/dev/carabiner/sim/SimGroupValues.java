@@ -9,11 +9,13 @@ import dev.carabiner.internal.consensus.host.ProductionTokens;
 import io.vertx.core.buffer.Buffer;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Tells the {@link SimRegister}s what a {@link SimGroup} holds, as soon as one member applies it, and
@@ -51,6 +53,11 @@ final class SimGroupValues implements Tokens {
     }
 
     @Override
+    public int formatOf(String register, Buffer value) {
+        return tokens.formatOf(register, value);
+    }
+
+    @Override
     public long floorAbove(Map<String, Buffer> values, long wallMillis) {
         return tokens.floorAbove(values, wallMillis);
     }
@@ -78,16 +85,27 @@ final class SimGroupValues implements Tokens {
         if (applied.add(at)
                 && answer instanceof Answer.Applied done
                 && !replacedGroups.contains(groupByGeneration.get(at.generation()))) {
-            boolean written = done.version().equals(at);
-            if (written && operation instanceof Operation.Write write) {
-                register(write.register()).written(write.next());
-            } else if (written && operation instanceof Operation.Extend extend) {
-                SimRegister register = register(extend.register());
-                register.written(Objects.requireNonNull(register.value()).copy().appendBuffer(extend.more()));
+            if (operation instanceof Operation.Turn turn) {
+                events.reached("a turn of several shards");
+                List<Operation> parts = turn.decoded();
+                IntStream.range(0, parts.size())
+                        .filter(part -> Operation.Turn.held(done, part))
+                        .forEach(part -> written(parts.get(part)));
             } else if (operation instanceof Operation.Raise raise) {
                 writeRaised(byEntry);
                 events.raised(raise.floor());
+            } else if (done.version().equals(at)) {
+                written(operation);
             }
+        }
+    }
+
+    private void written(Operation operation) {
+        if (operation instanceof Operation.Write write) {
+            register(write.register()).written(write.next());
+        } else if (operation instanceof Operation.Extend extend) {
+            SimRegister register = register(extend.register());
+            register.written(Objects.requireNonNull(register.value()).copy().appendBuffer(extend.more()));
         }
     }
 

@@ -30,6 +30,7 @@ public final class Consensus {
     private final VoterPlan plan;
     private final GenerationTracker generations;
     private final PendingOperations operations;
+    private final Turns turns;
     private final CounterSession counters;
     private final OtherMembers others;
     private final QuorumLossPolicy quorumLoss;
@@ -72,6 +73,7 @@ public final class Consensus {
         this.generations = new GenerationTracker(self);
         storage.restore(generations, this::endSeat);
         this.operations = new PendingOperations(environment.timers(), this::carry, storage.firstNumber());
+        this.turns = new Turns(environment.timers(), operations);
         this.counters = new CounterSession(self, operations, storage.firstNumber());
         this.others = new OtherMembers(self, contacts, this::send);
         this.quorumLoss = new QuorumLossPolicy(self, plan, others);
@@ -96,7 +98,7 @@ public final class Consensus {
 
     /** Returns one register. */
     public Register register(String name) {
-        return new VersionedRegister(name, operations, this::asLeader, environment.tokens());
+        return new VersionedRegister(name, operations, turns, this::asLeader, environment.tokens());
     }
 
     /**

@@ -24,6 +24,29 @@ public sealed interface Operation {
     }
 
     /**
+     * The writes, or the reads, that one member has gathered. Each part stands or falls alone. The
+     * answer has a byte for each: 1 if its register had the version that the part names, else 0. So a
+     * read gets no value here, and the answer stays small.
+     *
+     * @param parts encoded, one behind the other; they are read only to be applied
+     */
+    record Turn(boolean onlyReads, Buffer parts) implements Operation {
+        public List<Operation> decoded() {
+            return OperationCodec.parts(parts);
+        }
+
+        /** Whether the register of a part had the version that the part names. */
+        public static boolean held(Answer.Applied answer, int part) {
+            return answer.value().orElseThrow().getByte(part) == 1;
+        }
+
+        @Override
+        public boolean isRepeatable() {
+            return onlyReads;
+        }
+    }
+
+    /**
      * Changes a counter. Has its effect once, however often it is sent.
      *
      * @param expected writes {@code value} if the counter has this value; empty: adds {@code value}

@@ -2,6 +2,9 @@ package dev.carabiner.internal.consensus;
 
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.OptionalLong;
 
 /** Writes and reads operations. */
@@ -16,6 +19,7 @@ final class OperationCodec {
     private static final int EXTEND = 7;
     private static final int READ_IF_CHANGED = 8;
     private static final int RAISE = 9;
+    private static final int TURN = 10;
 
     private OperationCodec() {}
 
@@ -28,6 +32,8 @@ final class OperationCodec {
             out.bytes(extend.more());
         } else if (operation instanceof Operation.Read read) {
             write(out, read);
+        } else if (operation instanceof Operation.Turn turn) {
+            out.tag(TURN).flag(turn.onlyReads()).bytes(turn.parts());
         } else if (operation instanceof Operation.Seal seal) {
             out.tag(SEAL).list(seal.voters(), BinaryWriter::text).text(seal.first());
         } else if (operation instanceof Operation.Count count) {
@@ -62,15 +68,33 @@ final class OperationCodec {
     private static Operation read(BinaryReader in, int kind) {
         return switch (kind) {
             case BEGIN -> new Operation.Begin();
-            case WRITE -> new Operation.Write(in.text(), version(in), in.bytes());
-            case READ -> new Operation.Read(in.text());
-            case EXTEND -> new Operation.Extend(in.text(), version(in), in.bytes());
-            case READ_IF_CHANGED -> new Operation.Read(in.text(), version(in));
+            case WRITE, READ, EXTEND, READ_IF_CHANGED -> part(in, kind);
+            case TURN -> new Operation.Turn(in.flag(), in.bytes());
             case SEAL -> new Operation.Seal(in.list(BinaryReader::text), in.text());
             case COUNT -> count(in);
             case RAISE -> new Operation.Raise(in.number());
             case FORGET -> new Operation.Forget(in.text());
-            default -> throw new IllegalArgumentException("operation of kind " + kind + " (expected: 0 to 9)");
+            default -> throw new IllegalArgumentException("operation of kind " + kind + " (expected: 0 to 10)");
+        };
+    }
+
+    static List<Operation> parts(Buffer encoded) {
+        List<Operation> parts = new ArrayList<>();
+        for (BinaryReader in = new BinaryReader(encoded); !in.isAtEnd(); ) {
+            int kind = in.tag();
+            // A register copies what it is extended by, and keeps what it is set to.
+            parts.add(kind == EXTEND ? new Operation.Extend(in.text(), version(in), in.slice()) : part(in, kind));
+        }
+        return parts;
+    }
+
+    private static Operation part(BinaryReader in, int kind) {
+        return switch (kind) {
+            case WRITE -> new Operation.Write(in.text(), version(in), in.bytes());
+            case READ -> new Operation.Read(in.text());
+            case EXTEND -> new Operation.Extend(in.text(), version(in), in.bytes());
+            case READ_IF_CHANGED -> new Operation.Read(in.text(), version(in));
+            default -> throw new IllegalArgumentException("part of kind " + kind + " (expected: 1, 2, 7 or 8)");
         };
     }
 
@@ -98,6 +122,9 @@ final class OperationCodec {
     /** Returns how much memory an operation takes, more or less. */
     static int bytes(Operation operation) {
         Operation plain = operation.plain();
+        if (plain instanceof Operation.Turn turn) {
+            return 64 + turn.parts().length();
+        }
         int value = plain instanceof Operation.Write write
                 ? write.next().length()
                 : plain instanceof Operation.Extend extend ? extend.more().length() : 0;

@@ -12,13 +12,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
+import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /** The values of all registers, at one place of the history. */
 final class Registers {
-    private static final GrowingBytes NOTHING = GrowingBytes.of(Buffer.buffer());
+    private static final Entry NOTHING = new Entry(Version.NONE, GrowingBytes.of(Buffer.buffer()));
 
     private final Map<String, Entry> entries = new HashMap<>();
     private Counters counters = new Counters();
@@ -31,11 +31,19 @@ final class Registers {
             Entry present = entries.get(read.register());
             return found(at, present, present != null && !present.version().equals(read.known()));
         }
+        if (operation instanceof Operation.Turn turn) {
+            List<Operation> parts = turn.decoded();
+            byte[] held = new byte[parts.size()];
+            for (int part = 0; part < held.length; part++) {
+                held[part] = (byte) (holds(at, parts.get(part)) ? 1 : 0);
+            }
+            return new Answer.Applied(at, Version.NONE, Optional.of(Buffer.buffer(held)));
+        }
         if (operation instanceof Operation.Write write) {
-            return write(at, write.register(), write.expected(), before -> GrowingBytes.of(write.next()));
+            return written(at, write.register(), operation);
         }
         if (operation instanceof Operation.Extend extend) {
-            return write(at, extend.register(), extend.expected(), before -> before.plus(extend.more()));
+            return written(at, extend.register(), operation);
         }
         if (operation instanceof Operation.Count count) {
             return new Answer.Applied(at, Version.NONE, counted(counters.count(count)));
@@ -46,14 +54,32 @@ final class Registers {
         return found(at, null, false);
     }
 
-    private Answer write(Version at, String register, Version expected, UnaryOperator<GrowingBytes> change) {
-        Entry present = entries.get(register);
-        Version version = present == null ? Version.NONE : present.version();
-        if (!version.equals(expected)) {
-            return found(at, present, false);
+    private Answer written(Version at, String register, Operation write) {
+        boolean unused = holds(at, write); // The version tells the same.
+        return found(at, entries.get(register), false);
+    }
+
+    /** Whether the register has the version that an operation names. If so, a write is carried out. */
+    private boolean holds(Version at, Operation operation) {
+        if (operation instanceof Operation.Extend extend) {
+            Entry present = entries.getOrDefault(extend.register(), NOTHING);
+            return replace(extend.register(), present, extend.expected(), at, () -> present.value()
+                    .plus(extend.more()));
         }
-        entries.put(register, new Entry(at, change.apply(present == null ? NOTHING : present.value())));
-        return new Answer.Applied(at, at, Optional.empty());
+        if (operation instanceof Operation.Write write) {
+            Entry present = entries.getOrDefault(write.register(), NOTHING);
+            return replace(write.register(), present, write.expected(), at, () -> GrowingBytes.of(write.next()));
+        }
+        Operation.Read read = (Operation.Read) operation;
+        return entries.getOrDefault(read.register(), NOTHING).version().equals(read.known());
+    }
+
+    private boolean replace(String register, Entry present, Version expected, Version at, Supplier<GrowingBytes> next) {
+        boolean holds = present.version().equals(expected);
+        if (holds) {
+            entries.put(register, new Entry(at, next.get()));
+        }
+        return holds;
     }
 
     private static Optional<Buffer> counted(OptionalLong result) {

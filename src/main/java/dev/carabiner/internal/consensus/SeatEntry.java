@@ -30,9 +30,11 @@ final class SeatEntry implements LogEntry, LogEntry.LogEntryBuilder {
                 : OperationCodec.bytes((Operation) entry.getOperation());
     }
 
-    /** Keeps the operation as bytes from now on. */
+    /** Keeps the operation as bytes from now on. A turn is little else already. */
     void pack() {
-        if (operation instanceof Operation whole && OperationCodec.bytes(whole) <= PACKED_BYTES_LIMIT) {
+        if (operation instanceof Operation whole
+                && !(whole.plain() instanceof Operation.Turn)
+                && OperationCodec.bytes(whole) <= PACKED_BYTES_LIMIT) {
             operation = new BinaryWriter(OperationCodec.bytes(whole))
                     .item(whole, OperationCodec::write)
                     .toArray();

@@ -30,6 +30,14 @@ public interface Tokens {
         return false;
     }
 
+    /**
+     * Returns the format in which a value is written; 0 if it names none. A value is written in a
+     * format only after the ring register has said that all members know it.
+     */
+    default int formatOf(String register, Buffer value) {
+        return 0;
+    }
+
     /** Returns a floor above all tokens that a group with about these values can have issued by now. */
     long floorAbove(Map<String, Buffer> registers, long wallMillis);
 

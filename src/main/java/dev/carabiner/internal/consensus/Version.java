@@ -24,4 +24,15 @@ public record Version(long generation, long index) implements Comparable<Version
     public String toString() {
         return generation + ":" + index;
     }
+
+    // Written out, because those of a record are slow until the JIT has optimized them.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Version that && generation == that.generation && index == that.index;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Long.hashCode(generation) + Long.hashCode(index);
+    }
 }

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class VersionedRegister implements Register {
     private final String name;
     private final PendingOperations operations;
+    private final Turns turns;
     private final Function<Operation, Future<Answer>> asLeader;
     private final Tokens tokens;
 
@@ -35,11 +36,16 @@ final class VersionedRegister implements Register {
      * @param asLeader carries out an operation only if this member leads
      */
     VersionedRegister(
-            String name, PendingOperations operations, Function<Operation, Future<Answer>> asLeader, Tokens tokens) {
+            String name,
+            PendingOperations operations,
+            Turns turns,
+            Function<Operation, Future<Answer>> asLeader,
+            Tokens tokens) {
         this.tokens = tokens;
         this.asLeader = asLeader;
         this.name = name;
         this.operations = operations;
+        this.turns = turns;
     }
 
     @Override
@@ -50,7 +56,7 @@ final class VersionedRegister implements Register {
     private Future<Seen> look() {
         Optional<Seen> before = seen;
         Version known = before.map(Seen::version).orElse(Version.NONE);
-        return operations.begin(new Operation.Read(name, known)).compose(answer -> {
+        return send(new Operation.Read(name, known)).compose(answer -> {
             if (answer instanceof Answer.Applied applied) {
                 Seen now = before.filter(last -> last.version().equals(applied.version()))
                         .orElseGet(() ->
@@ -65,7 +71,7 @@ final class VersionedRegister implements Register {
     @Override
     public Future<Boolean> compareAndSet(@Nullable Buffer expected, Buffer next) {
         // No copy: the caller will expect this very object, and comparing another one reads all of it.
-        return change(expected, next, version -> operations.begin(new Operation.Write(name, version, next)));
+        return change(expected, next, version -> send(new Operation.Write(name, version, next)));
     }
 
     @Override
@@ -78,8 +84,15 @@ final class VersionedRegister implements Register {
         return change(
                 expected,
                 next,
-                version -> operations.begin(
-                        new Operation.Extend(name, version, next.getBuffer(expected.length(), next.length()))));
+                version -> send(new Operation.Extend(name, version, next.slice(expected.length(), next.length()))));
+    }
+
+    /** Sends an operation in a turn, if the last value shows that all members know those. */
+    private Future<Answer> send(Operation operation) {
+        Buffer last = seen.isPresent() ? seen.get().value() : null;
+        return last != null && tokens.formatOf(name, last) >= Turns.FIRST_FORMAT
+                ? turns.begin(operation)
+                : operations.begin(operation);
     }
 
     private Future<Boolean> change(

@@ -38,7 +38,7 @@ final class VersionedRegisterTest {
     }
 
     private VersionedRegister register(String name) {
-        return new VersionedRegister(name, operations, operations::once, TOKENS);
+        return new VersionedRegister(name, operations, new Turns(time, operations), operations::once, TOKENS);
     }
 
     private Optional<String> carry(long id, Operation operation) {
@@ -48,7 +48,8 @@ final class VersionedRegisterTest {
         return Optional.of("leader");
     }
 
-    private static <T> T result(Future<T> done) {
+    private <T> T result(Future<T> done) {
+        time.passMillis(1);
         assertThat(done.succeeded()).isTrue();
         return done.result();
     }

@@ -39,13 +39,23 @@ final class ConsensusMutants {
                             "internal.consensus.VersionedRegisterTest#extend_anotherValueThanTheExpectedOne_changesNothing"),
                     edit(
                             "internal.consensus.Registers",
-                            "extend.register(), extend.expected(), before",
-                            "extend.register(), entries.get(extend.register()).version(), before")),
+                            "present, extend.expected(), at",
+                            "present, present.version(), at")),
+            Mutant.of(
+                    "a turn confirms a shard that was lost",
+                    "Each part of a turn has a result of its own.",
+                    failing("internal.consensus.TurnsTest#write_ofALostShard_failsNoOther"),
+                    edit("internal.consensus.Turns", "held ? at : Version.NONE", "at")),
+            Mutant.of(
+                    "a turn takes any value for the known one",
+                    "A read confirms a batch only if it shows the same value.",
+                    failing("internal.consensus.TurnsTest#read_ofALostShard_showsTheOtherValue"),
+                    edit("internal.consensus.Turns", "else if (held)", "else if (true)")),
             Mutant.of(
                     "a second continuation overwrites the first",
                     "A value never changes, whatever is written behind it.",
                     failing("internal.base.binary.GrowingBytesTest#plus_twiceOnOneValue_givesTwoValues"),
-                    edit("internal.base.binary.GrowingBytes", "|| shared.length() != value.length()", "")),
+                    edit("internal.base.binary.GrowingBytes", "|| shared.used != length", "")),
             Mutant.of(
                     "a leader that was replaced sends what it held back",
                     "An append carries only entries from the log of its leader.",

@@ -1,6 +1,7 @@
 package dev.carabiner.internal.consensus.host;
 
 import dev.carabiner.internal.consensus.Tokens;
+import dev.carabiner.internal.lock.messages.ShardStateCodec;
 import dev.carabiner.internal.lock.messages.StoredTokens;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import io.vertx.core.buffer.Buffer;
@@ -17,6 +18,11 @@ final class ShardTokens implements Tokens {
     @Override
     public boolean areIn(String register) {
         return register.startsWith(VertxRegisters.SHARD);
+    }
+
+    @Override
+    public int formatOf(String register, Buffer value) {
+        return areIn(register) && value.length() > 0 ? ShardStateCodec.formatOf(value) : 0;
     }
 
     @Override
