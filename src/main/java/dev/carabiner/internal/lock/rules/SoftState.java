@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.rules;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,6 +18,8 @@ import java.util.TreeSet;
  * the whole state away, so nothing is ever rolled back.
  */
 public final class SoftState {
+    private static final Duration SWEEP_DELAY = Duration.ofSeconds(5);
+
     // Owned by the lane of the shard.
     final WaitQueue waits;
     final Map<LeaseKey, LeaseTimer> timers = new HashMap<>();
@@ -203,6 +206,13 @@ public final class SoftState {
         Optional<Waiter> stalest = waits.leastRecentlyReclaimed();
         if (stalest.isPresent()) {
             due = earlier(due, stalest.get().reclaimedNanos + LockLimits.RECLAIM_TIMEOUT.toNanos());
+        }
+        if (!tombstones.isEmpty()) {
+            // Each step drops the old ones. This is for a shard that has fallen idle.
+            due = earlier(
+                    due,
+                    tombstones.oldestNanos()
+                            + LockLimits.TOMBSTONE_LIFETIME.plus(SWEEP_DELAY).toNanos());
         }
         return due;
     }

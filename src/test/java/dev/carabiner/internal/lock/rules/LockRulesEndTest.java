@@ -117,6 +117,11 @@ final class LockRulesEndTest {
         assertThat(bench.soft().nextDueNanos().orElseThrow() - bench.now().nanos())
                 .isEqualTo(3_000_000_000L);
         bench.run(Duration.ofSeconds(5));
+        assertThat(bench.soft().nextDueNanos().orElseThrow() - bench.now().nanos())
+                .as("an idle shard wakes to drop its tombstones")
+                .isEqualTo(63_000_000_000L);
+        bench.run(Duration.ofSeconds(63));
+        assertThat(bench.soft().tombstones.isEmpty()).isTrue();
         assertThat(bench.soft().nextDueNanos()).isEmpty();
     }
 

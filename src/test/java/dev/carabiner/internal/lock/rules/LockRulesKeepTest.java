@@ -112,7 +112,7 @@ final class LockRulesKeepTest {
         assertThat(step.answers().get(0).reply()).isEqualTo(bench.broken(1));
         assertThat(step.pushes()).isEmpty();
         assertThat(bench.holders()).isEmpty();
-        assertThat(bench.soft().nextDueNanos()).isEmpty();
+        assertThat(bench.soft().deadlines).isEmpty();
     }
 
     @Test
