@@ -86,13 +86,17 @@ final class LockOperations {
         if (afterMillis > 0) {
             requireFormat("after");
         }
-        return ask(
+        Future<Released> released = ask(
                 args.lock(),
                 origin -> afterMillis > 0
                         ? new LockCommand.Keep(origin, key, args.token(), afterMillis, principal)
                         : new LockCommand.Release(origin, key, args.token(), principal),
                 LockReply.Released.class,
                 reply -> new Released(args.lock(), args.leaseId(), reply.token().value()));
+        if (afterMillis == 0 && !locks.isBusy()) {
+            locks.coordinator().releases(args.lock());
+        }
+        return released;
     }
 
     Future<Downgraded> downgrade(LeaseArgs args, Principal principal) {

@@ -10,7 +10,27 @@ final class CoordinatorMutants {
     private static final String COORDINATOR = "internal.lock.coordinator.LockCoordinator";
     private static final String ROUTER = "internal.lock.coordinator.LockRouter";
 
+    private static final String EARLY = "internal.lock.coordinator.EarlyConfirmationTest#";
+
     static final List<Mutant> ALL = List.of(
+            Mutant.of(
+                    "an early confirmation takes the grant of another invocation",
+                    "A confirmation without a token names the grant by its invocation.",
+                    failing(EARLY + "grant_toTheSameLeaseIdAtADeadMember_isNotConfirmedByAnotherOne"),
+                    edit(
+                            "internal.lock.rules.Renewals",
+                            "!timerOf(found.get()).undoableBy.contains(command.invocationId())",
+                            "false")),
+            Mutant.of(
+                    "a wait is let go though it may be confirmed",
+                    "A waiter that is gone delays nobody for a time to live.",
+                    failing(EARLY + "letGo_afterAllAnswersWereLost_leavesNoLeaseWithoutAHolder"),
+                    edit(COORDINATOR, "entry.perhapsConfirmed |= answered.failed();", "")),
+            Mutant.of(
+                    "a repeat takes the answer to an early confirmation",
+                    "An answer belongs to a message that was sent after its caller arrived.",
+                    failing(EARLY + "repeat_afterTheConfirmationLeft_getsTheAnswerToALaterOne"),
+                    edit(COORDINATOR, "else if (entry.call.isPresent()) { confirmEarly(entry); }", "")),
             Mutant.of(
                     "count from the delivery",
                     "The holder counts from the sending of the attempt that was answered.",
@@ -33,7 +53,7 @@ final class CoordinatorMutants {
                             COORDINATOR,
                             "if (entry.phase == PendingAcquire.Phase.ASKING) { ask(entry); } else if"
                                     + " (entry.phase == PendingAcquire.Phase.CONFIRMING)"
-                                    + " { entry.granted.ifPresent(token -> confirm(entry, token)); }",
+                                    + " { entry.granted.ifPresent(token -> confirm(entry, token)); } else",
                             "")),
             Mutant.of(
                     "a request overtakes the undoing of the last one",

@@ -13,6 +13,7 @@ import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockCommand;
+import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.rules.Push;
@@ -63,6 +64,7 @@ public final class LockCoordinator {
 
     // Owned by the coordination context.
     private final Map<LeaseKey, PendingAcquire> entries = new LinkedHashMap<>();
+    private final QueuedAcquires queued = new QueuedAcquires();
     private long lastInvocation;
     private boolean closed;
 
@@ -227,6 +229,8 @@ public final class LockCoordinator {
             ask(entry);
         } else if (entry.phase == PendingAcquire.Phase.CONFIRMING) {
             entry.granted.ifPresent(token -> confirm(entry, token));
+        } else if (entry.call.isPresent()) {
+            confirmEarly(entry);
         }
         fail(former, madeAgain());
     }
@@ -259,11 +263,16 @@ public final class LockCoordinator {
                 entry.waitedMillis(ticker.nanoTime()));
     }
 
-    private void start(PendingAcquire entry, long deadlineNanos, Function<AttemptId, LockCommand> command) {
+    private Future<LockRouter.Answered> send(
+            PendingAcquire entry, long deadlineNanos, Function<AttemptId, LockCommand> command) {
         entry.call.ifPresent(LockRouter.Call::abandon);
         LockRouter.Call call = entry.cause.resume(() -> router.call(entry.shard, command, deadlineNanos));
         entry.call = Optional.of(call);
-        call.future().onComplete(answered -> {
+        return call.future();
+    }
+
+    private void start(PendingAcquire entry, long deadlineNanos, Function<AttemptId, LockCommand> command) {
+        send(entry, deadlineNanos, command).onComplete(answered -> {
             entry.call = Optional.empty();
             if (answered.failed()) {
                 unanswered(entry);
@@ -281,8 +290,9 @@ public final class LockCoordinator {
             deliver(entry, granted.token(), granted.ttlMillis(), answered.sentNanos());
         } else if (reply instanceof LockReply.Renewed renewed) {
             deliver(entry, renewed.token(), renewed.ttlMillis(), answered.sentNanos());
-        } else if (reply instanceof LockReply.Queued queued) {
-            entry.ticket = Optional.of(queued.ticket());
+        } else if (reply instanceof LockReply.Queued place) {
+            queued.add(entry);
+            entry.ticket = Optional.of(place.ticket());
             entry.phase = PendingAcquire.Phase.QUEUED;
             if (entry.leaving) {
                 drop(entry);
@@ -403,6 +413,7 @@ public final class LockCoordinator {
 
     private void remove(PendingAcquire entry) {
         entry.stop();
+        queued.remove(entry);
         // The map may already hold a later invocation under the same key.
         if (entries.remove(entry.request.key(), entry)) {
             memory.removePending(entry.request);
@@ -468,14 +479,18 @@ public final class LockCoordinator {
             return;
         }
         entry.leaving = true;
-        if (entry.phase == PendingAcquire.Phase.QUEUED) {
+        if (entry.isAtRest()) {
             drop(entry);
         }
     }
 
     private void drop(PendingAcquire entry) {
-        remove(entry);
-        fail(entry, askAnother());
+        if (entry.perhapsConfirmed) {
+            giveUp(entry, askAnother()); // Such a grant would not lapse.
+        } else {
+            remove(entry);
+            fail(entry, askAnother());
+        }
     }
 
     private static OperationFailure askAnother() {
@@ -517,18 +532,38 @@ public final class LockCoordinator {
     private void confirm(PendingAcquire entry, FencingToken token) {
         entry.phase = PendingAcquire.Phase.CONFIRMING;
         entry.granted = Optional.of(token);
-        start(
-                entry,
-                ticker.nanoTime() + ANSWER_TIMEOUT.toNanos(),
-                origin -> new LockCommand.Confirm(origin, entry.invocation, entry.request.key(), token));
+        start(entry, ticker.nanoTime() + ANSWER_TIMEOUT.toNanos(), entry.confirmation(token));
+    }
+
+    /**
+     * Notes that a release of this lock has just been sent. The first wait for it here may be the next
+     * in the queue, so its confirmation travels with the release. That saves a round to the majority,
+     * and tells the owner the same as a later one: this coordinator lives, and still has the wait.
+     */
+    public void releases(LockName lock) {
+        queued.first(lock).filter(next -> next.isAtRest() && !isOver(next)).ifPresent(this::confirmEarly);
+    }
+
+    /** The wait stays in the queue, whatever comes of this. */
+    private void confirmEarly(PendingAcquire entry) {
+        send(entry, ticker.nanoTime() + ANSWER_TIMEOUT.toNanos(), entry.confirmation(FencingToken.NONE))
+                .onComplete(answered -> {
+                    entry.call = Optional.empty();
+                    entry.perhapsConfirmed |= answered.failed();
+                    if (answered.succeeded() && answered.result().reply() instanceof LockReply.Renewed) {
+                        answered(entry, answered.result());
+                    } else if (entry.leaving) {
+                        drop(entry);
+                    }
+                });
     }
 
     /** Ends a wait that the owner refused when the coordinator reclaimed it. */
     public void waitEnded(Push.WaitEnded push) {
         PendingAcquire entry = entries.get(push.key());
         if (entry != null
-                // While an acquire is under way, its answer decides: it may be a grant.
-                && entry.phase == PendingAcquire.Phase.QUEUED
+                // While a command is under way, its answer decides: it may be a grant.
+                && entry.isAtRest()
                 && entry.invocation <= push.invocation().number()) {
             remove(entry);
             fail(entry, LockFailures.failure(push.reason(), push.message()));

@@ -1,12 +1,15 @@
 package dev.carabiner.internal.lock.coordinator;
 
+import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.Ticket;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Promise;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * One invocation at the coordinator: a caller's request for a lease, until it is delivered, refused
@@ -47,6 +50,8 @@ final class PendingAcquire {
      * Whether the caller is being sent to another member, so that it must not go on waiting here.
      */
     boolean leaving;
+    /** Whether a confirmation that was sent before any grant got no answer. */
+    boolean perhapsConfirmed;
 
     /**
      * The latest request. What the coordinator does about this invocation is logged under its id.
@@ -109,6 +114,15 @@ final class PendingAcquire {
     /** Returns how long the invocation has lasted. */
     long waitedMillis(long nowNanos) {
         return (nowNanos - sinceNanos) / 1_000_000;
+    }
+
+    /** Whether the wait is in the queue, and no command for it is under way. */
+    boolean isAtRest() {
+        return phase == Phase.QUEUED && call.isEmpty();
+    }
+
+    Function<AttemptId, LockCommand> confirmation(FencingToken token) {
+        return origin -> new LockCommand.Confirm(origin, invocation, request.key(), token);
     }
 
     boolean isOverAt(long nowNanos) {

@@ -98,6 +98,9 @@ public sealed interface LockCommand {
      * Takes up a grant from the queue on behalf of the coordinator. The lease gets its full time,
      * and the coordinator delivers it when the answer arrives. This is no renewal by the holder,
      * which knows nothing of the grant yet.
+     *
+     * @param token {@link FencingToken#NONE} for the grant of this invocation, if there is one by
+     *     now. A coordinator sends that behind a release, so that one commit hands the lock over
      */
     record Confirm(AttemptId origin, long invocation, LeaseKey key, FencingToken token) implements LockCommand {
         InvocationId invocationId() {

@@ -73,7 +73,11 @@ final class Renewals {
         if (found.isEmpty()) {
             return gone(command.key());
         }
-        if (!found.get().token().equals(command.token())) {
+        if (command.token().equals(FencingToken.NONE)) {
+            if (!timerOf(found.get()).undoableBy.contains(command.invocationId())) {
+                return Refusing.notHeld(command.key());
+            }
+        } else if (!found.get().token().equals(command.token())) {
             return Refusing.replaced(found.get(), Optional.of(command.token()));
         }
         if (soft.isInGrace()) {

@@ -1,0 +1,34 @@
+package dev.carabiner.internal.lock.coordinator;
+
+import dev.carabiner.internal.lock.rules.LockName;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The acquires of one coordinator that owners have queued, by lock, in the order in which it heard
+ * of that. Only a guess at who is next: the owner has the queue.
+ */
+final class QueuedAcquires {
+    // Owned by the coordination context.
+    private final Map<LockName, Set<PendingAcquire>> byLock = new HashMap<>();
+
+    void add(PendingAcquire entry) {
+        byLock.computeIfAbsent(entry.request.key().lock(), lock -> new LinkedHashSet<>(2))
+                .add(entry);
+    }
+
+    void remove(PendingAcquire entry) {
+        if (entry.ticket.isPresent()) {
+            byLock.computeIfPresent(
+                    entry.request.key().lock(), (lock, same) -> same.remove(entry) && same.isEmpty() ? null : same);
+        }
+    }
+
+    Optional<PendingAcquire> first(LockName lock) {
+        Set<PendingAcquire> same = byLock.get(lock);
+        return same == null ? Optional.empty() : Optional.of(same.iterator().next());
+    }
+}
