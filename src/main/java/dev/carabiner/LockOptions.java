@@ -43,7 +43,9 @@ public record LockOptions(
 
     public LockOptions {
         require(permits >= 1, "permits", permits, "at least 1");
-        require(limit >= permits, "limit", limit, "at least permits, " + permits);
+        if (limit < permits) {
+            throw refusal("limit", limit, "at least permits, " + permits);
+        }
         require(mode == Mode.PERMIT || limit == 1, "limit", limit, "1 unless the mode is PERMIT");
         require(ttl.toMillis() > 0, "ttl", ttl, "at least 1 ms");
         require(!waiting.isNegative(), "waiting", waiting, "zero or more");
@@ -71,8 +73,12 @@ public record LockOptions(
 
     private static void require(boolean condition, String field, Object value, String expected) {
         if (!condition) {
-            throw new IllegalArgumentException(field + ": " + value + " (expected: " + expected + ")");
+            throw refusal(field, value, expected);
         }
+    }
+
+    private static IllegalArgumentException refusal(String field, Object value, String expected) {
+        return new IllegalArgumentException(field + ": " + value + " (expected: " + expected + ")");
     }
 
     /** The defaults: exclusive, a time to live of 30 s, automatic renewal, no waiting. */

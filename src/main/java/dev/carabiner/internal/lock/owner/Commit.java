@@ -9,7 +9,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ final class Commit {
     private final @Nullable Buffer expected;
     private final ShardState content;
     private Optional<Base> base = Optional.empty();
-    private final Set<String> attempts = new HashSet<>();
+    private final List<String> attempts = new ArrayList<>(1);
     private final Promise<Optional<StoredShard>> outcome = Promise.promise();
     private final long beganNanos;
 

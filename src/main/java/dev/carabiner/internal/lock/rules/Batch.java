@@ -195,7 +195,7 @@ final class Batch {
 
     void remove(HeldLease lease, LockChange.Cause cause) {
         List<HeldLease> next = new ArrayList<>(held(lease.key().lock()));
-        next.remove(lease);
+        next.removeIf(isOf(lease.token()));
         put(lease.key().lock(), next);
         size--;
         soft.removeTimer(lease.key());

@@ -70,4 +70,15 @@ public record FencingToken(long value) implements Comparable<FencingToken> {
     public String toString() {
         return Long.toString(value);
     }
+
+    // Written out, because those of a record are slow until the JIT has optimized them.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof FencingToken that && value == that.value;
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(value);
+    }
 }

@@ -52,4 +52,15 @@ public record LockName(String value) implements Comparable<LockName> {
     public String toString() {
         return value;
     }
+
+    // Written out, because those of a record are slow until the JIT has optimized them.
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof LockName that && value.equals(that.value);
+    }
+
+    @Override
+    public int hashCode() {
+        return value.hashCode();
+    }
 }

@@ -73,7 +73,7 @@ public record ShardState(
 
     static Optional<HeldLease> find(List<HeldLease> held, LeaseKey key) {
         for (HeldLease lease : held) {
-            if (lease.key().leaseId().equals(key.leaseId())) {
+            if (lease.key().equals(key)) {
                 return Optional.of(lease);
             }
         }
