@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -180,7 +181,7 @@ final class Arguments {
         }
         Object value = json.getValue(field);
         for (E choice : choices) {
-            if (value instanceof String word && label.apply(choice).equalsIgnoreCase(word)) {
+            if (value instanceof String word && label.apply(choice).equals(word.toLowerCase(Locale.ROOT))) {
                 return Optional.of(choice);
             }
         }

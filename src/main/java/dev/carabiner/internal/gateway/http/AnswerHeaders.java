@@ -28,14 +28,28 @@ public final class AnswerHeaders {
                     "EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)
             .withZone(ZoneOffset.UTC);
 
+    private static volatile Second last = new Second(0, "");
+
+    private record Second(long number, String text) {}
+
     private AnswerHeaders() {}
+
+    private static String date() {
+        Instant now = Instant.now();
+        Second second = last;
+        if (second.number() != now.getEpochSecond()) {
+            second = new Second(now.getEpochSecond(), DATE.format(now));
+            last = second;
+        }
+        return second.text();
+    }
 
     public static void put(HttpServerResponse response) {
         MultiMap headers = response.headers();
         headers.set("Cache-Control", "no-store")
                 .set("Content-Security-Policy", DATA_POLICY)
                 .set("Cross-Origin-Resource-Policy", "same-origin")
-                .set("Date", DATE.format(Instant.now()))
+                .set("Date", date())
                 .set("Referrer-Policy", "no-referrer")
                 .set("X-Content-Type-Options", "nosniff")
                 .set("X-Frame-Options", "DENY");

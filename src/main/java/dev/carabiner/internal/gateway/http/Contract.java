@@ -21,7 +21,7 @@ import java.util.Objects;
 
 /**
  * The OpenAPI document of the HTTP gateway, and the AsyncAPI document of the WebSocket gateway. The
- * HTTP gateway takes its paths and methods from the first, and validates each request against it.
+ * HTTP gateway takes its paths and methods from the first, and validates requests against it.
  *
  * <p>The request validator of Vert.x reads the same document, and a test runs it, but it cannot
  * serve this gateway, for four reasons:

@@ -109,7 +109,7 @@ public final class HttpGateway {
             // must live on.
             end(request, Close.BY_SERVER);
             if (done.failed()) {
-                exchange.fail(done.cause());
+                exchange.fail(endpoint.explained(done.cause(), args));
             } else if (read.isPresent()) {
                 exchange.answerRevalidated(done.result());
             } else {

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.gateway.http;
 
+import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.gateway.JsonText;
 import dev.carabiner.internal.gateway.SocketBound;
@@ -10,7 +11,9 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
+import java.util.EnumSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -25,6 +28,16 @@ import java.util.regex.Pattern;
 record OperationEndpoint(
         Op op, HttpMethod method, String path, Map<String, String> query, Body body, RequestSchema schema) {
     private static final Pattern INTEGER = Pattern.compile("(-?[0-9]{1,30})(?:\\.0{1,30})?");
+
+    /**
+     * These operations refuse every value that the contract does, at a small part of the cost of its
+     * validator. So the validator sees only what they have refused.
+     */
+    private static final Set<Op> FREQUENT = EnumSet.of(Op.LOCK_ACQUIRE, Op.LOCK_RENEW, Op.LOCK_RELEASE);
+
+    /** How an operation can fail before it has accepted its arguments. */
+    private static final Set<ErrorCode> BEFORE_READING =
+            EnumSet.of(ErrorCode.BAD_REQUEST, ErrorCode.FORBIDDEN, ErrorCode.UNAVAILABLE);
 
     /** Whether a request has a body. */
     enum Body {
@@ -54,8 +67,20 @@ record OperationEndpoint(
             args.put(name, value);
         });
         SocketBound.refuse(op.label(), args);
-        schema.check(args);
+        if (FREQUENT.contains(op)) {
+            schema.checkNames(args);
+        } else {
+            schema.check(args);
+        }
         return args;
+    }
+
+    /** Returns why the operation failed; in the words of the contract if that refuses the arguments too. */
+    Throwable explained(Throwable cause, JsonObject args) {
+        boolean refused = cause instanceof OperationFailure failure && BEFORE_READING.contains(failure.code());
+        return refused && FREQUENT.contains(op)
+                ? schema.objection(args).map(Throwable.class::cast).orElse(cause)
+                : cause;
     }
 
     private JsonObject fromBody(Buffer bytes) {

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -56,11 +57,11 @@ final class RequestSchema {
     }
 
     /**
-     * Checks the arguments. Removes those that are null, and puts words into lower case.
+     * Checks which arguments there are. Removes those that are null, and puts words into lower case.
      *
      * @throws OperationFailure {@code bad_request}
      */
-    void check(JsonObject args) {
+    void checkNames(JsonObject args) {
         for (String field : args.fieldNames()) {
             if (!fields.containsKey(field)) {
                 String known = inBody.isEmpty() ? "no arguments" : "one of " + String.join(", ", inBody);
@@ -73,10 +74,20 @@ final class RequestSchema {
                 throw BadRequests.missing(field, expected(field));
             }
         }
+    }
+
+    /** As {@link #checkNames}, and checks the values too. */
+    void check(JsonObject args) {
+        checkNames(args);
+        objection(args).ifPresent(refused -> {
+            throw refused;
+        });
+    }
+
+    /** Returns the {@code bad_request} for the first value that the contract does not allow. */
+    Optional<OperationFailure> objection(JsonObject args) {
         OutputUnit result = validator.validate(args);
-        if (!result.getValid()) {
-            throw refusal(result, args);
-        }
+        return result.getValid() ? Optional.empty() : Optional.of(refusal(result, args));
     }
 
     private void normalise(JsonObject args, String field) {

@@ -9,6 +9,7 @@ import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.RawPeer.Response;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -195,5 +196,17 @@ class ContractMemberIT {
                 throw new IllegalStateException(unreadable);
             }
         });
+    }
+
+    @Test
+    void values_thatTheContractForbids_areRefusedInItsWords() throws Exception {
+        for (String dots : List.of("%2e", "%2E%2E")) {
+            assertThat(post(400, dots, "acquire", "").encode()).contains("lock: ");
+        }
+        for (String action : List.of("acquire", "renew", "release")) {
+            assertThat(post(400, "c", action, "{\"leaseId\":\"\"}").encode())
+                    .contains("(expected: 1 to 128 printable characters)");
+        }
+        assertThat(get(200, "lock.get", "/v1/locks/c").getString("state")).isEqualTo("free");
     }
 }

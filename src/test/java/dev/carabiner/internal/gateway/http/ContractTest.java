@@ -2,10 +2,12 @@ package dev.carabiner.internal.gateway.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.LeaseId;
 import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.protocol.AcquireArgs;
@@ -41,6 +43,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -111,7 +114,9 @@ class ContractTest {
         integers(rows, Op.RING_OWNER, "replicas", 1, OwnerArgs.MAX_REPLICAS);
         integers(rows, Op.RING_DIFF, "from", 0, Long.MAX_VALUE);
         integers(rows, Op.RING_DIFF, "to", 0, Long.MAX_VALUE);
-        for (Op op : List.of(Op.LOCK_ACQUIRE, Op.LOCK_RENEW, Op.LOCK_CANCEL, Op.LOCK_BREAK)) {
+        integers(rows, Op.LOCK_RENEW, "token", 1, FencingToken.MAX);
+        integers(rows, Op.LOCK_RELEASE, "token", 1, FencingToken.MAX);
+        for (Op op : List.of(Op.LOCK_ACQUIRE, Op.LOCK_RENEW, Op.LOCK_RELEASE, Op.LOCK_CANCEL, Op.LOCK_BREAK)) {
             texts(rows, op, "leaseId", LeaseId.MAX_LENGTH);
             texts(rows, op, "lock", LockName.MAX_BYTES);
         }
@@ -125,7 +130,7 @@ class ContractTest {
         texts(rows, Op.MEMBERS_DRAIN, "name", 256);
         texts(rows, Op.LOCK_LIST, "prefix", LockName.MAX_BYTES);
         texts(rows, Op.LOCK_LIST, "after", LockName.MAX_BYTES);
-        for (Object value : List.of("exclusive", "shared", "Shared", "", 1)) {
+        for (Object value : List.of("exclusive", "shared", "Shared", "\u017fhared", "", 1)) {
             rows.add(List.of(Op.LOCK_ACQUIRE, "mode", value));
         }
         for (Object value : List.of("keep", "never", 1)) {
@@ -193,7 +198,8 @@ class ContractTest {
     private static JsonObject needed(Op op) {
         return switch (op) {
             case LOCK_ACQUIRE, LOCK_GET, LOCK_BREAK -> new JsonObject().put("lock", "a");
-            case LOCK_RENEW, LOCK_CANCEL -> new JsonObject().put("lock", "a").put("leaseId", "l");
+            case LOCK_RENEW, LOCK_RELEASE, LOCK_CANCEL ->
+                new JsonObject().put("lock", "a").put("leaseId", "l");
             case LOCK_CHECK -> new JsonObject().put("lock", "a").put("token", 5);
             case RING_OWNER -> new JsonObject().put("key", "k");
             case RING_DIFF -> new JsonObject().put("from", 1);
@@ -229,8 +235,15 @@ class ContractTest {
         String[] parts = row.split("\\|", 2);
         Buffer body = Buffer.buffer(parts[0].trim());
 
-        assertThatThrownBy(() -> endpoint(Op.LOCK_ACQUIRE).arguments(Map.of("lock", "a"), Map.of(), body))
-                .hasMessageStartingWith(parts[1].trim());
+        assertThat(refusalOfAcquire(body)).hasMessageStartingWith(parts[1].trim());
+    }
+
+    private static Throwable refusalOfAcquire(Buffer body) {
+        OperationEndpoint acquire = endpoint(Op.LOCK_ACQUIRE);
+        return catchThrowable(() -> {
+            JsonObject args = acquire.arguments(Map.of("lock", "a"), Map.of(), body);
+            throw acquire.explained(catchThrowable(() -> reader(Op.LOCK_ACQUIRE).accept(args)), args);
+        });
     }
 
     @Test
@@ -246,8 +259,7 @@ class ContractTest {
         Buffer body =
                 Buffer.buffer(new JsonObject().put("mode", "x".repeat(5000)).encode());
 
-        assertThatThrownBy(() -> endpoint(Op.LOCK_ACQUIRE).arguments(Map.of("lock", "a"), Map.of(), body))
-                .satisfies(refused -> assertThat(refused.getMessage()).hasSizeLessThan(200));
+        assertThat(refusalOfAcquire(body).getMessage()).startsWith("mode: ").hasSizeLessThan(200);
     }
 
     @Test
@@ -322,5 +334,16 @@ class ContractTest {
         // Measures processor time and takes the best of many runs, because other figures measure
         // other processes. Seen: 25 microseconds.
         assertThat(best / 1000).as("nanoseconds").isLessThan(100_000);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FORBIDDEN", "UNAVAILABLE"})
+    void explained_badValueThatTheOperationNeverRead_isABadRequest(ErrorCode code) {
+        OperationFailure failure = new OperationFailure(code, "not now");
+        OperationEndpoint release = endpoint(Op.LOCK_RELEASE);
+
+        assertThat(release.explained(failure, needed(Op.LOCK_RELEASE))).isSameAs(failure);
+        assertThat(release.explained(failure, needed(Op.LOCK_RELEASE).put("token", 0)))
+                .hasMessageStartingWith("token: 0");
     }
 }
