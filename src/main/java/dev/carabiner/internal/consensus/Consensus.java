@@ -73,7 +73,7 @@ public final class Consensus {
         this.generations = new GenerationTracker(self);
         storage.restore(generations, this::endSeat);
         this.operations = new PendingOperations(environment.timers(), this::carry, storage.firstNumber());
-        this.turns = new Turns(environment.timers(), operations);
+        this.turns = new Turns(environment.timers(), operations, contacts::format);
         this.counters = new CounterSession(self, operations, storage.firstNumber());
         this.others = new OtherMembers(self, contacts, this::send);
         this.quorumLoss = new QuorumLossPolicy(self, plan, others);

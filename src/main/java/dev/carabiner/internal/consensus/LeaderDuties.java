@@ -8,7 +8,8 @@ import java.util.stream.Collectors;
 
 /**
  * What the leader does besides carrying out operations: it has a new generation begin if voters
- * have to be replaced or another one should lead, and forgets the counters' callers that are gone.
+ * have to be replaced, another one should lead or a long log is quiet, and forgets the counters'
+ * callers that are gone.
  */
 final class LeaderDuties {
     /** How long a leader keeps the results of counters for a member that is not here. */
@@ -23,6 +24,7 @@ final class LeaderDuties {
     private final PendingOperations operations;
     private final LivenessCheck livenessCheck;
     private final LeaderPlacement placement = new LeaderPlacement();
+    private QuietLog quiet = new QuietLog(0);
     private long forgotNanos;
 
     LeaderDuties(
@@ -42,6 +44,7 @@ final class LeaderDuties {
     /** This member has become the leader. */
     void begin(long nowNanos) {
         forgotNanos = nowNanos;
+        quiet = new QuietLog(nowNanos);
         livenessCheck.end();
     }
 
@@ -56,6 +59,10 @@ final class LeaderDuties {
                 .ifPresent(voters -> {
                     var unused = operations.once(new Operation.Seal(voters, voters.contains(self) ? self : ""));
                 });
+        if (quiet.shouldEnd(seat.logBytes(), seat.now()::bytes, nowNanos)
+                && present.members().allMatch(this::isHere)) {
+            var unused = operations.once(new Operation.Seal(present.voters(), self));
+        }
         if (nowNanos - forgotNanos >= SESSION_TIMEOUT.toNanos()) {
             forgotNanos = nowNanos;
             forget(seat.now().counting());
@@ -74,6 +81,10 @@ final class LeaderDuties {
     /** A member lives, as it says. Returns whether {@link #look} can decide now. */
     boolean answered(String id, long call, long nowNanos) {
         return livenessCheck.answered(id, call, nowNanos);
+    }
+
+    private boolean isHere(String voter) {
+        return voter.equals(self) || others.liveness().isHere(voter);
     }
 
     private Set<String> othersHere(List<String> voters) {

@@ -142,6 +142,11 @@ final class RegisterStateMachine implements StateMachine {
         return all;
     }
 
+    /** Returns about how many bytes the applied entries take. */
+    long written() {
+        return written;
+    }
+
     long lastApplied() {
         return lastApplied;
     }

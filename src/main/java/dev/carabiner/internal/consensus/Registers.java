@@ -82,6 +82,13 @@ final class Registers {
         return holds;
     }
 
+    /** Returns the length of all values. */
+    long bytes() {
+        return entries.values().stream()
+                .mapToLong(entry -> entry.value().length())
+                .sum();
+    }
+
     private static Optional<Buffer> counted(OptionalLong result) {
         return result.isPresent() ? Optional.of(Buffer.buffer().appendLong(result.getAsLong())) : Optional.empty();
     }

@@ -481,6 +481,10 @@ final class Seat {
                 .map(seal -> ((Operation.Seal) seal).voters());
     }
 
+    long logBytes() {
+        return stateMachine.written();
+    }
+
     Registers now() {
         return stateMachine.now();
     }

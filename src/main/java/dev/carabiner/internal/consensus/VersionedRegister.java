@@ -84,7 +84,7 @@ final class VersionedRegister implements Register {
         return change(
                 expected,
                 next,
-                version -> send(new Operation.Extend(name, version, next.slice(expected.length(), next.length()))));
+                version -> send(new Operation.Extend(name, version, next.getBuffer(expected.length(), next.length()))));
     }
 
     /** Sends an operation in a turn, if the last value shows that all members know those. */
