@@ -145,6 +145,10 @@ public final class ContextTimers implements Timers {
             return timer;
         }
 
+        boolean isOnItsLoop() {
+            return context.nettyEventLoop().inEventLoop();
+        }
+
         void endIfEmpty() {
             if (head.next == head && slots.remove(number, this) && scheduled != null) {
                 scheduled.cancel(false);
@@ -182,6 +186,7 @@ public final class ContextTimers implements Timers {
 
         @Override
         public void cancel() {
+            assert slot.isOnItsLoop() : "not on the context of the timer";
             unlink();
             slot.endIfEmpty();
         }

@@ -57,13 +57,13 @@ public final class LossSubscriptions {
     private static final class Subscription {
         final Holder holder;
         final FencingToken token;
-        final long ttlNanos;
+        long ttlNanos;
         /** Until when the holder may count on the lease, after its last answer. */
-        final long countsUntilNanos;
+        long countsUntilNanos;
         /** Whether the lease is to end when its holder closes. */
         final boolean closes;
         /** The number of the holder's request. */
-        final long asked;
+        long asked;
         /**
          * The other callers here that have asked for the lease. The order of requests does not tell
          * which caller is at work: the last one can come late, over a connection that its client
@@ -76,10 +76,14 @@ public final class LossSubscriptions {
         Subscription(Holder holder, FencingToken token, long nowNanos, long ttlMillis, boolean closes, long asked) {
             this.holder = holder;
             this.token = token;
-            this.ttlNanos = ttlMillis * 1_000_000;
-            this.countsUntilNanos = nowNanos + ttlNanos;
             this.closes = closes;
-            this.asked = asked;
+            answered(asked, nowNanos, ttlMillis);
+        }
+
+        void answered(long request, long nowNanos, long ttlMillis) {
+            asked = request;
+            ttlNanos = ttlMillis * 1_000_000;
+            countsUntilNanos = nowNanos + ttlNanos;
         }
 
         void follows(Subscription before) {
@@ -169,7 +173,15 @@ public final class LossSubscriptions {
         /** Records that this caller has just renewed the lease. */
         public void renewed(LeaseKey key, long asked, FencingToken token, long ttlMillis) {
             Subscription before = subscriptions.get(key);
-            holds(key, asked, token, ttlMillis, before != null && before.holder == this && before.closes);
+            if (before == null || before.holder != this) {
+                holds(key, asked, token, ttlMillis, false);
+            } else if (before.token.equals(token)) {
+                // In place: a new entry would live for seconds, and each collection would copy it.
+                before.answered(asked, ticker.nanoTime(), ttlMillis);
+                sweepNowAndThen();
+            } else {
+                holds(key, asked, token, ttlMillis, before.closes);
+            }
         }
 
         private void holds(LeaseKey key, long asked, FencingToken token, long ttlMillis, boolean closes) {

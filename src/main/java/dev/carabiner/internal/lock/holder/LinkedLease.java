@@ -30,6 +30,9 @@ final class LinkedLease implements Lease, Holding {
     /** How long the holder waits for the listeners of {@link #lost} on a context that is blocked. */
     private static final Duration TELLING_TIMEOUT = Duration.ofMillis(500);
 
+    /** Until its end is so near, a lease shares its wake-ups with the others. */
+    private static final long NEAR_NANOS = 40_000_000;
+
     private final HolderContext context;
     private final LockLink link;
     private final LeaseKey key;
@@ -207,8 +210,10 @@ final class LinkedLease implements Lease, Holding {
         long left = untilNanos - context.nanoTime();
         if (left < 1_000_000) { // Timers count in milliseconds.
             lose(Loss.EXPIRED);
-        } else {
+        } else if (left < 2 * NEAR_NANOS) {
             expiry = Optional.of(context.after(Duration.ofNanos(left), this::expireIfOver));
+        } else {
+            expiry = Optional.of(context.within(Duration.ofNanos(left - NEAR_NANOS), this::expireIfOver));
         }
     }
 
