@@ -25,7 +25,7 @@ final class CoordinatorMutants {
                     "a wait is let go though it may be confirmed",
                     "A waiter that is gone delays nobody for a time to live.",
                     failing(EARLY + "letGo_afterAllAnswersWereLost_leavesNoLeaseWithoutAHolder"),
-                    edit(COORDINATOR, "entry.perhapsConfirmed |= answered.failed();", "")),
+                    edit(COORDINATOR, "entry.earlyConfirmations > 0", "false")),
             Mutant.of(
                     "a repeat takes the answer to an early confirmation",
                     "An answer belongs to a message that was sent after its caller arrived.",
@@ -104,7 +104,7 @@ final class CoordinatorMutants {
                     "an ended wait ends a later invocation",
                     "The end of one invocation does not end the next.",
                     failing("internal.lock.coordinator.LockCoordinatorTest#waitEnded_ofAnOlderInvocation_isIgnored"),
-                    edit(COORDINATOR, "&& entry.invocation <= push.invocation().number()", "")),
+                    edit(COORDINATOR, "|| entry.invocation > push.invocation().number()", "")),
             Mutant.of(
                     "the coordinator drops the ticket",
                     "A wait carries the ticket of its first queueing.",

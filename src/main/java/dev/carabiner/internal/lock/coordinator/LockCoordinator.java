@@ -247,9 +247,12 @@ public final class LockCoordinator {
     }
 
     private void ask(PendingAcquire entry) {
+        askUntil(entry, entry.deadlineNanos + ANSWER_TIMEOUT.toNanos());
+    }
+
+    private void askUntil(PendingAcquire entry, long deadlineNanos) {
         entry.phase = PendingAcquire.Phase.ASKING;
-        long deadline = entry.deadlineNanos + ANSWER_TIMEOUT.toNanos();
-        start(entry, deadline, origin -> acquire(entry, origin));
+        start(entry, deadlineNanos, origin -> acquire(entry, origin));
     }
 
     private LockCommand acquire(PendingAcquire entry, AttemptId origin) {
@@ -485,8 +488,10 @@ public final class LockCoordinator {
     }
 
     private void drop(PendingAcquire entry) {
-        if (entry.perhapsConfirmed) {
-            giveUp(entry, askAnother()); // Such a grant would not lapse.
+        if (entry.earlyConfirmations > 0) {
+            // A confirmed grant would not lapse, so find out whether there is one.
+            entry.earlyConfirmations = 0;
+            askUntil(entry, ticker.nanoTime() + ANSWER_TIMEOUT.toNanos());
         } else {
             remove(entry);
             fail(entry, askAnother());
@@ -541,32 +546,46 @@ public final class LockCoordinator {
      * and tells the owner the same as a later one: this coordinator lives, and still has the wait.
      */
     public void releases(LockName lock) {
-        queued.first(lock).filter(next -> next.isAtRest() && !isOver(next)).ifPresent(this::confirmEarly);
+        queued.first(lock)
+                .filter(next -> !closed && next.isAtRest() && !isOver(next))
+                .ifPresent(this::confirmEarly);
     }
 
     /** The wait stays in the queue, whatever comes of this. */
     private void confirmEarly(PendingAcquire entry) {
-        send(entry, ticker.nanoTime() + ANSWER_TIMEOUT.toNanos(), entry.confirmation(FencingToken.NONE))
-                .onComplete(answered -> {
-                    entry.call = Optional.empty();
-                    entry.perhapsConfirmed |= answered.failed();
-                    if (answered.succeeded() && answered.result().reply() instanceof LockReply.Renewed) {
-                        answered(entry, answered.result());
-                    } else if (entry.leaving) {
-                        drop(entry);
-                    }
-                });
+        Function<AttemptId, LockCommand> confirmation = origin -> {
+            entry.earlyConfirmations++;
+            return entry.confirmation(FencingToken.NONE).apply(origin);
+        };
+        send(entry, ticker.nanoTime() + ANSWER_TIMEOUT.toNanos(), confirmation).onComplete(answered -> {
+            entry.call = Optional.empty();
+            if (answered.succeeded() && answered.result().reply() instanceof LockReply.Renewed) {
+                answered(entry, answered.result());
+                return;
+            }
+            if (answered.succeeded()) {
+                entry.earlyConfirmations--;
+            }
+            if (entry.leaving) {
+                drop(entry);
+            }
+        });
     }
 
     /** Ends a wait that the owner refused when the coordinator reclaimed it. */
     public void waitEnded(Push.WaitEnded push) {
         PendingAcquire entry = entries.get(push.key());
-        if (entry != null
-                // While a command is under way, its answer decides: it may be a grant.
-                && entry.isAtRest()
-                && entry.invocation <= push.invocation().number()) {
+        if (entry == null
+                // While an acquire is under way, its answer decides: it may be a grant.
+                || entry.phase != PendingAcquire.Phase.QUEUED
+                || entry.invocation > push.invocation().number()) {
+            return;
+        }
+        if (entry.isAtRest()) {
             remove(entry);
             fail(entry, LockFailures.failure(push.reason(), push.message()));
+        } else {
+            ask(entry); // The early confirmation may have met a grant, and its refusal would not tell why not.
         }
     }
 

@@ -50,8 +50,8 @@ final class PendingAcquire {
      * Whether the caller is being sent to another member, so that it must not go on waiting here.
      */
     boolean leaving;
-    /** Whether a confirmation that was sent before any grant got no answer. */
-    boolean perhapsConfirmed;
+    /** How many attempts to confirm before any grant are not known to have been refused. */
+    int earlyConfirmations;
 
     /**
      * The latest request. What the coordinator does about this invocation is logged under its id.

@@ -8,10 +8,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.rules.Grant;
+import dev.carabiner.internal.lock.rules.InvocationId;
+import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
+import dev.carabiner.internal.lock.rules.Principal;
+import dev.carabiner.internal.lock.rules.Push;
+import dev.carabiner.internal.lock.rules.Refusal;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Tests the confirmation that travels with a release. m1 owns the lock, and a caller of m2 holds it as {@code a}. */
@@ -96,7 +102,7 @@ final class EarlyConfirmationTest {
         cluster.time.passMillis(1_900);
 
         coordinator.letGo(key("b"), b);
-        cluster.time.passMillis(100);
+        cluster.time.passMillis(1_900);
 
         assertThat(code(b)).isEqualTo(ErrorCode.UNAVAILABLE);
         assertThat(c.succeeded()).isTrue();
@@ -118,5 +124,50 @@ final class EarlyConfirmationTest {
 
         assertThat(first.failed()).isTrue();
         assertThat(repeat.succeeded()).isTrue();
+    }
+
+    @Test
+    void letGo_afterOneAnswerWasLost_findsTheLease() {
+        Future<Grant> b = queued("m2", "b");
+        cluster.lose((to, message) -> to.equals("m2"));
+        Future<LockReply> unused = release();
+        cluster.time.passMillis(1_900);
+        cluster.loseNothing();
+
+        coordinator.letGo(key("b"), b);
+
+        assertThat(cluster.now(b).token()).isEqualTo(cluster.held("b").token());
+    }
+
+    @Test
+    void letGo_afterAConfirmationThatCameTooEarly_keepsThePlace() {
+        Future<Grant> b = queued("m3", "b");
+        Future<Grant> c = queued("m2", "c");
+        Future<Grant> d = queued("m3", "d");
+        cluster.now(release());
+
+        coordinator.letGo(key("c"), c);
+        assertThat(code(c)).as("needs no answer of the owner").isEqualTo(ErrorCode.UNAVAILABLE);
+        Future<Grant> again = queued("m3", "c");
+        cluster.now(cluster.release("m3", "b"));
+
+        assertThat(b.succeeded()).isTrue();
+        assertThat(again.succeeded()).isTrue();
+        assertThat(d.isComplete()).isFalse();
+    }
+
+    @Test
+    void wait_thatEndsWhileItsConfirmationIsUnderWay_isToldAtOnce() {
+        Future<Grant> b = queued("m2", "b");
+        cluster.now(cluster.call(
+                "m3", origin -> new LockCommand.Cancel(origin, key("b"), Optional.empty(), Principal.ANYBODY)));
+        cluster.delay(Duration.ofMillis(10));
+        assertThat(b.isComplete()).isFalse();
+
+        coordinator.releases(LOCK);
+        coordinator.waitEnded(new Push.WaitEnded(new InvocationId("m2", 2), key("b"), Refusal.LOST, "cancelled"));
+        cluster.time.passMillis(100);
+
+        assertThat(code(b)).isEqualTo(ErrorCode.LOST);
     }
 }
