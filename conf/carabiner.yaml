@@ -17,7 +17,8 @@
 # zone: rack-a
 
 # The member's share of the ring relative to the others, 0.001 to 100. Default: 1. A member of weight 2 owns twice as
-# many keys and lock shards. Cost: the ring's memory and rebuild time grow with weight times ring.virtualNodes.
+# many keys and lock shards; different weights imply locks.spread. Cost: the ring's memory and rebuild time grow with
+# weight times ring.virtualNodes.
 weight: 1
 
 cluster:
@@ -186,8 +187,13 @@ auth:
 locks:
   # The number of registers that the lock table is split into, 1 to 1024. (same) Default: 32. The locks in a shard share
   # one commit queue. Cost of more: smaller batches, so less throughput, and slower changes of owner. Cost of fewer:
-  # work is spread less evenly, and each commit carries more leases.
+  # each commit carries more leases.
   shards: 32
+
+  # Spreads the shards over all members by the ring. Default: false, so the leader owns all, unless weights differ. The
+  # leader's value counts. Cost: far fewer locks per second. In return, a failure affects fewer locks, and waits share
+  # the heap of all members.
+  spread: false
 
   ttl:
     # Time to live of a lease whose request specifies none. Default: 30s. Cost of more: a lock stays held for longer

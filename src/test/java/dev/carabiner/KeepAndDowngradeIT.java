@@ -122,7 +122,8 @@ final class KeepAndDowngradeIT {
         Path file = Files.writeString(
                 folder.resolve("tokens.yaml"),
                 tokens.stream().map(NewToken::yaml).collect(Collectors.joining("", "tokens:\n", "")));
-        cluster = ThreeMembers.start(3, 3, Map.of("auth.mode", "tokens", "auth.tokens", file.toString()));
+        cluster = ThreeMembers.start(
+                3, 3, Map.of("auth.mode", "tokens", "auth.tokens", file.toString(), "locks.spread", "true"));
         for (NewToken token : tokens) {
             SOCKETS.put(
                     token,

@@ -31,13 +31,11 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Tests the events that callers get, and the view of those who watch all locks, on three real
- * members with Raft.
+ * members that each own some locks.
  */
-@ExtendWith(SharedMembers.class)
 final class LockEventsIT {
     private static final long BOUND_SECONDS = 60;
 
@@ -45,14 +43,15 @@ final class LockEventsIT {
     private static TestClients clients;
 
     @BeforeAll
-    static void start(ThreeMembers shared) {
+    static void start() throws Exception {
         clients = new TestClients();
-        cluster = shared;
+        cluster = ThreeMembers.start(3, 3, Map.of("locks.spread", "true"));
     }
 
     @AfterAll
     static void stop() throws TimeoutException {
         clients.close();
+        cluster.close();
     }
 
     private static JsonObject lock(String name) {

@@ -9,6 +9,7 @@ import io.vertx.spi.cluster.hazelcast.HazelcastClusterManager;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ final class MemberLossIT {
     @Test
     void death_ofAMember_movesItsShardsAndKeepsLeasesWaitsAndTokens() throws Exception {
         try (TestClients clients = new TestClients();
-                ThreeMembers cluster = ThreeMembers.start()) {
+                ThreeMembers cluster = ThreeMembers.start(3, 3, Map.of("locks.spread", "true"))) {
             TestClient first = clients.socket(cluster.member(0));
             TestClient second = clients.socket(cluster.member(1));
             List<JsonObject> leases = new ArrayList<>();
@@ -52,7 +53,7 @@ final class MemberLossIT {
     }
 
     /** Kills a member as if its process had died: without notice, its sockets just close. */
-    private static void kill(Carabiner member) {
+    static void kill(Carabiner member) {
         HazelcastClusterManager manager = (HazelcastClusterManager) ((VertxInternal) member.vertx()).clusterManager();
         manager.getHazelcastInstance().getLifecycleService().terminate();
     }

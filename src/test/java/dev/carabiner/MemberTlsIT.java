@@ -83,6 +83,7 @@ class MemberTlsIT {
                 "http.tls.certificate", folder.resolve("web.pem").toString(),
                 "http.tls.key", folder.resolve("web.key").toString(),
                 "http.tls.clientCa", folder.resolve("clients.pem").toString()));
+        settings.put("locks.spread", "true");
         running = Optional.of(ThreeMembers.start(2, 0, settings));
     }
 

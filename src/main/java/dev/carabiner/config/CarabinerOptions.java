@@ -33,6 +33,7 @@ public final class CarabinerOptions {
     private final Http http;
     private final AuthOptions auth;
     private final Locks locks;
+    private final boolean spreadsLocks;
     private final Ring ring;
     private final Limits limits;
     private final Detection detection;
@@ -78,6 +79,7 @@ public final class CarabinerOptions {
         this.auth = AuthOptions.of(settings);
         this.http = http(settings, auth, insecure);
         this.locks = locks(settings, cluster.isStrict());
+        this.spreadsLocks = settings.flag(OptionKey.LOCKS_SPREAD);
         this.ring = new Ring(
                 settings.integer(OptionKey.RING_VIRTUAL_NODES, 1, HashRing.MAX_VIRTUAL_NODES),
                 settings.oneOf(OptionKey.RING_HASH, List.of("xxh3", "md5")),
@@ -276,6 +278,11 @@ public final class CarabinerOptions {
         return locks;
     }
 
+    /** Whether {@code locks.spread} gives the shards to all members, and not to the leader alone. */
+    public boolean spreadsLocks() {
+        return spreadsLocks;
+    }
+
     public Ring ring() {
         return ring;
     }
@@ -344,7 +351,21 @@ public final class CarabinerOptions {
     }
 
     private List<Object> values() {
-        return List.of(name, zone, weight, cluster, dataDir, http, auth, locks, ring, limits, detection, log, insecure);
+        return List.of(
+                name,
+                zone,
+                weight,
+                cluster,
+                dataDir,
+                http,
+                auth,
+                locks,
+                spreadsLocks,
+                ring,
+                limits,
+                detection,
+                log,
+                insecure);
     }
 
     /**

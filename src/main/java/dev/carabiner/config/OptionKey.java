@@ -212,7 +212,13 @@ enum OptionKey {
             "32",
             "1 to 1024; the same on all members",
             "number of registers that the lock table is split into",
-            "more: smaller batches, slower changes of owner; fewer: work spread less evenly, larger commits"),
+            "more: smaller batches, slower changes of owner; fewer: larger commits"),
+    LOCKS_SPREAD(
+            "locks.spread",
+            "false",
+            "true, false; the leader's value counts",
+            "spreads the shards over all members by the ring, as different weights also do. Otherwise the leader owns all",
+            "far fewer locks per second; in return, a failure affects fewer locks, and waits share the heap of all members"),
     LOCKS_TTL_DEFAULT(
             "locks.ttl.default",
             "30s",

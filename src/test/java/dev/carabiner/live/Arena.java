@@ -1,5 +1,6 @@
 package dev.carabiner.live;
 
+import dev.carabiner.internal.lock.rules.LockName;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,14 +23,23 @@ final class Arena {
     private final LiveCluster cluster;
     private final MemberGateway gateway;
     private final Recovery recovery;
-    private final int shards;
+    private final Map<Integer, LockName> shards;
     private final Random random;
     private final Runnable allLost;
     private Map<Integer, LiveMember> owners = Map.of();
     private RaftView raft = RaftView.UNKNOWN;
 
-    /** @param allLost runs when all members have ended, so that no lease is left */
-    Arena(LiveCluster cluster, MemberGateway gateway, Recovery recovery, int shards, Random random, Runnable allLost) {
+    /**
+     * @param shards a lock of each shard
+     * @param allLost runs when all members have ended, so that no lease is left
+     */
+    Arena(
+            LiveCluster cluster,
+            MemberGateway gateway,
+            Recovery recovery,
+            Map<Integer, LockName> shards,
+            Random random,
+            Runnable allLost) {
         this.cluster = cluster;
         this.gateway = gateway;
         this.recovery = recovery;
@@ -105,7 +115,7 @@ final class Arena {
 
     /** The owner of a random shard: the more shards a member owns, the likelier it is. */
     LiveMember owner() {
-        return owners.getOrDefault(random.nextInt(shards), any());
+        return owners.getOrDefault(random.nextInt(shards.size()), any());
     }
 
     /** The member that leads the registers. */
@@ -131,14 +141,14 @@ final class Arena {
 
     private Map<Integer, LiveMember> askOwners() {
         Map<Integer, LiveMember> found = new HashMap<>();
-        for (int shard = 0; shard < shards; shard++) {
+        for (Map.Entry<Integer, LockName> shard : shards.entrySet()) {
             Optional<String> owner = Optional.empty();
             for (LiveMember asked : members()) {
-                owner = owner.isPresent() ? owner : gateway.ownerOf(asked.address(), shard);
+                owner = owner.isPresent() ? owner : gateway.ownerOf(asked.address(), shard.getValue());
             }
             for (LiveMember member : members()) {
                 if (owner.isPresent() && owner.get().equals(member.name())) {
-                    found.put(shard, member);
+                    found.put(shard.getKey(), member);
                 }
             }
         }

@@ -76,7 +76,7 @@ final class LiveRun {
             monitor.start();
             Recovery recovery = new Recovery(cluster, load, gateway, time);
             Random random = new Random(settings.seed());
-            Arena arena = new Arena(cluster, gateway, recovery, SHARDS, random, history::noteAllLost);
+            Arena arena = new Arena(cluster, gateway, recovery, probed, random, history::noteAllLost);
             Storm storm = new Storm(cluster, arena, gateway, time, SHARDS, settings.faults(), random);
             if (recovery.awaitServing().isEmpty()) {
                 throw new AssertionError("the load never got going: " + recovery.notes());

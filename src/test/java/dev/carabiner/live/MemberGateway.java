@@ -1,5 +1,6 @@
 package dev.carabiner.live;
 
+import dev.carabiner.internal.lock.rules.LockName;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
@@ -73,10 +74,10 @@ final class MemberGateway {
                 get(member, "/v1/locks/" + encoded(lock)).body().getInteger("shard"));
     }
 
-    /** The owner of a shard, as that member sees it. */
-    Optional<String> ownerOf(MemberAddress member, int shard) {
-        String path = "/v1/ring/owner?key=" + encoded("shard/" + shard);
-        return Optional.ofNullable(get(member, path).body().getString("owner"));
+    /** The owner of a lock; empty if that member cannot tell. */
+    Optional<String> ownerOf(MemberAddress member, LockName lock) {
+        return Optional.ofNullable(
+                get(member, "/v1/locks/" + encoded(lock.value())).body().getString("owner"));
     }
 
     private static HttpRequest.Builder request(MemberAddress member, String path) {

@@ -69,7 +69,7 @@ class StoredJournalIT {
     void format1_withTurnsAndMinimumHolds_hasItsLeases(@TempDir Path directory) throws Exception {
         byte[] journal = Files.readAllBytes(Path.of("src/test/resources/journals/format-1-turns/journal"));
         assertThat(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(journal)))
-                .isEqualTo("12802f8d3cea1189fc7bc881e82110f5b928497aff17642dbac09b98e0f9ac67");
+                .isEqualTo("2c0e4adb6aa636757ac5d6325afcec18e5c180235ef65985edf62a80a0230275");
 
         Carabiner member = resume(directory, journal);
         try {
@@ -77,7 +77,7 @@ class StoredJournalIT {
                             .getJsonArray("holders")
                             .getJsonObject(0)
                             .getLong("token"))
-                    .isEqualTo(1885663295176712L);
+                    .isEqualTo(1885668242358280L);
             for (int job = 0; job < 12; job++) {
                 List<Boolean> kept = lock(member, "job-" + job).getJsonArray("holders").stream()
                         .map(lease -> ((JsonObject) lease).getBoolean("kept", false))

@@ -365,6 +365,11 @@ public final class SimGroup {
             }
 
             @Override
+            public boolean leads() {
+                return consensus.isLeader();
+            }
+
+            @Override
             public boolean mayRemoveOthers() {
                 return consensus.isLeader();
             }

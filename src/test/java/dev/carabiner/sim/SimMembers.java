@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A cluster of members that share a ring register: the base for simulations of anything
@@ -146,7 +147,7 @@ public final class SimMembers {
         String id = context.name();
         LiveMembers seen = engine.join(id, context);
         group.ifPresent(here -> here.join(id, context, journal));
-        LiveMembers live = group.map(here -> here.asLeader(id, seen)).orElse(seen);
+        LiveMembers live = group.map(here -> here.asLeader(id, seen)).orElseGet(() -> ledByTheFirst(id, seen));
         Member self = new Member(
                 name,
                 id,
@@ -162,13 +163,28 @@ public final class SimMembers {
                 true);
         Membership membership = new Membership(
                 self,
-                settings,
+                settings.withSpreadLocks(scheduler.seed() % 3 == 0),
                 new MembershipPorts(register.port(id, context), context, context, live, hints.port(id)));
         engine.onChange(id, membership::membersChanged);
         hints.listen(id, membership::hint);
         SimMember member = new SimMember(name, id, context, membership, membership.start(), self.format());
         members.add(member);
         return member;
+    }
+
+    /** Without a group, each member leads that sees none before it. In a partition, several do. */
+    private static LiveMembers ledByTheFirst(String id, LiveMembers engine) {
+        return new LiveMembers() {
+            @Override
+            public Set<String> ids() {
+                return engine.ids();
+            }
+
+            @Override
+            public boolean leads() {
+                return ids().stream().allMatch(other -> id.compareTo(other) <= 0);
+            }
+        };
     }
 
     public void kill(SimMember member) {

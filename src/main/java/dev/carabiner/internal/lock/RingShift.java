@@ -13,10 +13,9 @@ public record RingShift(int shards, double share) {
     public static RingShift between(RingView before, RingView after, Shards shards) {
         int moved = 0;
         for (int shard = 0; shard < shards.count(); shard++) {
-            String key = Shards.key(shard);
-            if (!before.owner(key)
+            if (!Shards.owner(before, shard)
                     .map(owner -> owner.name())
-                    .equals(after.owner(key).map(owner -> owner.name()))) {
+                    .equals(Shards.owner(after, shard).map(owner -> owner.name()))) {
                 moved++;
             }
         }

@@ -1,9 +1,12 @@
 package dev.carabiner.internal.lock;
 
 import com.dynatrace.hash4j.hashing.Hashing;
+import dev.carabiner.Member;
 import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.ports.RingView;
+import java.util.Optional;
 
-/** Maps each lock to its shard, and each shard to its key in the ring and among the registers. */
+/** Maps each lock to its shard, and each shard to its owner and its register. */
 public final class Shards {
     private final int count;
 
@@ -30,5 +33,10 @@ public final class Shards {
 
     public static String key(int shard) {
         return "shard/" + shard;
+    }
+
+    /** The member that a ring makes the owner of a shard; empty while the ring is empty. */
+    public static Optional<Member> owner(RingView view, int shard) {
+        return view.lockOwner().isPresent() && !view.ring().isEmpty() ? view.lockOwner() : view.owner(key(shard));
     }
 }

@@ -22,7 +22,8 @@ record MemberSettings(CarabinerOptions options) {
                         RingHash.ofLabel(options.ring().hash()),
                         options.ring().virtualNodes(),
                         options.ring().minMembers())
-                .withNameWait(nameWait);
+                .withNameWait(nameWait)
+                .withSpreadLocks(options.spreadsLocks());
         return usual.withFormatDelay(Duration.ofMillis(
                 Long.getLong(FORMAT_DELAY_MILLIS, usual.formatDelay().toMillis())));
     }

@@ -34,6 +34,7 @@ public final class Membership implements SharedRing {
     private final Member self;
     private final MembershipSettings settings;
     private final MembershipPorts ports;
+    private final LockPlacement placement;
     private final MembershipReconciler rules;
     private final MembershipLiveness liveness;
     private final CommonFormat formats;
@@ -60,7 +61,9 @@ public final class Membership implements SharedRing {
         this.self = self;
         this.settings = settings;
         this.ports = ports;
-        this.rules = new MembershipReconciler(self, settings, new NextVersion(ports.liveMembers(), ports.ticker()));
+        this.placement = new LockPlacement(self.id(), settings.spreadsLocks());
+        this.rules = new MembershipReconciler(
+                self, settings, new NextVersion(ports.liveMembers(), ports.ticker()), placement);
         this.liveness = new MembershipLiveness(self.id(), settings.joinGrace());
         this.formats = new CommonFormat(self.format(), settings.formatDelay());
         this.views = new MembershipViews(settings);
@@ -302,7 +305,9 @@ public final class Membership implements SharedRing {
     }
 
     private void look(List<Member> registered) {
-        liveness.look(ports.liveMembers(), registered, ports.ticker().nanoTime());
+        long now = ports.ticker().nanoTime();
+        liveness.look(ports.liveMembers(), registered, now);
+        placement.look(ports.liveMembers().leads(), now);
     }
 
     private void close(RuntimeException reason) {

@@ -16,9 +16,11 @@ final class MembershipReconciler {
     private final Member self;
     private final MembershipSettings settings;
     private final NextVersion versions;
+    private final LockPlacement placement;
 
     /** @param self this member; its state and incarnation are decided here */
-    MembershipReconciler(Member self, MembershipSettings settings, NextVersion versions) {
+    MembershipReconciler(Member self, MembershipSettings settings, NextVersion versions, LockPlacement placement) {
+        this.placement = placement;
         this.self = self;
         this.settings = settings;
         this.versions = versions;
@@ -55,10 +57,16 @@ final class MembershipReconciler {
                 .findFirst();
         standAs(goal, next, holder.isPresent(), nextVersion);
 
+        Optional<String> lockOwner = placement.owner(found.lockOwner(), next, format);
+
         // After a roll-back write even unchanged members. Otherwise views with a newer version
         // would never change again.
-        if (rolledBack || format != found.format() || !next.equals(found.members())) {
-            return new MembershipAction.Write(found.next(format, nextVersion, commitId, next));
+        if (rolledBack
+                || format != found.format()
+                || !next.equals(found.members())
+                || !lockOwner.equals(found.lockOwner())) {
+            return new MembershipAction.Write(
+                    found.next(format, nextVersion, commitId, next).withLockOwner(lockOwner));
         }
         if (goal == DesiredMembership.ACTIVE && holder.isPresent()) {
             return new MembershipAction.Blocked(holder.get());

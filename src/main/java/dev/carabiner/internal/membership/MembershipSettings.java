@@ -23,6 +23,7 @@ import java.time.Duration;
  * @param leaveTimeout how long leaving or removal may take
  * @param formatDelay how long all members must have been able to write a newer format before they
  *     do. A member of the release before can come back until then
+ * @param spreadsLocks whether this member, as the leader, leaves the shards of the lock table to the ring
  */
 public record MembershipSettings(
         RingHash hash,
@@ -33,7 +34,8 @@ public record MembershipSettings(
         Duration joinGrace,
         Duration nameWait,
         Duration leaveTimeout,
-        Duration formatDelay) {
+        Duration formatDelay,
+        boolean spreadsLocks) {
 
     public MembershipSettings {
         if (virtualNodes < 1 || virtualNodes > HashRing.MAX_VIRTUAL_NODES) {
@@ -65,19 +67,52 @@ public record MembershipSettings(
                 Duration.ofSeconds(1),
                 Duration.ofSeconds(15),
                 Duration.ofSeconds(2),
-                Duration.ofSeconds(30));
+                Duration.ofSeconds(30),
+                false);
     }
 
     /** These settings, with another time for a name to become free. */
     public MembershipSettings withNameWait(Duration wait) {
         return new MembershipSettings(
-                hash, virtualNodes, minMembers, tick, callTimeout, joinGrace, wait, leaveTimeout, formatDelay);
+                hash,
+                virtualNodes,
+                minMembers,
+                tick,
+                callTimeout,
+                joinGrace,
+                wait,
+                leaveTimeout,
+                formatDelay,
+                spreadsLocks);
     }
 
     /** These settings, with another delay before a newer format. */
     public MembershipSettings withFormatDelay(Duration delay) {
         return new MembershipSettings(
-                hash, virtualNodes, minMembers, tick, callTimeout, joinGrace, nameWait, leaveTimeout, delay);
+                hash,
+                virtualNodes,
+                minMembers,
+                tick,
+                callTimeout,
+                joinGrace,
+                nameWait,
+                leaveTimeout,
+                delay,
+                spreadsLocks);
+    }
+
+    public MembershipSettings withSpreadLocks(boolean spread) {
+        return new MembershipSettings(
+                hash,
+                virtualNodes,
+                minMembers,
+                tick,
+                callTimeout,
+                joinGrace,
+                nameWait,
+                leaveTimeout,
+                formatDelay,
+                spread);
     }
 
     private static void requirePositive(String field, Duration value) {

@@ -68,7 +68,8 @@ final class MembershipViews {
                     descriptor.version(),
                     descriptor.format(),
                     descriptor.members(),
-                    draw(descriptor, descriptor.ringMembers()));
+                    draw(descriptor, descriptor.ringMembers()),
+                    descriptor.lockOwner().flatMap(descriptor::life));
         } catch (IllegalArgumentException bound) {
             throw new RingDescriptorException(String.valueOf(bound.getMessage()));
         }

@@ -22,6 +22,7 @@ import java.util.Set;
  * @param version rises with every write; 0 only if the register was never written
  * @param commitId names the write that created this value; no other write has it
  * @param members in order of name
+ * @param lockOwner the id of the active member that owns all shards of the lock table, if one does
  * @param history the rings before this one, newest first, at most {@link #MAX_HISTORY}
  */
 record RingDescriptor(
@@ -31,6 +32,7 @@ record RingDescriptor(
         int virtualNodes,
         String commitId,
         List<Member> members,
+        Optional<String> lockOwner,
         List<Past> history) {
 
     /** How many earlier rings a descriptor remembers. */
@@ -40,6 +42,7 @@ record RingDescriptor(
         members = members.stream().sorted(Comparator.comparing(Member::name)).toList();
         history = List.copyOf(history);
         requireDistinct(members);
+        requireActive(lockOwner, members);
         requireDescending(version, history);
     }
 
@@ -56,7 +59,7 @@ record RingDescriptor(
 
     /** The descriptor of a register that was never written. */
     static RingDescriptor unwritten(RingHash hash, int virtualNodes) {
-        return new RingDescriptor(Format.OLDEST, 0, hash, virtualNodes, "", List.of(), List.of());
+        return new RingDescriptor(Format.OLDEST, 0, hash, virtualNodes, "", List.of(), Optional.empty(), List.of());
     }
 
     /**
@@ -73,10 +76,21 @@ record RingDescriptor(
         return RingDescriptorCodec.encode(this);
     }
 
-    /** The descriptor that follows this one. */
+    /** The descriptor that follows this one, without a lock owner. */
     RingDescriptor next(int nextFormat, long nextVersion, String nextCommitId, List<Member> nextMembers) {
         return new RingDescriptor(
-                nextFormat, nextVersion, hash, virtualNodes, nextCommitId, nextMembers, nextHistory(nextVersion));
+                nextFormat,
+                nextVersion,
+                hash,
+                virtualNodes,
+                nextCommitId,
+                nextMembers,
+                Optional.empty(),
+                nextHistory(nextVersion));
+    }
+
+    RingDescriptor withLockOwner(Optional<String> owner) {
+        return new RingDescriptor(format, version, hash, virtualNodes, commitId, members, owner, history);
     }
 
     /** The member with this id, under any name. */
@@ -158,6 +172,16 @@ record RingDescriptor(
                 throw new IllegalArgumentException(
                         "members: id " + member.id() + " twice (expected: a unique id for each incarnation)");
             }
+        }
+    }
+
+    private static void requireActive(Optional<String> lockOwner, List<Member> members) {
+        if (lockOwner.isPresent()
+                && members.stream()
+                        .noneMatch(member ->
+                                member.id().equals(lockOwner.get()) && member.state() == MemberState.ACTIVE)) {
+            throw new IllegalArgumentException(
+                    "lockOwner: " + lockOwner.get() + " (expected: the id of an active member)");
         }
     }
 

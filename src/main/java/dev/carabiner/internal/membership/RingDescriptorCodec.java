@@ -26,7 +26,7 @@ import java.util.TreeMap;
  */
 final class RingDescriptorCodec {
     private static final Set<String> DESCRIPTOR =
-            Set.of("format", "version", "hash", "virtualNodes", "commitId", "members", "history");
+            Set.of("format", "version", "hash", "virtualNodes", "commitId", "members", "lockOwner", "history");
     private static final Set<String> MEMBER = Set.of(
             "name",
             "id",
@@ -52,15 +52,16 @@ final class RingDescriptorCodec {
             history.add(encodePast(past, newer));
             newer = past.ring();
         }
-        return new JsonObject()
+        JsonObject json = new JsonObject()
                 .put("format", descriptor.format())
                 .put("version", descriptor.version())
                 .put("hash", descriptor.hash().label())
                 .put("virtualNodes", descriptor.virtualNodes())
                 .put("commitId", descriptor.commitId())
                 .put("members", encodeMembers(descriptor))
-                .put("history", history)
-                .toBuffer();
+                .put("history", history);
+        descriptor.lockOwner().ifPresent(id -> json.put("lockOwner", id)); // Format 3 refuses even a null.
+        return json.toBuffer();
     }
 
     static RingDescriptor decode(Buffer bytes) {
@@ -120,6 +121,7 @@ final class RingDescriptorCodec {
                 fields.objects("members", MEMBER).stream()
                         .map(RingDescriptorCodec::decodeMember)
                         .toList(),
+                fields.optionalText("lockOwner"),
                 List.of());
         List<RingDescriptor.Past> history = new ArrayList<>();
         List<RingMember> newer = now.ringMembers();
@@ -128,7 +130,14 @@ final class RingDescriptorCodec {
             newer = history.get(history.size() - 1).ring();
         }
         return new RingDescriptor(
-                now.format(), now.version(), now.hash(), now.virtualNodes(), now.commitId(), now.members(), history);
+                now.format(),
+                now.version(),
+                now.hash(),
+                now.virtualNodes(),
+                now.commitId(),
+                now.members(),
+                now.lockOwner(),
+                history);
     }
 
     private static Member decodeMember(RingDescriptorFields fields) {

@@ -160,7 +160,7 @@ final class LockOperations {
                 origin -> new LockCommand.Get(origin, lock),
                 LockReply.Document.class,
                 reply -> LockDocuments.of(
-                        reply.view(), ring.view().owner(Shards.key(shard)).map(Member::name), shard, reader));
+                        reply.view(), Shards.owner(ring.view(), shard).map(Member::name), shard, reader));
     }
 
     Future<Checked> check(CheckArgs args) {

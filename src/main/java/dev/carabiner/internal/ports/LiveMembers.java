@@ -17,6 +17,11 @@ public interface LiveMembers {
      */
     Set<String> ids();
 
+    /** Whether this member leads the registers. */
+    default boolean leads() {
+        return false;
+    }
+
     /** Whether this member may take others out of the ring. Only the leader may, unless it runs no membership. */
     default boolean mayRemoveOthers() {
         return true;

@@ -13,10 +13,16 @@ import java.util.Optional;
  * @param members all members in order of name, including those that are joining or leaving
  * @param ring drawn from the active members; empty while there are fewer of them than
  *     {@code ring.minMembers}
+ * @param lockOwner the active member that owns all shards of the lock table, if one does
  */
-public record RingView(long version, int format, List<Member> members, HashRing ring) {
+public record RingView(long version, int format, List<Member> members, HashRing ring, Optional<Member> lockOwner) {
     public RingView {
         members = List.copyOf(members);
+    }
+
+    /** A view in which the ring spreads the shards. */
+    public RingView(long version, int format, List<Member> members, HashRing ring) {
+        this(version, format, members, ring, Optional.empty());
     }
 
     /** The member of this name, in any state. */

@@ -167,7 +167,8 @@ class MembershipReconcilerTest {
                 return groupBornMillis;
             }
         };
-        return new MembershipReconciler(SELF, SETTINGS, new NextVersion(engine, clock));
+        return new MembershipReconciler(
+                SELF, SETTINGS, new NextVersion(engine, clock), new LockPlacement(SELF.id(), false));
     }
 
     private MembershipAction plan(RingDescriptor found, DesiredMembership goal) {

@@ -191,4 +191,20 @@ class RingDescriptorTest {
     private static Member member(String name, MemberState state) {
         return new Member(name, name + "-1", state, Optional.empty(), 1, "h:1", Optional.empty(), 5, 1, 1, "", true);
     }
+
+    @Test
+    void lockOwner_isWrittenOnlyIfThereIsOne_andMustBeActive() {
+        Member active = member("a", MemberState.ACTIVE);
+        Member leaving = member("b", MemberState.LEAVING);
+        RingDescriptor spread = UNWRITTEN.next(Format.NEWEST, 1, "c1", List.of(active, leaving));
+        RingDescriptor gathered = spread.withLockOwner(Optional.of(active.id()));
+
+        assertThat(RingDescriptor.from(gathered.toBuffer())).isEqualTo(gathered);
+        assertThat(spread.toBuffer().toString()).doesNotContain("lockOwner");
+        assertThatThrownBy(() -> RingDescriptor.from(spread.toBuffer()
+                        .toJsonObject()
+                        .put("lockOwner", leaving.id())
+                        .toBuffer()))
+                .hasMessageContaining("lockOwner: " + leaving.id() + " (expected: the id of an active member)");
+    }
 }

@@ -440,6 +440,11 @@ public final class MemberRegisters implements LiveMembers {
         return alive;
     }
 
+    @Override
+    public boolean leads() {
+        return leads;
+    }
+
     /** Whether this member leads the registers, or its leader does not look after the ring. */
     @Override
     public boolean mayRemoveOthers() {

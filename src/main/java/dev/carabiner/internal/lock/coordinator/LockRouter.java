@@ -269,7 +269,7 @@ public final class LockRouter {
      */
     public void ringChanged(RingView view) {
         for (Call call : new ArrayList<>(calls)) {
-            Optional<String> now = view.owner(Shards.key(call.shard)).map(member -> member.id());
+            Optional<String> now = Shards.owner(view, call.shard).map(member -> member.id());
             if (now.isPresent() && !now.equals(call.owner) && calls.contains(call)) {
                 call.attempt();
             }
@@ -296,8 +296,7 @@ public final class LockRouter {
             ownersView = view;
             owners.clear();
         }
-        return owners.computeIfAbsent(
-                shard, absent -> view.owner(Shards.key(shard)).map(member -> member.id()));
+        return owners.computeIfAbsent(shard, absent -> Shards.owner(view, shard).map(member -> member.id()));
     }
 
     /**

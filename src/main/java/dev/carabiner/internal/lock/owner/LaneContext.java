@@ -96,7 +96,7 @@ public final class LaneContext {
 
     /** Whether this view of the ring makes this member the owner of the shard. */
     boolean owns(RingView view, int shard) {
-        return view.owner(Shards.key(shard))
+        return Shards.owner(view, shard)
                 .filter(owner -> owner.id().equals(memberId))
                 .isPresent();
     }

@@ -4,14 +4,11 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.internal.tools.bench.member.Api;
 import dev.carabiner.internal.tools.bench.report.Aim;
 import dev.carabiner.internal.tools.bench.report.Figure;
-import dev.carabiner.internal.tools.bench.report.Place;
 import dev.carabiner.internal.tools.bench.report.Sample;
 import dev.carabiner.internal.tools.bench.report.Series;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 
@@ -45,7 +42,7 @@ record HotLockBench(Stage stage) {
 
     void beside(Setup other, int callers) throws InterruptedException {
         Contention contention = new Contention(callers, Duration.ZERO);
-        stage.play(contention.work(), ours(Place.LEADER, contention), yardstick(other, contention));
+        stage.play(contention.work(), ours(contention), side(other, contention));
     }
 
     /** Tells whether {@code getLock} keeps other callers out. Each asks once in a round. */
@@ -56,46 +53,29 @@ record HotLockBench(Stage stage) {
                 holders(Setup.PLAIN.label(), Setup.PLAIN));
     }
 
-    /**
-     * Returns the messages between members that a handover takes, one after the other: there and
-     * back from callers to owner, from owner to leader, and from leader to a follower.
-     */
-    private static int hops(Place callers, Place owner) {
-        return (callers == owner ? 0 : 2) + (owner == Place.LEADER ? 0 : 2) + 2;
-    }
-
     @CanIgnoreReturnValue
     private List<Series> play(Contention contention) throws InterruptedException {
-        List<Side> sides = new ArrayList<>(List.of(
-                ours(Place.LEADER, contention),
-                yardstick(Setup.REDISSON, contention),
-                yardstick(Setup.BASELINE, contention)));
-        if (stage.extent() == Bench.Extent.FULL) {
-            sides.add(ours(Place.FOLLOWER, contention));
-        }
-        return stage.play(contention.work(), sides.toArray(Side[]::new));
+        return stage.play(
+                contention.work(),
+                ours(contention),
+                side(Setup.REDISSON, contention),
+                side(Setup.BASELINE, contention));
     }
 
-    private Side ours(Place owner, Contention contention) {
-        String name = String.format(
-                Locale.ROOT,
-                "owner at the %s (L: %d hops, F: %d)",
-                owner.label(),
-                hops(Place.LEADER, owner),
-                hops(Place.FOLLOWER, owner));
-        return new Side(name, work(Setup.CARABINER, owner, contention));
+    private Side ours(Contention contention) {
+        return new Side("owner at the leader", work(Setup.CARABINER, contention));
     }
 
-    private Side yardstick(Setup setup, Contention contention) {
-        return new Side(setup.label(), work(setup, Place.LEADER, contention));
+    private Side side(Setup setup, Contention contention) {
+        return new Side(setup.label(), work(setup, contention));
     }
 
-    private Side.Work work(Setup setup, Place owner, Contention contention) {
+    private Side.Work work(Setup setup, Contention contention) {
         return turn -> {
             MeasuredCluster cluster = stage.clusters().warmed(setup);
             // Others get a new lock in each round, so that no unlucky owner decides its figure.
             String lock = setup.isCarabiner()
-                    ? MeasuredCluster.locksOf(cluster.at(owner, turn), 1).getString(0)
+                    ? MeasuredCluster.locksOf(cluster.leader(), 1).getString(0)
                     : "bench-hot-" + turn.number();
             return cluster.work(Api.LOCKS.hot(lock, contention.callers(), contention.hold()), turn);
         };

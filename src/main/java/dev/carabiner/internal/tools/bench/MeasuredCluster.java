@@ -92,9 +92,9 @@ final class MeasuredCluster implements AutoCloseable {
         throw new IllegalStateException("registers: no leader within " + ELECTION_TIMEOUT.toSeconds() + " s");
     }
 
-    /** Returns the names of so many locks in one shard, which that member owns. */
-    static JsonArray locksOf(BenchProcess owner, int count) throws TimeoutException {
-        return owner.ask(Order.NAME_LOCKS.json().put("count", count)).getJsonArray("names");
+    /** Returns the names of so many locks in one shard, which the leader owns. */
+    static JsonArray locksOf(BenchProcess leader, int count) throws TimeoutException {
+        return leader.ask(Order.NAME_LOCKS.json().put("count", count)).getJsonArray("names");
     }
 
     /** Ends all members at once. None hands over its work, because no member stays to take it. */

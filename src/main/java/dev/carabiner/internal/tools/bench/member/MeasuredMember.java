@@ -71,13 +71,13 @@ final class MeasuredMember implements Driver {
             case REQUEST -> messages.request(order);
             case DESCRIBE ->
                 Future.succeededFuture(new JsonObject()
-                        .put("leads", cluster.registers().mayRemoveOthers())
+                        .put("leads", cluster.registers().leads())
                         .put("name", member.name())
                         .put("url", member.http()));
             case NAME_LOCKS ->
-                Future.succeededFuture(JsonObject.of("names", new JsonArray(inOwnShard("bench-own-", count))));
+                Future.succeededFuture(JsonObject.of("names", new JsonArray(inOneShard("bench-own-", count))));
             case FILL_SHARD -> {
-                List<String> names = inOwnShard("bench-" + count + "-kept-", count);
+                List<String> names = inOneShard("bench-" + count + "-kept-", count);
                 yield done(() -> leases.keep(names));
             }
             case KEEP_RENEWING -> done(() -> leases.keepRenewing(count, Duration.ofMillis(order.getLong("millis"))));
@@ -101,16 +101,12 @@ final class MeasuredMember implements Driver {
         return ClosedLoop.on(context, work).map(new JsonObject());
     }
 
-    /** Returns names of locks in the first shard that this member owns. */
-    private List<String> inOwnShard(String prefix, int count) {
+    /** Returns names of locks in one shard. */
+    private List<String> inOneShard(String prefix, int count) {
         Shards shards = new Shards(cluster.options().locks().shards());
-        int own = IntStream.range(0, shards.count())
-                .filter(shard -> member.ring().isMine(Shards.key(shard)))
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException(member.name() + " owns no shard"));
         return IntStream.iterate(0, i -> i + 1)
                 .mapToObj(i -> prefix + i)
-                .filter(name -> shards.of(new LockName(name)) == own)
+                .filter(name -> shards.of(new LockName(name)) == 0)
                 .limit(count)
                 .toList();
     }

@@ -1,0 +1,76 @@
+package dev.carabiner.internal.membership;
+
+import dev.carabiner.Member;
+import dev.carabiner.MemberState;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * Decides whether one member owns all shards of the lock table, and which. That is the leader: every
+ * commit passes through it anyway, so the requests of a turn then need one message and one entry.
+ * Only the leader decides this. Other members merely replace an owner that is no longer active.
+ */
+final class LockPlacement {
+    /** The first format in which the ring register can name such a member. */
+    static final int FIRST_FORMAT = 4;
+
+    /**
+     * How long a member leads before it takes the shards of an active one. By then, a former leader
+     * that was silent is either removed, or can hand over in order.
+     */
+    static final Duration DELAY = Duration.ofSeconds(3);
+
+    /** The members that have been able to vote for longest are likeliest to lead next. */
+    private static final Comparator<Member> SUCCESSION =
+            Comparator.comparing((Member member) -> !member.votes()).thenComparing(Member::incarnation);
+
+    private final String selfId;
+    private final boolean spread;
+    private OptionalLong leadsSinceNanos = OptionalLong.empty();
+    private boolean hasLedLong;
+
+    /** @param spread whether this member, as the leader, leaves the shards to the ring */
+    LockPlacement(String selfId, boolean spread) {
+        this.selfId = selfId;
+        this.spread = spread;
+    }
+
+    /** Notes whether this member leads now. */
+    void look(boolean leads, long nowNanos) {
+        long since = leadsSinceNanos.orElse(nowNanos);
+        leadsSinceNanos = leads ? OptionalLong.of(since) : OptionalLong.empty();
+        hasLedLong = leads && nowNanos - since >= DELAY.toNanos();
+    }
+
+    /**
+     * Returns the id of the member that should own all shards; empty if each belongs to the owner of its key.
+     *
+     * @param before the one that the register names
+     * @param members those that it is about to list
+     */
+    Optional<String> owner(Optional<String> before, List<Member> members, int format) {
+        List<Member> active = members.stream()
+                .filter(member -> member.state() == MemberState.ACTIVE)
+                .toList();
+        boolean leads = leadsSinceNanos.isPresent();
+        // Whoever sets weights wants the work to follow them.
+        boolean weighted = active.stream().map(Member::weight).distinct().count() > 1;
+        if (format < FIRST_FORMAT || weighted || (leads && spread)) {
+            return Optional.empty();
+        }
+        boolean stays = before.filter(id -> isAmong(id, active)).isPresent();
+        if (leads && isAmong(selfId, active) && (!stays || hasLedLong)) {
+            return Optional.of(selfId);
+        }
+        return stays || before.isEmpty()
+                ? before
+                : active.stream().min(SUCCESSION).map(Member::id);
+    }
+
+    private static boolean isAmong(String id, List<Member> members) {
+        return members.stream().anyMatch(member -> member.id().equals(id));
+    }
+}

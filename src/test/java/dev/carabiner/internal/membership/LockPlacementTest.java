@@ -1,0 +1,85 @@
+package dev.carabiner.internal.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.Member;
+import dev.carabiner.MemberState;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/** Tests the decisions of the member {@code a}. */
+final class LockPlacementTest {
+    private static final long DELAY = LockPlacement.DELAY.toNanos();
+    private static final Member A = member("a", MemberState.ACTIVE, 1, 3, true);
+    private static final Member B = member("b", MemberState.ACTIVE, 1, 2, true);
+
+    private final LockPlacement placement = new LockPlacement("a", false);
+
+    private static Member member(String id, MemberState state, double weight, long incarnation, boolean votes) {
+        return new Member(
+                id, id, state, Optional.empty(), weight, "h:1", Optional.empty(), 0, incarnation, 4, "", votes);
+    }
+
+    private Optional<String> owner(@Nullable String before, Member... members) {
+        return placement.owner(Optional.ofNullable(before), List.of(members), 4);
+    }
+
+    @Test
+    void leader_takesShardsThatNoActiveMemberHasAtOnce() {
+        placement.look(true, 0);
+
+        assertThat(owner(null, A, B)).contains("a");
+        assertThat(owner("dead", A, B)).contains("a");
+    }
+
+    @Test
+    void leader_takesTheShardsOfAnActiveMemberOnlyAfterLeadingWithoutAPause() {
+        placement.look(true, 0);
+        placement.look(false, 1);
+        placement.look(true, 2);
+        placement.look(true, DELAY + 1);
+        assertThat(owner("b", A, B)).contains("b");
+
+        placement.look(true, DELAY + 2);
+        assertThat(owner("b", A, B)).contains("a");
+    }
+
+    @Test
+    void follower_changesNothingThatCanStay() {
+        placement.look(false, 0);
+
+        assertThat(owner(null, A, B)).isEmpty();
+        assertThat(owner("a", A, B)).contains("a");
+    }
+
+    @Test
+    void owner_thatLeaves_namesTheOldestMemberThatMayVote() {
+        placement.look(true, 0);
+        Member leaving = member("a", MemberState.LEAVING, 1, 0, true);
+        Member watcher = member("w", MemberState.ACTIVE, 1, 1, false);
+        Member young = member("y", MemberState.ACTIVE, 1, 9, true);
+
+        assertThat(owner("a", leaving, watcher, young, B)).contains("b");
+        assertThat(owner("a", leaving)).isEmpty();
+    }
+
+    @Test
+    void weightsThatDiffer_orAnOldFormat_leaveTheShardsToTheRing() {
+        placement.look(true, 0);
+
+        assertThat(owner("a", A, member("b", MemberState.ACTIVE, 2, 2, true))).isEmpty();
+        assertThat(placement.owner(Optional.empty(), List.of(A, B), 3)).isEmpty();
+    }
+
+    @Test
+    void spread_countsOnlyAtTheLeader() {
+        LockPlacement spreading = new LockPlacement("a", true);
+        assertThat(spreading.owner(Optional.of("b"), List.of(A, B), 4)).contains("b");
+
+        spreading.look(true, 0);
+
+        assertThat(spreading.owner(Optional.of("b"), List.of(A, B), 4)).isEmpty();
+    }
+}
