@@ -153,7 +153,7 @@ final class DropInIT {
 
     @Test
     void drain_ofAnApplication_takesItOutOfTheRingAndLeavesItsLocksToIt() throws Exception {
-        try (ThreeMembers joined = ThreeMembers.start(1, 0, Map.of());
+        try (ThreeMembers joined = ThreeMembers.start(1, 0, Map.of("locks.spread", "true"));
                 TestClients clients = new TestClients();
                 PlainMembers plain = PlainMembers.beside(joined, 2)) {
             TestClient operator = clients.socket(joined.member(0));

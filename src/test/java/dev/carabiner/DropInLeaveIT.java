@@ -71,7 +71,7 @@ final class DropInLeaveIT {
 
     @Test
     void firstUse_racingTheClose_endsBothAndLeavesNoMemberBehind() throws Exception {
-        try (PlainMembers members = new PlainMembers(5, Map.of())) {
+        try (PlainMembers members = new PlainMembers(5, Map.of("locks.spread", "true"))) {
             Vertx staying = members.start();
             for (long delayMillis : List.of(0L, 8L, 30L, 120L)) {
                 Vertx racing = members.begin(new VertxOptions(), Map.of()).await(60, TimeUnit.SECONDS);
@@ -94,7 +94,7 @@ final class DropInLeaveIT {
 
     @Test
     void death_ofAProcessThatHolds_freesItsLockAtItsTimeToLive(@TempDir Path directory) throws Exception {
-        try (ThreeMembers cluster = ThreeMembers.start(1, 0, Map.of());
+        try (ThreeMembers cluster = ThreeMembers.start(1, 0, Map.of("locks.spread", "true"));
                 PlainMembers members = PlainMembers.beside(cluster, 1);
                 LockHolder holder = LockHolder.start(directory, members, "mortal")) {
             Carabiner staying = cluster.member(0);

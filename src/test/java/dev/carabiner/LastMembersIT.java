@@ -55,7 +55,7 @@ final class LastMembersIT {
 
     @Test
     void close_ofAllThreeAtOnce_servesUntilTheLastVerticleHasStopped() throws Exception {
-        try (ThreeMembers cluster = ThreeMembers.start()) {
+        try (ThreeMembers cluster = ThreeMembers.start(3, 3, Map.of("locks.spread", "true"))) {
             List<Worker> workers = cluster.all().stream()
                     .map(member -> Worker.deploy(member.vertx(), member.locks(), member.name()))
                     .toList();

@@ -59,7 +59,7 @@ final class LockOwnerIT {
         }
     }
 
-    private static String awaitLeaderThatOwnsAll(Carabiner asked) {
+    static String awaitLeaderThatOwnsAll(Carabiner asked) {
         String[] leader = new String[1];
         awaitUntil("a leader that owns all locks", () -> {
             leader[0] = ask(asked, "cluster.get", new JsonObject())

@@ -25,12 +25,13 @@ final class PlannedLeaveIT {
     @Test
     @Tag("alone")
     void leave_ofOneOfThree_isShortAndQuietAndFailsNoRequest() throws Exception {
-        // Let each member leave once: one of the three leads the Raft group that manages all
-        // others, and each may lead other groups or none.
-        for (int i = 0; i < 3; i++) {
+        // The leader takes all shards with it, and another member none.
+        for (int after = 0; after < 2; after++) {
             try (TestClients clients = new TestClients();
                     ThreeMembers cluster = ThreeMembers.start()) {
-                leave(clients, cluster, i);
+                String leader = LockOwnerIT.awaitLeaderThatOwnsAll(cluster.member(0));
+                int index = cluster.all().stream().map(Carabiner::name).toList().indexOf(leader);
+                leave(clients, cluster, (index + after) % 3);
             }
         }
     }
@@ -103,7 +104,7 @@ final class PlannedLeaveIT {
     @Test
     void drain_ofAMember_isAnsweredOnceOthersServe_andItsSocketsAreSentOn() throws Exception {
         try (TestClients clients = new TestClients();
-                ThreeMembers cluster = ThreeMembers.start(2, 0, Map.of())) {
+                ThreeMembers cluster = ThreeMembers.start(2, 0, Map.of("locks.spread", "true"))) {
             Carabiner leaving = cluster.member(1);
             WebSocket socket = clients.open(leaving).await(60, TimeUnit.SECONDS);
             java.util.concurrent.CompletableFuture<Short> code = new java.util.concurrent.CompletableFuture<>();

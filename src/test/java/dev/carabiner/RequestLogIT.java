@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 final class RequestLogIT {
     @Test
     void request_toALockOfAnotherMember_isNamedOnBoth() throws Exception {
-        try (ThreeMembers cluster = ThreeMembers.start(2, 0, Map.of());
+        try (ThreeMembers cluster = ThreeMembers.start(2, 0, Map.of("locks.spread", "true"));
                 LogLines coordinator = LogLines.of("dev.carabiner.internal.gateway.RequestLog");
                 LogLines owner = LogLines.of("dev.carabiner.internal.lock.owner.RequestLogContext")) {
             Carabiner asked = cluster.member(0);

@@ -83,6 +83,7 @@ final class LiveCluster implements AutoCloseable {
         Map<String, String> environment = new HashMap<>();
         environment.put(
                 "CARABINER_CLUSTER_NAME", "live-" + ProcessHandle.current().pid());
+        environment.put("CARABINER_LOCKS_SPREAD", System.getProperty("carabiner.live.spread", "false"));
         if (!settings.directories()) {
             // Only the beliefs of holders outlive the loss of all members, so a new cluster grants
             // nothing until those have ended.

@@ -17,8 +17,8 @@
  * {@code shareddata} use that service, and {@code member} starts and stops it. {@code keyed} is
  * separate: it carries messages of the application to the owners of keys.
  *
- * <p>Everything shared is a register, one value changed only by compare-and-set. The ring names one
- * member the owner of each shard. The owner keeps the shard in memory, applies all commands that
+ * <p>Everything shared is a register, one value changed only by compare-and-set. The ring register
+ * names the owner of each shard, usually the leader. It keeps the shard in memory, applies all commands that
  * arrived meanwhile as one batch, and commits the batch by one compare-and-set. So ownership is an
  * optimisation and never an authority: of two members that both believe they own a shard only one
  * can win the register, and the other steps back. Safety rests on no timer, session, membership

@@ -14,6 +14,8 @@ record MemberSettings(CarabinerOptions options) {
     /** The system property with which tests shorten the delay before a new format. No setting for users. */
     private static final String FORMAT_DELAY_MILLIS = "carabiner.test.formatDelayMillis";
 
+    private static final long MOST_TOMBSTONE_BYTES = 64L << 20;
+
     MembershipSettings membership() {
         // When a killed member starts again at once, its former instance looks alive until the
         // failure detector has seen it go.
@@ -32,13 +34,19 @@ record MemberSettings(CarabinerOptions options) {
         int waiters = options.locks().waitersMax();
         int bytesPerShard =
                 Math.min(options.locks().memoryBytes() / options.locks().shards(), LockLimits.SHARD_BYTES_LIMIT);
+        long heap = Runtime.getRuntime().maxMemory();
+        // One member may own all shards, and then remembers the ended leases of the whole cluster.
+        long tombstones = Math.max(LockLimits.DEFAULT.tombstoneBytes(), Math.min(heap / 16, MOST_TOMBSTONE_BYTES));
         return new LockSettings(
                 options.locks().shards(),
                 options.cluster().isStrict(),
                 options.locks().coldStartGrace(),
-                LockLimits.DEFAULT.withWaitersPerLock(waiters).withLeaseBytes(bytesPerShard),
+                LockLimits.DEFAULT
+                        .withWaitersPerLock(waiters)
+                        .withLeaseBytes(bytesPerShard)
+                        .withTombstoneBytes(tombstones),
                 waiters,
-                Runtime.getRuntime().maxMemory() / 4);
+                heap / 4);
     }
 
     /** Returns the bounds of what callers at the gateways may ask for. */

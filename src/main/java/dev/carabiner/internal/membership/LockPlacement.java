@@ -19,7 +19,7 @@ final class LockPlacement {
 
     /**
      * How long a member leads before it takes the shards of an active one. By then, a former leader
-     * that was silent is either removed, or can hand over in order.
+     * that was silent is either removed, or can hand over in order, and a handover under way has ended.
      */
     static final Duration DELAY = Duration.ofSeconds(3);
 
@@ -29,8 +29,11 @@ final class LockPlacement {
 
     private final String selfId;
     private final boolean spread;
-    private OptionalLong leadsSinceNanos = OptionalLong.empty();
-    private boolean hasLedLong;
+    private Optional<String> seenOwner = Optional.empty();
+    /** Since when this member leads, and that one is the owner; empty if it does not lead. */
+    private OptionalLong sinceNanos = OptionalLong.empty();
+
+    private long lookedNanos;
 
     /** @param spread whether this member, as the leader, leaves the shards to the ring */
     LockPlacement(String selfId, boolean spread) {
@@ -38,11 +41,21 @@ final class LockPlacement {
         this.spread = spread;
     }
 
-    /** Notes whether this member leads now. */
-    void look(boolean leads, long nowNanos) {
-        long since = leadsSinceNanos.orElse(nowNanos);
-        leadsSinceNanos = leads ? OptionalLong.of(since) : OptionalLong.empty();
-        hasLedLong = leads && nowNanos - since >= DELAY.toNanos();
+    /** Notes whether this member leads now, and which owner the register names. */
+    void look(boolean leads, Optional<String> owner, long nowNanos) {
+        long since = owner.equals(seenOwner) ? sinceNanos.orElse(nowNanos) : nowNanos;
+        sinceNanos = leads ? OptionalLong.of(since) : OptionalLong.empty();
+        seenOwner = owner;
+        lookedNanos = nowNanos;
+    }
+
+    /** Returns what was left of the {@link #DELAY} at the last look; empty if none runs. */
+    Optional<Duration> delayLeft() {
+        return sinceNanos.isEmpty()
+                        || seenOwner.filter(id -> !id.equals(selfId)).isEmpty()
+                ? Optional.empty()
+                : Optional.of(DELAY.minusNanos(lookedNanos - sinceNanos.getAsLong()))
+                        .filter(left -> left.compareTo(Duration.ZERO) > 0);
     }
 
     /**
@@ -55,14 +68,14 @@ final class LockPlacement {
         List<Member> active = members.stream()
                 .filter(member -> member.state() == MemberState.ACTIVE)
                 .toList();
-        boolean leads = leadsSinceNanos.isPresent();
+        boolean leads = sinceNanos.isPresent();
         // Whoever sets weights wants the work to follow them.
-        boolean weighted = active.stream().map(Member::weight).distinct().count() > 1;
+        boolean weighted = members.stream().map(Member::weight).distinct().count() > 1;
         if (format < FIRST_FORMAT || weighted || (leads && spread)) {
             return Optional.empty();
         }
         boolean stays = before.filter(id -> isAmong(id, active)).isPresent();
-        if (leads && isAmong(selfId, active) && (!stays || hasLedLong)) {
+        if (leads && isAmong(selfId, active) && (!stays || delayLeft().isEmpty())) {
             return Optional.of(selfId);
         }
         return stays || before.isEmpty()

@@ -10,7 +10,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -113,7 +112,7 @@ public final class Membership implements SharedRing {
     /** Reports that the engine's list of living members may have changed. */
     public void membersChanged() {
         // Update the liveness at once: the register may be out of reach at the moment.
-        look(view().members());
+        look(views.descriptor());
         request();
     }
 
@@ -189,7 +188,7 @@ public final class Membership implements SharedRing {
 
     private void consider(MembershipReads.Reading reading, RingDescriptor seen) {
         RingDescriptor found = reading.descriptor();
-        look(found.members());
+        look(found);
         int format = formats.of(found, seen, ports.ticker().nanoTime());
         rules.plan(found, seen, goal, liveness, format, writes.commitId(found))
                 .match(new MembershipAction.Cases<Runnable>() {
@@ -264,7 +263,7 @@ public final class Membership implements SharedRing {
                 removed.tryComplete();
             }
         }
-        passes.end(soonest(settings.tick(), liveness.untilNextVerdict()));
+        passes.end(soonest(soonest(settings.tick(), liveness.untilNextVerdict()), placement.delayLeft()));
     }
 
     private void block(Member holder) {
@@ -304,10 +303,10 @@ public final class Membership implements SharedRing {
         }
     }
 
-    private void look(List<Member> registered) {
+    private void look(RingDescriptor registered) {
         long now = ports.ticker().nanoTime();
-        liveness.look(ports.liveMembers(), registered, now);
-        placement.look(ports.liveMembers().leads(), now);
+        liveness.look(ports.liveMembers(), registered.members(), now);
+        placement.look(ports.liveMembers().leads(), registered.lockOwner(), now);
     }
 
     private void close(RuntimeException reason) {

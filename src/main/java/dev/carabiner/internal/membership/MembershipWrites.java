@@ -1,6 +1,7 @@
 package dev.carabiner.internal.membership;
 
 import dev.carabiner.Member;
+import dev.carabiner.MemberState;
 import dev.carabiner.internal.base.timing.Deadlines;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -76,9 +77,18 @@ final class MembershipWrites {
         return deadlines.within(
                 settings.callTimeout(),
                 "write of the ring register",
-                removesOthers(before.descriptor(), after)
+                removesOthers(before.descriptor(), after) || takesLocks(before.descriptor(), after)
                         ? ports.register().compareAndSetAsLeader(before.bytes(), bytes)
                         : ports.register().compareAndSet(before.bytes(), bytes));
+    }
+
+    /** A member that wakes from a pause may believe for a moment that it still leads. */
+    private boolean takesLocks(RingDescriptor before, RingDescriptor after) {
+        return after.lockOwner().filter(selfId::equals).isPresent()
+                && before.lockOwner()
+                        .flatMap(after::life)
+                        .filter(owner -> !owner.id().equals(selfId) && owner.state() == MemberState.ACTIVE)
+                        .isPresent();
     }
 
     /** An earlier life at the address of this one has certainly ended, so that takes no leader. */

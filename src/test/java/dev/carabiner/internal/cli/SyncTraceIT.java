@@ -97,7 +97,7 @@ final class SyncTraceIT {
                     String leader = other.raft().getString("leader", "");
                     return leader != null && !leader.isEmpty() && !leader.equals("n" + slow);
                 });
-                // Some of these locks are in shards of the slow member. Its disk must not hold them up.
+                // The slow member keeps its shards for some seconds. Its disk must not hold them up.
                 int grants = 10 * GRANTS;
                 int heldUp = 0;
                 for (int i = 0; i < grants; i++) {

@@ -15,6 +15,8 @@ final class LockPlacementTest {
     private static final Member A = member("a", MemberState.ACTIVE, 1, 3, true);
     private static final Member B = member("b", MemberState.ACTIVE, 1, 2, true);
 
+    private static final Optional<String> AT_B = Optional.of("b");
+
     private final LockPlacement placement = new LockPlacement("a", false);
 
     private static Member member(String id, MemberState state, double weight, long incarnation, boolean votes) {
@@ -28,7 +30,7 @@ final class LockPlacementTest {
 
     @Test
     void leader_takesShardsThatNoActiveMemberHasAtOnce() {
-        placement.look(true, 0);
+        placement.look(true, AT_B, 0);
 
         assertThat(owner(null, A, B)).contains("a");
         assertThat(owner("dead", A, B)).contains("a");
@@ -36,19 +38,19 @@ final class LockPlacementTest {
 
     @Test
     void leader_takesTheShardsOfAnActiveMemberOnlyAfterLeadingWithoutAPause() {
-        placement.look(true, 0);
-        placement.look(false, 1);
-        placement.look(true, 2);
-        placement.look(true, DELAY + 1);
+        placement.look(true, AT_B, 0);
+        placement.look(false, AT_B, 1);
+        placement.look(true, AT_B, 2);
+        placement.look(true, AT_B, DELAY + 1);
         assertThat(owner("b", A, B)).contains("b");
 
-        placement.look(true, DELAY + 2);
+        placement.look(true, AT_B, DELAY + 2);
         assertThat(owner("b", A, B)).contains("a");
     }
 
     @Test
     void follower_changesNothingThatCanStay() {
-        placement.look(false, 0);
+        placement.look(false, AT_B, 0);
 
         assertThat(owner(null, A, B)).isEmpty();
         assertThat(owner("a", A, B)).contains("a");
@@ -56,7 +58,7 @@ final class LockPlacementTest {
 
     @Test
     void owner_thatLeaves_namesTheOldestMemberThatMayVote() {
-        placement.look(true, 0);
+        placement.look(true, AT_B, 0);
         Member leaving = member("a", MemberState.LEAVING, 1, 0, true);
         Member watcher = member("w", MemberState.ACTIVE, 1, 1, false);
         Member young = member("y", MemberState.ACTIVE, 1, 9, true);
@@ -67,7 +69,7 @@ final class LockPlacementTest {
 
     @Test
     void weightsThatDiffer_orAnOldFormat_leaveTheShardsToTheRing() {
-        placement.look(true, 0);
+        placement.look(true, AT_B, 0);
 
         assertThat(owner("a", A, member("b", MemberState.ACTIVE, 2, 2, true))).isEmpty();
         assertThat(placement.owner(Optional.empty(), List.of(A, B), 3)).isEmpty();
@@ -78,8 +80,18 @@ final class LockPlacementTest {
         LockPlacement spreading = new LockPlacement("a", true);
         assertThat(spreading.owner(Optional.of("b"), List.of(A, B), 4)).contains("b");
 
-        spreading.look(true, 0);
+        spreading.look(true, AT_B, 0);
 
         assertThat(spreading.owner(Optional.of("b"), List.of(A, B), 4)).isEmpty();
+    }
+
+    @Test
+    void leader_thatSeesAnotherOwner_waitsForThatHandover() {
+        placement.look(true, Optional.of("c"), 0);
+        placement.look(true, AT_B, DELAY - 1);
+        placement.look(true, AT_B, DELAY);
+
+        assertThat(owner("b", A, B)).contains("b");
+        assertThat(placement.delayLeft()).contains(LockPlacement.DELAY.minusNanos(1));
     }
 }

@@ -142,7 +142,7 @@ public final class LockCoordinator {
             return Future.failedFuture(new OperationFailure(
                     ErrorCode.TOO_MANY, "waits at this member: " + bound + " (expected: below " + bound + ")"));
         }
-        if (entry == null && memory.isFull()) {
+        if (entry == null && memory.isFullForCallers()) {
             LockReply.Refused full = memory.refusal();
             return Future.failedFuture(LockFailures.failure(full.reason(), full.message()));
         }

@@ -35,6 +35,7 @@ public final class LaneContext {
     private final LockObserver observer;
     private final RequestLogContext logContext;
     private final SoftMemory memory;
+    private final LargeClaims largeClaims;
 
     // Owned by the coordination context.
     private long commits;
@@ -62,6 +63,7 @@ public final class LaneContext {
         this.replicated = settings.replicated();
         this.coldStartGrace = settings.coldStartGrace();
         this.deadlines = new Deadlines(timers);
+        this.largeClaims = new LargeClaims(timers);
     }
 
     String memberId() {
@@ -99,6 +101,10 @@ public final class LaneContext {
         return Shards.owner(view, shard)
                 .filter(owner -> owner.id().equals(memberId))
                 .isPresent();
+    }
+
+    LargeClaims largeClaims() {
+        return largeClaims;
     }
 
     LockRules rules() {

@@ -14,6 +14,7 @@ public final class WaitMemory {
 
     // Owned by the coordination context.
     private long bytes;
+    private long pendingBytes;
 
     public WaitMemory(long limitBytes) {
         this.limitBytes = limitBytes;
@@ -23,6 +24,11 @@ public final class WaitMemory {
         return bytes >= limitBytes;
     }
 
+    /** The waits of other members must not keep this one's callers from every lock, so these have a reserve. */
+    public boolean isFullForCallers() {
+        return isFull() && pendingBytes >= limitBytes / 16;
+    }
+
     /** Returns the answer to a request that finds the memory full. */
     public LockReply.Refused refusal() {
         return Refusing.tooMany("bytes of waits at one member, a quarter of its heap", limitBytes);
@@ -30,11 +36,16 @@ public final class WaitMemory {
 
     /** The coordinator keeps a request from now on. */
     public void addPending(LeaseRequest request) {
-        bytes += COORDINATOR_BYTES + request.bytes();
+        countPending(COORDINATOR_BYTES + request.bytes());
     }
 
     public void removePending(LeaseRequest request) {
-        bytes -= COORDINATOR_BYTES + request.bytes();
+        countPending(-COORDINATOR_BYTES - request.bytes());
+    }
+
+    private void countPending(int more) {
+        bytes += more;
+        pendingBytes += more;
     }
 
     void addQueued(Waiter waiter) {

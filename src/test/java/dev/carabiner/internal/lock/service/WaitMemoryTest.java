@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.internal.lock.rules.Grant;
+import dev.carabiner.internal.lock.rules.LeaseId;
+import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.LockMode;
+import dev.carabiner.internal.lock.rules.LockName;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
@@ -71,5 +74,18 @@ class WaitMemoryTest {
         cluster.time.passMillis(3_000);
 
         assertRoomForThree("b");
+    }
+
+    @Test
+    void owner_thatIsFullOfTheWaitsOfOthers_stillServesItsOwnCallers() {
+        start("m1");
+        assertRoomForThree("a");
+        LeaseKey free = new LeaseKey(new LockName("free"), new LeaseId("own"));
+
+        Future<Grant> own = cluster.member("m1")
+                .coordinator()
+                .acquire(new LeaseRequest(free, LockMode.EXCLUSIVE, 1, 1, 10_000, "", "{}", ""), 0);
+
+        assertThat(cluster.now(own).token().value()).isPositive();
     }
 }
