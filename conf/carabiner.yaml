@@ -190,9 +190,9 @@ locks:
   # each commit carries more leases.
   shards: 32
 
-  # Spreads the shards over all members by the ring. Default: false, so the leader owns all, unless weights differ. The
-  # leader's value counts. Cost: far fewer locks per second. In return, a failure affects fewer locks, and waits share
-  # the heap of all members.
+  # Spreads the shards over all members by the ring. Default: false, so the leader owns all, unless weights differ or
+  # the leases take over 1 MiB. The leader's value counts. Cost: far fewer locks per second. In return, a failure affects
+  # fewer locks, and waits share the heap of all members.
   spread: false
 
   ttl:

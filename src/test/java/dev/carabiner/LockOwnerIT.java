@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -59,16 +60,39 @@ final class LockOwnerIT {
         }
     }
 
+    @Test
+    void table_thatGrowsLarge_isSpreadWithItsLeases() throws Exception {
+        try (ThreeMembers cluster = ThreeMembers.start()) {
+            Carabiner member = cluster.member(0);
+            String leader = awaitLeaderThatOwnsAll(member);
+            LockOptions large = PATIENT.heldBy("h".repeat(256));
+            List<Future<Lease>> leases = IntStream.range(0, 1_500)
+                    .mapToObj(i -> member.locks().acquire("n".repeat(500) + i, large))
+                    .toList();
+            Future.all(leases).await(60, SECONDS);
+
+            awaitUntil("other owners than " + leader, () -> owners(member)
+                    .containsAll(List.of("member-1", "member-2", "member-3")));
+
+            Future.all(leases.stream().map(lease -> lease.result().release()).toList())
+                    .await(60, SECONDS);
+        }
+    }
+
+    private static Set<String> owners(Carabiner asked) {
+        return IntStream.range(0, LOCKS)
+                .mapToObj(i -> ask(asked, "lock.get", JsonObject.of("lock", "job/" + i))
+                        .getString("owner", ""))
+                .collect(Collectors.toSet());
+    }
+
     static String awaitLeaderThatOwnsAll(Carabiner asked) {
         String[] leader = new String[1];
         awaitUntil("a leader that owns all locks", () -> {
             leader[0] = ask(asked, "cluster.get", new JsonObject())
                     .getJsonObject("raft", new JsonObject())
                     .getString("leader");
-            Set<String> owners = IntStream.range(0, LOCKS)
-                    .mapToObj(i -> ask(asked, "lock.get", JsonObject.of("lock", "job/" + i))
-                            .getString("owner", ""))
-                    .collect(Collectors.toSet());
+            Set<String> owners = owners(asked);
             return owners.size() == 1 && owners.contains(leader[0]);
         });
         return leader[0];

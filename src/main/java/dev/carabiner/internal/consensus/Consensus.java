@@ -164,6 +164,10 @@ public final class Consensus {
         return seat.filter(Seat::isLeader).isPresent();
     }
 
+    public long registerBytes() {
+        return seat.map(here -> here.now().bytes()).orElse(0L);
+    }
+
     boolean hasSeat() {
         return seat.isPresent();
     }

@@ -7,11 +7,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 
 /**
  * Decides whether one member owns all shards of the lock table, and which. That is the leader: every
  * commit passes through it anyway, so the requests of a turn then need one message and one entry.
- * Only the leader decides this. Other members merely replace an owner that is no longer active.
+ * A large table is spread all the same, for one member would take too long to take it over.
+ *
+ * <p>Only the leader decides this. Other members merely replace an owner that is no longer active.
  */
 final class LockPlacement {
     /** The first format in which the ring register can name such a member. */
@@ -23,12 +26,19 @@ final class LockPlacement {
      */
     static final Duration DELAY = Duration.ofSeconds(3);
 
+    /** From this size of the registers on, the shards are spread: 5,000 to 10,000 leases. */
+    static final long LARGE_BYTES = 1 << 20;
+
+    /** They are gathered only below this one, so that they do not move back and forth. */
+    static final long SMALL_BYTES = LARGE_BYTES / 4;
+
     /** The members that have been able to vote for longest are likeliest to lead next. */
     private static final Comparator<Member> SUCCESSION =
             Comparator.comparing((Member member) -> !member.votes()).thenComparing(Member::incarnation);
 
     private final String selfId;
     private final boolean spread;
+    private final LongSupplier registerBytes;
     private Optional<String> seenOwner = Optional.empty();
     /** Since when this member leads, and that one is the owner; empty if it does not lead. */
     private OptionalLong sinceNanos = OptionalLong.empty();
@@ -36,7 +46,8 @@ final class LockPlacement {
     private long lookedNanos;
 
     /** @param spread whether this member, as the leader, leaves the shards to the ring */
-    LockPlacement(String selfId, boolean spread) {
+    LockPlacement(String selfId, boolean spread, LongSupplier registerBytes) {
+        this.registerBytes = registerBytes;
         this.selfId = selfId;
         this.spread = spread;
     }
@@ -71,7 +82,8 @@ final class LockPlacement {
         boolean leads = sinceNanos.isPresent();
         // Whoever sets weights wants the work to follow them.
         boolean weighted = members.stream().map(Member::weight).distinct().count() > 1;
-        if (format < FIRST_FORMAT || weighted || (leads && spread)) {
+        boolean large = registerBytes.getAsLong() >= (before.isPresent() ? LARGE_BYTES : SMALL_BYTES);
+        if (format < FIRST_FORMAT || weighted || (leads && (spread || large))) {
             return Optional.empty();
         }
         boolean stays = before.filter(id -> isAmong(id, active)).isPresent();

@@ -60,7 +60,7 @@ public final class Membership implements SharedRing {
         this.self = self;
         this.settings = settings;
         this.ports = ports;
-        this.placement = new LockPlacement(self.id(), settings.spreadsLocks());
+        this.placement = new LockPlacement(self.id(), settings.spreadsLocks(), ports.liveMembers()::registerBytes);
         this.rules = new MembershipReconciler(
                 self, settings, new NextVersion(ports.liveMembers(), ports.ticker()), placement);
         this.liveness = new MembershipLiveness(self.id(), settings.joinGrace());

@@ -22,6 +22,11 @@ public interface LiveMembers {
         return false;
     }
 
+    /** The size of all registers at the last read of the ring register; 0 at a member that keeps none. */
+    default long registerBytes() {
+        return 0;
+    }
+
     /** Whether this member may take others out of the ring. Only the leader may, unless it runs no membership. */
     default boolean mayRemoveOthers() {
         return true;

@@ -17,7 +17,8 @@ final class LockPlacementTest {
 
     private static final Optional<String> AT_B = Optional.of("b");
 
-    private final LockPlacement placement = new LockPlacement("a", false);
+    private long registerBytes;
+    private final LockPlacement placement = new LockPlacement("a", false, () -> registerBytes);
 
     private static Member member(String id, MemberState state, double weight, long incarnation, boolean votes) {
         return new Member(
@@ -77,7 +78,7 @@ final class LockPlacementTest {
 
     @Test
     void spread_countsOnlyAtTheLeader() {
-        LockPlacement spreading = new LockPlacement("a", true);
+        LockPlacement spreading = new LockPlacement("a", true, () -> 0);
         assertThat(spreading.owner(Optional.of("b"), List.of(A, B), 4)).contains("b");
 
         spreading.look(true, AT_B, 0);
@@ -93,5 +94,18 @@ final class LockPlacementTest {
 
         assertThat(owner("b", A, B)).contains("b");
         assertThat(placement.delayLeft()).contains(LockPlacement.DELAY.minusNanos(1));
+    }
+
+    @Test
+    void largeTable_isSpreadUntilItIsSmallAgain() {
+        placement.look(true, Optional.empty(), 0);
+
+        registerBytes = LockPlacement.LARGE_BYTES - 1;
+        assertThat(owner("a", A, B)).contains("a");
+        assertThat(owner(null, A, B)).isEmpty();
+        registerBytes = LockPlacement.LARGE_BYTES;
+        assertThat(owner("a", A, B)).isEmpty();
+        registerBytes = LockPlacement.SMALL_BYTES - 1;
+        assertThat(owner(null, A, B)).contains("a");
     }
 }

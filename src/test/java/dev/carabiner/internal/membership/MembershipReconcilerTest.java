@@ -168,7 +168,7 @@ class MembershipReconcilerTest {
             }
         };
         return new MembershipReconciler(
-                SELF, SETTINGS, new NextVersion(engine, clock), new LockPlacement(SELF.id(), false));
+                SELF, SETTINGS, new NextVersion(engine, clock), new LockPlacement(SELF.id(), false, () -> 0));
     }
 
     private MembershipAction plan(RingDescriptor found, DesiredMembership goal) {

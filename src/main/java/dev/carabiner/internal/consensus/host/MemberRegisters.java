@@ -71,6 +71,7 @@ public final class MemberRegisters implements LiveMembers {
     private volatile Set<String> alive;
     private volatile boolean leads;
     private volatile long groupBornMillis;
+    private volatile long registerBytes;
 
     /** Whether this member looks after the ring, and its leader does not. */
     private volatile boolean standsIn;
@@ -182,6 +183,7 @@ public final class MemberRegisters implements LiveMembers {
         }
 
         private void noteGroup() {
+            registerBytes = consensus().registerBytes();
             consensus().generation().ifPresent(present -> groupBornMillis = present.bornMillis());
         }
 
@@ -443,6 +445,11 @@ public final class MemberRegisters implements LiveMembers {
     @Override
     public boolean leads() {
         return leads;
+    }
+
+    @Override
+    public long registerBytes() {
+        return registerBytes;
     }
 
     /** Whether this member leads the registers, or its leader does not look after the ring. */

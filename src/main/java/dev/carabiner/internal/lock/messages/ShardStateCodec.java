@@ -21,8 +21,7 @@ import java.util.Set;
  * know the format refuses to touch the shard, because it would lose what it cannot read.
  */
 public final class ShardStateCodec {
-    /** About what a usual lease takes. */
-    public static final int BYTES_A_LEASE = 128;
+    private static final int BYTES_A_LEASE = 128;
 
     private ShardStateCodec() {}
 

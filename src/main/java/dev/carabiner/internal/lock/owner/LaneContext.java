@@ -35,7 +35,6 @@ public final class LaneContext {
     private final LockObserver observer;
     private final RequestLogContext logContext;
     private final SoftMemory memory;
-    private final LargeClaims largeClaims;
 
     // Owned by the coordination context.
     private long commits;
@@ -63,7 +62,6 @@ public final class LaneContext {
         this.replicated = settings.replicated();
         this.coldStartGrace = settings.coldStartGrace();
         this.deadlines = new Deadlines(timers);
-        this.largeClaims = new LargeClaims(timers);
     }
 
     String memberId() {
@@ -101,10 +99,6 @@ public final class LaneContext {
         return Shards.owner(view, shard)
                 .filter(owner -> owner.id().equals(memberId))
                 .isPresent();
-    }
-
-    LargeClaims largeClaims() {
-        return largeClaims;
     }
 
     LockRules rules() {

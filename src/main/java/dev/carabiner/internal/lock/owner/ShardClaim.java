@@ -73,7 +73,6 @@ final class ShardClaim {
 
     /** Starts the claim. Empty if the ring names another owner; never fails. */
     Future<Optional<ShardLane.Serving>> run() {
-        outcome.future().onComplete(ended -> context.largeClaims().ended(shard));
         look();
         return outcome.future();
     }
@@ -133,9 +132,6 @@ final class ShardClaim {
                 later(this::look);
                 return;
             }
-            if (isLarge(found.result()) && !context.largeClaims().admits(shard, this::look)) {
-                return;
-            }
             Optional<ShardState> state;
             try {
                 state = Optional.ofNullable(found.result()).map(ShardStateCodec::decode);
@@ -152,13 +148,6 @@ final class ShardClaim {
                 claim(found.result(), state);
             }
         });
-    }
-
-    /** Whether the shard has more leases than one turn of the event loop should take. */
-    private boolean isLarge(@Nullable Buffer bytes) {
-        return bytes != null
-                && bytes.length() / ShardStateCodec.BYTES_A_LEASE
-                        > context.limits().bulk();
     }
 
     private boolean isAnother(String owner, RingView view) {
@@ -245,7 +234,6 @@ final class ShardClaim {
     }
 
     private void later(Runnable step) {
-        context.largeClaims().ended(shard);
         Timers.Timer unused = context.timers().after(RETRY_DELAY, step);
     }
 }
