@@ -100,8 +100,9 @@ final class LockOwnerIT {
 
     /** Empty while the cluster cannot answer. */
     private static JsonObject ask(Carabiner member, String op, JsonObject args) {
-        try {
-            return TestClient.bus(member).ask(op, args);
+        try (TestClients clients = new TestClients()) {
+            // Not over the event bus, which may choose a member that was killed.
+            return clients.socket(member).ask(op, args);
         } catch (TestClient.Refused refused) {
             assertThat(refused.code).isEqualTo("unavailable");
             return new JsonObject();

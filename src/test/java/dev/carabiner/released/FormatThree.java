@@ -80,7 +80,7 @@ public record FormatThree(Vertx vertx, String url) {
                 ChildProcess reader =
                         ChildProcess.startRelease(jar, folder, environment, "lock", "old/job", "--shared", "true")) {
             watch.awaitLine(line -> line.contains("watch.started"), BOUND);
-            awaitWaiter(client, "old/job");
+            awaitWaiter(client, "old/job", reader);
 
             await(lease.downgrade());
             assertThat(reader.awaitExit(BOUND)).isZero();
@@ -93,7 +93,7 @@ public record FormatThree(Vertx vertx, String url) {
                 ChildProcess writer = ChildProcess.startRelease(jar, folder, environment, "lock", "old/job", "true")) {
             assertThat(locks.awaitExit(BOUND)).isZero();
             assertThat(locks.out()).hasSize(2).last().asString().matches("old/job +shared .* " + lease.token() + " .*");
-            awaitWaiter(client, "old/job");
+            awaitWaiter(client, "old/job", writer);
 
             assertThat(await(client.call("lock.break", JsonObject.of("lock", "old/job", "reason", "test")))
                             .getJsonArray("broken"))
@@ -142,8 +142,11 @@ public record FormatThree(Vertx vertx, String url) {
                 .isEqualTo(lease.token());
     }
 
-    private static void awaitWaiter(CarabinerClient client, String lock) {
-        awaitUntil("a waiter", BOUND, () -> document(client, lock).getInteger("waiting") == 1);
+    private static void awaitWaiter(CarabinerClient client, String lock, ChildProcess waiter) {
+        awaitUntil("a waiter", BOUND, () -> {
+            waiter.assertRuns();
+            return document(client, lock).getInteger("waiting") == 1;
+        });
     }
 
     private static JsonArray holders(CarabinerClient client, String lock) {

@@ -170,6 +170,12 @@ public final class ChildProcess implements AutoCloseable {
         return process.isAlive();
     }
 
+    public void assertRuns() {
+        if (!process.isAlive()) {
+            throw new AssertionError("ended with " + process.exitValue() + "; out: " + out() + "; err: " + err());
+        }
+    }
+
     /** Asks the process to stop, like SIGTERM. */
     public void terminate() {
         process.destroy();

@@ -137,7 +137,7 @@ class CommandTreeTest {
                 "token billing --scope admin --expires soon | --expires: soon (expected: a time in UTC",
                 "token billing --scope admin --file /no/such/file | --file: /no/such/file (expected: a file that can",
                 "settings htp | htp: no such setting",
-                "bench --load damp | --load: damp (expected: ring, crowd,",
+                "bench --load damp | --load: damp (expected: ring, cold,",
                 "bench --peers nowhere | --peers: nowhere (expected: a directory",
                 "bench --data-dir nowhere | --data-dir: nowhere (expected: a directory",
                 "bench --rounds 0 | --rounds: 0 (expected: 1 to 1000)",

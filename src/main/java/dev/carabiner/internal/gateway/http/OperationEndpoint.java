@@ -67,7 +67,8 @@ record OperationEndpoint(
             args.put(name, value);
         });
         SocketBound.refuse(op.label(), args);
-        if (FREQUENT.contains(op)) {
+        // A router may have read a segment of dots as a step in the path, so no operation sees one.
+        if (FREQUENT.contains(op) && !names.containsValue(".") && !names.containsValue("..")) {
             schema.checkNames(args);
         } else {
             schema.check(args);

@@ -246,6 +246,8 @@ class HttpGatewayIT {
         "/v1/locks/x/%2E%2E/y/acquire, 404",
         "/v1/locks/x/../y/acquire, 404",
         "/v1/locks/./y/acquire, 404",
+        "/v1/locks/%2e/acquire, 400",
+        "/v1/locks/%2E%2E/acquire, 400",
         "/v1/locks/y//acquire, 404",
         "/v1/locks//acquire, 404",
         "/v1/locks/y/acquire/, 404",
