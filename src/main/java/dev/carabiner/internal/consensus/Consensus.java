@@ -240,9 +240,7 @@ public final class Consensus {
             send(from, new Packet.Pong(ping.number()));
         } else if (packet instanceof Packet.Pong pong) {
             others.namesakes().answered(from, pong.number());
-            if (duties.answered(from, pong.number(), now())) {
-                lead(now());
-            }
+            duties.answered(from, pong.number(), seat, now());
         } else {
             joining.receive(from, packet, generation());
         }
@@ -481,7 +479,7 @@ public final class Consensus {
             generation().ifPresent(present -> watch(present, now));
         }
         generation().ifPresent(floor::look);
-        lead(now);
+        duties.look(seat, now);
         announce();
         departure.look(isLeaderless());
     }
@@ -533,10 +531,6 @@ public final class Consensus {
         Registers raised = floor.raised(registers, wallMillis, forced);
         // The others may have known another value under the same version.
         begin(new Packet.Start(first, self, raised.renewed(first)));
-    }
-
-    private void lead(long now) {
-        seat.filter(Seat::isLeader).ifPresent(here -> duties.look(here.generation(), here, now));
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.carabiner.internal.consensus;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -48,8 +49,13 @@ final class LeaderDuties {
         livenessCheck.end();
     }
 
-    /** Looks at what there is to do. Call this while this member leads. */
-    void look(Generation present, Seat seat, long nowNanos) {
+    /** Looks at what there is to do, if this member leads. */
+    void look(Optional<Seat> seat, long nowNanos) {
+        seat.filter(Seat::isLeader).ifPresent(leading -> lead(leading, nowNanos));
+    }
+
+    private void lead(Seat seat, long nowNanos) {
+        Generation present = seat.generation();
         livenessCheck.expire(nowNanos).forEach(id -> others.liveness().missed(id, nowNanos));
         Set<String> out = present.members()
                 .filter(id -> VoterIds.isDurable(id) && others.isOut(present, id))
@@ -78,9 +84,11 @@ final class LeaderDuties {
         }
     }
 
-    /** A member lives, as it says. Returns whether {@link #look} can decide now. */
-    boolean answered(String id, long call, long nowNanos) {
-        return livenessCheck.answered(id, call, nowNanos);
+    /** A member lives, as it says. A change of the voters may have waited for that. */
+    void answered(String id, long call, Optional<Seat> seat, long nowNanos) {
+        if (livenessCheck.answered(id, call, nowNanos)) {
+            look(seat, nowNanos);
+        }
     }
 
     private boolean isHere(String voter) {
