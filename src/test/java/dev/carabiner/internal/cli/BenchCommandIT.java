@@ -44,6 +44,7 @@ class BenchCommandIT {
             assertThat(out)
                     .contains("|  | Carabiner | `TreeMap` |", "|  | no TLS | TLS |")
                     .contains("|  | `locks()` with data directories | `locks()` | etcd on the same disk |")
+                    .contains("|  | `locks()` with data directories | `locks()` | etcd on the same disk | one sync |")
                     .contains("|  | `locks()` | baseline |", "|  | WebSocket | baseline |")
                     .anyMatch(line -> line.startsWith("| waits overtaken by a later one | 0 |"))
                     .anyMatch(line -> line.startsWith("| most holders at once | 1 |"));

@@ -115,7 +115,7 @@ final class Clusters implements AutoCloseable {
         return certificate.get();
     }
 
-    private BenchDisk disk() throws IOException, Side.AbsentException {
+    BenchDisk disk() throws IOException, Side.AbsentException {
         if (disk.isEmpty()) {
             disk = Optional.of(
                     BenchDisk.in(launcher.disk().orElseThrow(() -> new Side.AbsentException("needs --data-dir"))));

@@ -42,15 +42,19 @@ record LockBench(Stage stage) {
         }
     }
 
-    /** Compares members that sync to a disk with members that do not, and with etcd on that disk. */
+    /** Compares members that sync to a disk with members that do not, with etcd on that disk, and with a bare sync. */
     void disk() throws InterruptedException {
-        for (int callers : new int[] {64, 1}) {
-            stage.play(
-                    work(callers),
-                    side(Setup.DURABLE, callers),
-                    side(Setup.CARABINER, callers),
-                    side(Setup.ETCD_ON_DISK, callers));
+        stage.play(work(64), side(Setup.DURABLE, 64), side(Setup.CARABINER, 64), side(Setup.ETCD_ON_DISK, 64));
+        // A single caller makes so few cycles that the compilers need longer.
+        for (Setup setup : List.of(Setup.DURABLE, Setup.CARABINER)) {
+            stage.contest().prepare(side(setup, 1), stage.rounds().warmUp());
         }
+        stage.play(
+                work(1),
+                side(Setup.DURABLE, 1),
+                side(Setup.CARABINER, 1),
+                side(Setup.ETCD_ON_DISK, 1),
+                new Side("one sync", turn -> stage.clusters().disk().sync(turn.length())));
     }
 
     void idle() throws InterruptedException {
