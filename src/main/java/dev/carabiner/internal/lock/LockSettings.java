@@ -9,6 +9,7 @@ import java.time.Duration;
  * @param shards how many registers the lock table is divided into; the same on all members
  * @param replicated whether a majority keeps each write of a register. If not, one member may
  *     go on alone
+ * @param durable whether the member has a data directory, so that each commit waits for a sync
  * @param coldStartGrace how long a register that was created anew grants nothing
  * @param waitersPerMember how many waits one member keeps for its callers
  * @param waitBytes how much heap one member spends on waits
@@ -16,6 +17,7 @@ import java.time.Duration;
 public record LockSettings(
         int shards,
         boolean replicated,
+        boolean durable,
         Duration coldStartGrace,
         LockLimits limits,
         int waitersPerMember,

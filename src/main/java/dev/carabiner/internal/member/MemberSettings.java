@@ -40,6 +40,7 @@ record MemberSettings(CarabinerOptions options) {
         return new LockSettings(
                 options.locks().shards(),
                 options.cluster().isStrict(),
+                options.dataDir().isPresent(),
                 options.locks().coldStartGrace(),
                 LockLimits.DEFAULT
                         .withWaitersPerLock(waiters)

@@ -59,7 +59,7 @@ final class LockListingTest {
             registers.add(new ScriptedRegister(time));
         }
         LockSettings settings =
-                new LockSettings(SHARDS, true, Duration.ZERO, LockLimits.DEFAULT, 1_000, Long.MAX_VALUE);
+                new LockSettings(SHARDS, true, false, Duration.ZERO, LockLimits.DEFAULT, 1_000, Long.MAX_VALUE);
         return new LockMember(
                 new LockPorts("m1", time, time, new ScriptedBus((to, bytes) -> deliver(bytes)), registers::get),
                 ring,

@@ -156,7 +156,13 @@ final class SimulationCluster {
                 .get(shard)
                 .port(member.id(), context));
         LockSettings settings = new LockSettings(
-                SHARDS, profile.isStrict(), profile.coldStartGrace(), limits, limits.waitersPerLock(), Long.MAX_VALUE);
+                SHARDS,
+                profile.isStrict(),
+                directories.isPresent(),
+                profile.coldStartGrace(),
+                limits,
+                limits.waitersPerLock(),
+                Long.MAX_VALUE);
         LockMember locks = new LockMember(ports, member.membership(), settings);
         bus.listen(member.id(), locks::onMessage);
         ports.bus().onClosed(peer -> history.reached("a closed connection"));

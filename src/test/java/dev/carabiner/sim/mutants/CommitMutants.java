@@ -8,7 +8,7 @@ import java.util.List;
 final class CommitMutants {
     private static final String LANE = "internal.lock.owner.ShardLane";
     private static final String COMMIT = "internal.lock.owner.Commit";
-    private static final String WRITE = "new Commit(context, register, now.bytes(), step.next())";
+    private static final String WRITE = "Commit commit = new Commit(context, register, now.bytes(), step.next())";
     private static final String READ_IS_OURS = "if (now.bytes().equals(read.result())) { confirmed(now, step); }";
 
     static final List<Mutant> ALL = List.of(

@@ -35,6 +35,7 @@ public final class LaneContext {
     private final LockObserver observer;
     private final RequestLogContext logContext;
     private final SoftMemory memory;
+    private final GroupCommit groupCommit;
 
     // Owned by the coordination context.
     private long commits;
@@ -62,6 +63,7 @@ public final class LaneContext {
         this.replicated = settings.replicated();
         this.coldStartGrace = settings.coldStartGrace();
         this.deadlines = new Deadlines(timers);
+        this.groupCommit = new GroupCommit(settings.durable(), timers, ticker);
     }
 
     String memberId() {
@@ -88,6 +90,10 @@ public final class LaneContext {
     /** Answers as a call of a register does, but fails if that takes too long. */
     <T> Future<T> bounded(Future<T> call) {
         return deadlines.within(Commit.REGISTER_TIMEOUT, "register of a shard", call);
+    }
+
+    GroupCommit groupCommit() {
+        return groupCommit;
     }
 
     SharedRing ring() {

@@ -49,6 +49,10 @@ final class LaneInbox {
         commands.addAll(batch);
     }
 
+    int size() {
+        return commands.size();
+    }
+
     boolean isEmpty() {
         return commands.isEmpty();
     }

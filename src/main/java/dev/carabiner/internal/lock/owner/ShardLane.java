@@ -42,6 +42,7 @@ public final class ShardLane {
     private final LaneContext context;
     private final int shard;
     private final Register register;
+    private final Runnable resume = this::pump;
 
     // Owned by the coordination context.
     private final LaneInbox inbox;
@@ -229,7 +230,10 @@ public final class ShardLane {
         if (successor.isPresent() && !now.soft().awaitsReclaims()) {
             handOver(now);
         } else if (!inbox.isEmpty() || isDue(now)) {
-            runBatch(now);
+            if (context.groupCommit()
+                    .admits(resume, Math.min(inbox.size(), context.limits().batch()))) {
+                runBatch(now);
+            }
         } else if (context.ring().view().format() > now.stored().format()) {
             // The next release will not know the old format any more.
             commit(now, nothing(now));
@@ -310,21 +314,20 @@ public final class ShardLane {
     private void commit(Serving now, LockStep step) {
         busy = true;
         cancelDue();
-        new Commit(context, register, now.bytes(), step.next())
+        Commit commit = new Commit(context, register, now.bytes(), step.next())
                 .changing(now.stored(), step.changedLocks())
-                .onIndeterminate(() -> warnOfIndeterminate(step))
-                .run()
-                .onComplete(outcome -> {
-                    busy = false;
-                    if (outcome.failed()) {
-                        LOG.log(Level.ERROR, "shard " + shard + " is being claimed again", outcome.cause());
-                        lose(now, step);
-                    } else if (outcome.result().isPresent()) {
-                        confirmed(new Serving(outcome.result().get(), now.soft()), step);
-                    } else {
-                        lose(now, step);
-                    }
-                });
+                .onIndeterminate(() -> warnOfIndeterminate(step));
+        context.groupCommit().track(commit.run()).onComplete(outcome -> {
+            busy = false;
+            if (outcome.failed()) {
+                LOG.log(Level.ERROR, "shard " + shard + " is being claimed again", outcome.cause());
+                lose(now, step);
+            } else if (outcome.result().isPresent()) {
+                confirmed(new Serving(outcome.result().get(), now.soft()), step);
+            } else {
+                lose(now, step);
+            }
+        });
     }
 
     private void warnOfIndeterminate(LockStep step) {
@@ -338,7 +341,7 @@ public final class ShardLane {
     private void confirm(Serving now, LockStep step) {
         busy = true;
         cancelDue();
-        context.bounded(register.read()).onComplete(read -> {
+        context.groupCommit().track(context.bounded(register.read())).onComplete(read -> {
             if (read.failed()) {
                 due = Optional.of(context.timers().after(Commit.RETRY_DELAY, () -> confirm(now, step)));
                 return;

@@ -36,7 +36,7 @@ final class CommitTest {
     private final LaneContext context = new LaneContext(
             new LockPorts("m1", time, time, new ScriptedBus(), shard -> register),
             new ManualRing(),
-            new LockSettings(1, true, Duration.ZERO, LockLimits.DEFAULT, 10, Long.MAX_VALUE),
+            new LockSettings(1, true, false, Duration.ZERO, LockLimits.DEFAULT, 10, Long.MAX_VALUE),
             new AckWatermarks(),
             new Silence(),
             new RequestLogContext("m1"));

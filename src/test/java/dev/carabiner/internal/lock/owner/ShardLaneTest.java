@@ -28,6 +28,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests one shard's lane at its owner: when it answers, and what is lost with the shard. */
 final class ShardLaneTest {
@@ -72,6 +74,37 @@ final class ShardLaneTest {
         cluster.time.passMillis(1_000);
         assertThat(cluster.holders()).containsExactly("a");
         assertThat(first.succeeded()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, writes, 2", "false, reads, 2", "true, writes, 1", "true, reads, 1"})
+    void batch_rightAfterALargeOne_waitsForMoreCommandsOnlyWithADirectory(boolean durable, String large, int commits) {
+        LockTestCluster cluster = new LockTestCluster();
+        cluster.durable = durable;
+        cluster.add("m1", LockLimits.DEFAULT, Duration.ZERO);
+        cluster.ring(1, List.of("m1"), List.of());
+        cluster.time.passMillis(1_000);
+        for (int i = 0; i < 8; i++) {
+            var unused = large.equals("writes")
+                    ? share(cluster, "large" + i)
+                    : cluster.call("m1", from -> new LockCommand.Get(from, LockTestCluster.LOCK));
+        }
+
+        // A message takes a millisecond, and so does a commit.
+        cluster.time.pass(Duration.ofNanos(500_000));
+        Future<Grant> during = share(cluster, "during");
+        cluster.time.passMillis(1);
+        Future<Grant> after = share(cluster, "after");
+        cluster.time.passMillis(1);
+        int before = cluster.register.history().size();
+        cluster.time.passMillis(3);
+
+        assertThat(List.of(during, after)).allMatch(Future::succeeded);
+        assertThat(cluster.register.history()).hasSize(before + commits);
+    }
+
+    private static Future<Grant> share(LockTestCluster cluster, String id) {
+        return cluster.member("m1").coordinator().acquire(LockTestCluster.shared(id), 0);
     }
 
     @Test

@@ -1,0 +1,149 @@
+package dev.carabiner.internal.lock.owner;
+
+import dev.carabiner.internal.ports.Ticker;
+import dev.carabiner.internal.ports.Timers;
+import io.vertx.core.Future;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Lets the lanes of a member form their batches together, in rounds, so that each round costs one
+ * sync. A batch that is formed during a sync has to wait for the next one anyway, and meanwhile it
+ * would keep later commands of its shard out of that one too.
+ *
+ * <p>Callers that have just been answered often ask again at once. So a round also waits until it has
+ * three quarters of the commands of the one before, but no longer than that one took. A caller
+ * that is alone never waits.
+ *
+ * <p>This only delays batches, each time by at most twice {@link #HOLD_LIMIT}. To the rules of locks,
+ * that is the same as commands that arrive later.
+ */
+final class GroupCommit {
+    /** A round that takes longer holds no lane back any more: one shard must not stop the others. */
+    static final Duration HOLD_LIMIT = Duration.ofMillis(20);
+
+    private static final Logger LOG = System.getLogger(GroupCommit.class.getName());
+
+    private final boolean gathers;
+    private final Timers timers;
+    private final Ticker ticker;
+
+    // Owned by the coordination context.
+    /** The lanes that wait, each with the size of its next batch. */
+    private final Map<Runnable, Integer> lanes = new LinkedHashMap<>();
+
+    private int commands;
+    private Round last;
+    private boolean beginning;
+    private boolean scheduled;
+    private Optional<Timers.Timer> alarm = Optional.empty();
+
+    private static final class Round {
+        private final long beganNanos;
+        private final int commands;
+        /** Its writes and reads under way, and one more while it begins. */
+        private int unconfirmed = 1;
+
+        /** When the next round begins at the latest. */
+        private long untilNanos;
+
+        Round(long beganNanos, int commands) {
+            this.beganNanos = beganNanos;
+            this.commands = commands;
+            this.untilNanos = beganNanos + HOLD_LIMIT.toNanos();
+        }
+
+        /** Asks for less than its own size, or rounds could only grow where commands come at a steady rate. */
+        boolean makesWayFor(int waiting) {
+            return unconfirmed == 0 && waiting >= commands * 3 / 4;
+        }
+    }
+
+    /** @param gathers false lets each lane begin at once */
+    GroupCommit(boolean gathers, Timers timers, Ticker ticker) {
+        this.gathers = gathers;
+        this.timers = timers;
+        this.ticker = ticker;
+        this.last = new Round(ticker.nanoTime(), 0);
+        confirmed(last);
+    }
+
+    /**
+     * Whether a lane may form a batch now. If not, it is run when it may, and asks again.
+     *
+     * @param lane the same object for each call of one lane
+     * @param size how many commands its batch would have
+     */
+    boolean admits(Runnable lane, int size) {
+        if (!gathers || beginning) {
+            return true;
+        }
+        Integer before = lanes.put(lane, size);
+        commands += before == null ? size : size - before;
+        look();
+        return false;
+    }
+
+    /** Counts the write or read of a batch that was just admitted as a part of its round, and returns it. */
+    <T> Future<T> track(Future<T> confirmation) {
+        if (!beginning) {
+            return confirmation;
+        }
+        Round round = last;
+        round.unconfirmed++;
+        return confirmation.onComplete(done -> confirmed(round));
+    }
+
+    private void confirmed(Round round) {
+        if (--round.unconfirmed == 0 && round == last) {
+            long nowNanos = ticker.nanoTime();
+            round.untilNanos = nowNanos + Math.min(nowNanos - round.beganNanos, HOLD_LIMIT.toNanos());
+            cancelAlarm();
+            look();
+        }
+    }
+
+    private void look() {
+        if (scheduled || lanes.isEmpty()) {
+            return;
+        }
+        long leftNanos = last.untilNanos - ticker.nanoTime();
+        if (leftNanos <= 0 || last.makesWayFor(commands)) {
+            scheduled = true;
+            cancelAlarm();
+            // At the end of the turn, with all commands that it brings.
+            Timers.Timer unused = timers.after(Duration.ZERO, this::begin);
+        } else if (alarm.isEmpty()) {
+            alarm = Optional.of(timers.after(Duration.ofNanos(leftNanos), this::begin));
+        }
+    }
+
+    private void cancelAlarm() {
+        alarm.ifPresent(Timers.Timer::cancel);
+        alarm = Optional.empty();
+    }
+
+    private void begin() {
+        List<Runnable> admitted = List.copyOf(lanes.keySet());
+        last = new Round(ticker.nanoTime(), commands);
+        lanes.clear();
+        commands = 0;
+        scheduled = false;
+        alarm = Optional.empty();
+        beginning = true;
+        for (Runnable lane : admitted) {
+            try {
+                lane.run();
+            } catch (RuntimeException | Error bug) { // Nothing else would run the other lanes.
+                LOG.log(Level.ERROR, "A bug in the lock service: a batch was not committed", bug);
+            }
+        }
+        beginning = false;
+        confirmed(last);
+    }
+}
