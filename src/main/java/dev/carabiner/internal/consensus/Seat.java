@@ -12,6 +12,7 @@ import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.PreVoteRequest;
 import io.microraft.model.message.PreVoteResponse;
 import io.microraft.model.message.RaftMessage;
+import io.microraft.model.message.VoteRequest;
 import io.microraft.model.message.VoteResponse;
 import java.time.Duration;
 import java.util.HashMap;
@@ -185,6 +186,10 @@ final class Seat {
     }
 
     private void post(String to, RaftMessage message) {
+        if (message instanceof VoteRequest && isUntimelyVote(message)) {
+            // This candidate steps down, or it would raise its term unheard, beyond that of a better one.
+            executor.afterwards(() -> enterTerm(message.getTerm() + 1));
+        }
         if (ended || teaching || Generation.isVacant(to) || isUntimelyVote(message)) {
             return;
         }

@@ -113,6 +113,29 @@ class DurableClusterTest {
         assertThat(servesWithin(hosts, two, Duration.ofSeconds(11))).isGreaterThan(RestartCheck.TIMEOUT);
     }
 
+    /** The voter that a seal names to lead skips the pre-vote, so nothing else holds its term down. */
+    @Test
+    void candidate_thatMayNotStandYet_doesNotDelayTheOthers() {
+        PowerHosts hosts = start(3, 3);
+        Incarnation leader = leader(hosts);
+        Host named = others(hosts, leader.host).get(0);
+        String first = named.running().orElseThrow().voter;
+        List<String> voters = leader.consensus().generation().orElseThrow().voters();
+        hosts.cutPower(named);
+        leader.context.run(() -> {
+            var unused = leader.consensus().seal(voters, first);
+        });
+        scheduler.runFor(Duration.ofSeconds(1));
+        servesWithin(hosts, others(hosts, named), Duration.ofSeconds(1));
+        hosts.cutPower(leader(hosts).host);
+        hosts.start(named);
+        scheduler.runFor(Duration.ofSeconds(5));
+
+        others(hosts, named).forEach(hosts::cutPower);
+        others(hosts, named).forEach(hosts::start);
+        servesWithin(hosts, hosts.all(), Duration.ofSeconds(2));
+    }
+
     @Test
     void leader_whoseSyncsTakeSeconds_givesWay() {
         PowerHosts hosts = start(3, 3);

@@ -158,6 +158,11 @@ final class JournalMutants {
                     failing("internal.consensus.RestartCheckTest#vote_inATermThatAnotherVoterHasReached_isRefused"),
                     edit("internal.consensus.RestartCheck", "id.equals(voter) ||", "true ||")),
             Mutant.of(
+                    "a candidate that may not stand stays one",
+                    "Its term would run ahead, and keep the voter with the longest log from standing.",
+                    failing(CLUSTER_TEST + "candidate_thatMayNotStandYet_doesNotDelayTheOthers"),
+                    edit(SEAT, "executor.afterwards(() -> enterTerm(message.getTerm() + 1));", "")),
+            Mutant.of(
                     "a leader believes a follower that has forgotten entries",
                     "That follower would never catch up.",
                     edit(SEAT, "refusal.getTerm() == term &&", "false &&")),
