@@ -32,7 +32,10 @@ final class QuietLibraries {
             "com.hazelcast.internal.server.tcp.TcpServerConnectionErrorHandler", "Removing connection to endpoint",
             "com.hazelcast.internal.cluster.impl.MembershipManager", "is suspected to be dead",
             "com.hazelcast.internal.cluster.impl.ClusterHeartbeatManager", "does not have a connection to",
-            "com.hazelcast.internal.partition.impl.MigrationManagerImpl", "Migration failed: ");
+            "com.hazelcast.internal.partition.impl.MigrationManagerImpl", "Migration failed: ",
+            // Both warn of a call to all partitions, which Hazelcast then repeats at their new owners.
+            "com.hazelcast.spi.impl.operationservice.OperationService", " has left cluster!",
+            "com.hazelcast.spi.impl.operationservice.impl.InvokeOnPartitions", " has left cluster!");
 
     /** Logs that another member is the oldest now, and does not name the one before. */
     private static final String SUCCESSION = "com.hazelcast.internal.cluster.ClusterService";

@@ -10,6 +10,8 @@ import java.util.logging.Logger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests which warnings of Hazelcast stay. {@code QuietLogIT} shows that Hazelcast words them so. */
 final class QuietLibrariesTest {
@@ -45,6 +47,19 @@ final class QuietLibrariesTest {
         assertThat(isLogged(Level.WARNING, "Not removing Member [10.0.0.2]:570"))
                 .isTrue();
         assertThat(isLogged(Level.SEVERE, "Member [10.0.0.2]:570 - 1 is suspected to be dead"))
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"OperationService", "impl.InvokeOnPartitions"})
+    void announcement_lowersTheWarningsOfACallThatTheMemberLeftUnanswered(String source) {
+        Logger calls = Logger.getLogger("com.hazelcast.spi.impl.operationservice." + source);
+        String left = "[10.0.0.1]:5701 [shop] [5.7.0] Member %s - 1 has left cluster!";
+
+        assertThat(calls.getFilter()).isNotNull();
+        assertThat(calls.getFilter().isLoggable(new LogRecord(Level.WARNING, left.formatted("[10.0.0.2]:570"))))
+                .isFalse();
+        assertThat(calls.getFilter().isLoggable(new LogRecord(Level.WARNING, left.formatted("[10.0.0.3]:570"))))
                 .isTrue();
     }
 
