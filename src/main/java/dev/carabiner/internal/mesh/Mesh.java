@@ -35,6 +35,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
@@ -125,17 +126,18 @@ public final class Mesh {
         return CallerPromise.call(vertx, context, () -> {
             // The name of a member may follow from its port, so the port comes first.
             Promise<Mesh> opened = Contexts.promise(context);
-            NetServer server = vertx.createNetServer(settings.sockets().server().setTcpNoDelay(true));
-            server.exceptionHandler(failure -> refusals.note(trouble(failure)));
-            server.connectHandler(socket -> {
-                socket.pause();
-                opened.future().onSuccess(mesh -> {
-                    mesh.accept(socket);
-                    socket.resume();
-                });
-            });
-            listen(server, settings, 0)
-                    .map(listening -> new Mesh(vertx, context, settings, server, refusals, ticker))
+            Supplier<NetServer> servers =
+                    () -> vertx.createNetServer(settings.sockets().server().setTcpNoDelay(true))
+                            .exceptionHandler(failure -> refusals.note(trouble(failure)))
+                            .connectHandler(socket -> {
+                                socket.pause();
+                                opened.future().onSuccess(mesh -> {
+                                    mesh.accept(socket);
+                                    socket.resume();
+                                });
+                            });
+            listen(servers, settings, 0)
+                    .map(server -> new Mesh(vertx, context, settings, server, refusals, ticker))
                     .onComplete(opened);
             return opened.future();
         });
@@ -148,11 +150,12 @@ public final class Mesh {
                 : "a connection that failed: " + failure.getMessage();
     }
 
-    private static Future<NetServer> listen(NetServer server, MeshSettings settings, int stepped) {
+    /** Each port gets a new server: one that has just failed may refuse to listen again. */
+    private static Future<NetServer> listen(Supplier<NetServer> servers, MeshSettings settings, int stepped) {
         int port = settings.port() == 0 ? 0 : settings.port() + stepped;
-        return server.listen(port, settings.host()).recover(taken -> {
+        return servers.get().listen(port, settings.host()).recover(taken -> {
             boolean more = settings.port() != 0 && stepped + 1 < settings.ports();
-            return more ? listen(server, settings, stepped + 1) : Future.failedFuture(taken);
+            return more ? listen(servers, settings, stepped + 1) : Future.failedFuture(taken);
         });
     }
 
