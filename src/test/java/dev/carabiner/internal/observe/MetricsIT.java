@@ -2,6 +2,7 @@ package dev.carabiner.internal.observe;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.Carabiner;
 import dev.carabiner.ThreeMembers;
 import dev.carabiner.cluster.TestCluster;
@@ -14,6 +15,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -52,7 +54,7 @@ final class MetricsIT {
             CompletableFuture<HttpResponse<String>> waiting = http.sendAsync(
                     request(member, "POST", "/v1/locks/a/acquire", "{\"leaseId\": \"4\", \"wait\": 30000}"),
                     HttpResponse.BodyHandlers.ofString());
-            Exposition held = awaitWaiting(member);
+            Exposition held = awaitPositive(member, "carabiner_waits");
 
             assertThat(held.value("carabiner_leases")).isEqualTo(2);
             assertThat(held.value("carabiner_waits")).isEqualTo(1);
@@ -102,10 +104,9 @@ final class MetricsIT {
             assertThat(after.value("carabiner_ring_changes_total")).isPositive();
             assertThat(after.value("carabiner_ring_moved_share_total")).isEqualTo(1); // No member owned them before.
             assertThat(after.value("carabiner_shard_claims_total")).isGreaterThanOrEqualTo(4);
-            assertThat(after.value("carabiner_loop_delay_seconds_count", "loop", "locks"))
-                    .isPositive();
-            assertThat(after.value("carabiner_loop_delay_seconds_count", "loop", "gateways"))
-                    .isPositive();
+            // The loops are measured by a timer, which may first fire after the script has ended.
+            awaitPositive(member, "carabiner_loop_delay_seconds_count", "loop", "locks");
+            awaitPositive(member, "carabiner_loop_delay_seconds_count", "loop", "gateways");
             assertThat(after.samples).allSatisfy(sample -> {
                 String family = after.family(sample);
                 assertThat(after.help).containsKey(family);
@@ -156,11 +157,15 @@ final class MetricsIT {
         }
     }
 
-    private Exposition awaitWaiting(Carabiner member) throws Exception {
+    /** Returns the first page on which this metric is above zero. */
+    @CanIgnoreReturnValue
+    private Exposition awaitPositive(Carabiner member, String name, String... labels) throws Exception {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
         Exposition page = metrics(member);
-        while (page.value("carabiner_waits") < 1) {
-            assertThat(System.nanoTime()).as("a wait is queued").isLessThan(deadline);
+        while (page.value(name, labels) <= 0) {
+            assertThat(System.nanoTime())
+                    .as("%s %s above zero", name, List.of(labels))
+                    .isLessThan(deadline);
             page = metrics(member);
         }
         return page;
