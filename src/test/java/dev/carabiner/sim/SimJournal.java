@@ -40,7 +40,7 @@ final class SimJournal implements JournalListener {
         ledger.found(name, found);
         this.head = new JournalHead(found.nextId(random), name, Map.of(), found.nextNumber(process.wallMillis()));
         ConsensusEnvironment environment = new ConsensusEnvironment(process, process, random, SimGroup.LOG_LIMITS);
-        this.opened = JournalStorage.open(disk.openFor(process), head, found, environment, this);
+        this.opened = JournalStorage.open(disk.openFor(process), head, found, environment.forJournal(), this);
     }
 
     Future<JournalStorage> opened() {

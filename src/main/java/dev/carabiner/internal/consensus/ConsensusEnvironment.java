@@ -46,6 +46,11 @@ public record ConsensusEnvironment(
         this(timers, ticker, random, logLimits, ConsensusListener.NONE);
     }
 
+    /** Returns the part that a journal needs. */
+    public JournalStorage.Environment forJournal() {
+        return new JournalStorage.Environment(timers, ticker, random, logLimits.bytes());
+    }
+
     /** Returns this environment with another storage. */
     public ConsensusEnvironment with(Storage other) {
         return new ConsensusEnvironment(timers, ticker, random, logLimits, listener, tokens, timeout, other);

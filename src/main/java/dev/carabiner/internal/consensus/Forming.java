@@ -34,12 +34,6 @@ final class Forming {
     private Optional<Proposal> proposal = Optional.empty();
     private long lastNumber;
 
-    /** Sends packets to other members. */
-    @FunctionalInterface
-    interface PacketSender {
-        void send(String to, Packet packet);
-    }
-
     /** The promise that this member has given, and the proposal that it has taken for it. */
     private record Given(String to, long number, Optional<String> group, long sinceNanos) {}
 

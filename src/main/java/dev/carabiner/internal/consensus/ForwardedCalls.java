@@ -4,9 +4,9 @@ import java.util.Optional;
 
 /** Proposes the operations that other members send to this one as their leader, and answers them. */
 final class ForwardedCalls {
-    private final Forming.PacketSender sender;
+    private final PacketSender sender;
 
-    ForwardedCalls(Forming.PacketSender sender) {
+    ForwardedCalls(PacketSender sender) {
         this.sender = sender;
     }
 

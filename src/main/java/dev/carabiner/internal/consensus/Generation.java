@@ -13,6 +13,12 @@ import java.util.stream.Stream;
  * @param voters the ids of members, each of one life or one data directory, and of seats that are vacant; an odd number
  */
 public record Generation(String group, long number, List<String> voters) {
+    /**
+     * The entry with which a new group begins to serve. A member that has it never takes part in
+     * another group instead.
+     */
+    static final long OPENING = 2;
+
     private static final String VACANT = "vacant-";
     private static final int FOUNDER_BITS = 16;
     private static final int BIRTH_DIGITS_LIMIT = 18;

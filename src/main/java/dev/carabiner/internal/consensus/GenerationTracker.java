@@ -46,7 +46,7 @@ final class GenerationTracker {
         holds = seat.isPresent();
         // A first generation gets its opening only when it has committed.
         committed = seat.filter(
-                        state -> state.generation().isFirst() && state.entries().size() >= Seat.OPENING)
+                        state -> state.generation().isFirst() && state.entries().size() >= Generation.OPENING)
                 .isPresent();
     }
 

@@ -25,7 +25,7 @@ final class Joining {
     private final Contacts contacts;
     private final OtherMembers others;
     private final Ticker ticker;
-    private final Forming.PacketSender sender;
+    private final PacketSender sender;
     private final Consumer<Generation> founder;
     private final Forming forming;
 
@@ -45,7 +45,7 @@ final class Joining {
             Contacts contacts,
             OtherMembers others,
             Ticker ticker,
-            Forming.PacketSender sender,
+            PacketSender sender,
             Consumer<Generation> founder) {
         this.self = self;
         this.plan = plan;

@@ -1,5 +1,7 @@
 package dev.carabiner.internal.consensus;
 
+import java.util.random.RandomGenerator;
+import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.base.binary.BinaryWriter;
 import dev.carabiner.internal.consensus.journal.Disk;
 import dev.carabiner.internal.consensus.journal.Journal;
@@ -49,15 +51,23 @@ public final class JournalStorage extends Storage {
     private boolean closing;
     private Runnable failed = () -> {};
 
+    /**
+     * What a journal needs from its member.
+     *
+     * @param timers of the coordination context
+     * @param logBytesLimit the size of a log at which its generation is sealed
+     */
+    public record Environment(Timers timers, Ticker ticker, RandomGenerator random, long logBytesLimit) {}
+
     private JournalStorage(
             Disk disk,
             JournalHead head,
             JournalContent content,
-            ConsensusEnvironment environment,
+            Environment environment,
             JournalListener listener) {
         this.head = head;
         this.timers = environment.timers();
-        this.appendedBytesLimit = LOGS_IN_A_FILE_LIMIT * environment.logLimits().bytes();
+        this.appendedBytesLimit = LOGS_IN_A_FILE_LIMIT * environment.logBytesLimit();
         this.listener = listener;
         this.left = content.left();
         this.seat = content.seat();
@@ -88,7 +98,7 @@ public final class JournalStorage extends Storage {
             Disk disk,
             JournalHead head,
             JournalContent found,
-            ConsensusEnvironment environment,
+            Environment environment,
             JournalListener listener) {
         boolean damaged = found.damage().isPresent();
         Future<Void> aside =

@@ -33,7 +33,7 @@ final class LeaderDuties {
             VoterPlan plan,
             OtherMembers others,
             PendingOperations operations,
-            Forming.PacketSender sender) {
+            PacketSender sender) {
         this.self = self;
         this.plan = plan;
 

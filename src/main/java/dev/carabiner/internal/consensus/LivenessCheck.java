@@ -15,13 +15,13 @@ final class LivenessCheck {
     /** How long members may take to answer. */
     static final Duration TIMEOUT = Duration.ofMillis(500);
 
-    private final Forming.PacketSender sender;
+    private final PacketSender sender;
     private long number;
     private long begunNanos;
     private Set<String> called = Set.of();
     private Set<String> missing = Set.of();
 
-    LivenessCheck(Forming.PacketSender sender) {
+    LivenessCheck(PacketSender sender) {
         this.sender = sender;
     }
 

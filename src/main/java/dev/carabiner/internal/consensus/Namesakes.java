@@ -27,7 +27,7 @@ final class Namesakes {
 
     private final String self;
     private final Contacts contacts;
-    private final Forming.PacketSender sender;
+    private final PacketSender sender;
     private final Map<String, Known> lives = new HashMap<>();
     /** Counts downwards, because {@link LivenessCheck} has the positive numbers. */
     private long lastPing;
@@ -46,7 +46,7 @@ final class Namesakes {
         }
     }
 
-    Namesakes(String self, Contacts contacts, Forming.PacketSender sender) {
+    Namesakes(String self, Contacts contacts, PacketSender sender) {
         this.self = self;
         this.contacts = contacts;
         this.sender = sender;

@@ -40,7 +40,7 @@ final class OtherMembers {
     /** @param partner whether it may form a group with this member */
     private record Fresh(boolean partner, long heardNanos) {}
 
-    OtherMembers(String self, Contacts contacts, Forming.PacketSender sender) {
+    OtherMembers(String self, Contacts contacts, PacketSender sender) {
         this.self = self;
         this.contacts = contacts;
         this.namesakes = new Namesakes(self, contacts, sender);

@@ -119,20 +119,6 @@ final class RaftMessages {
         };
     }
 
-    /**
-     * Returns an append of the same leader, with all of its log behind an index.
-     *
-     * @param log of that leader, which must still lead
-     */
-    static AppendEntriesRequest rest(AppendEntriesRequest like, SeatLog log, long previousIndex) {
-        return builder(like)
-                .setPreviousLogTerm(log.termAt(previousIndex))
-                .setPreviousLogIndex(previousIndex)
-                .setCommitIndex(log.lastApplied())
-                .setLogEntries(log.after(previousIndex))
-                .build();
-    }
-
     /** Returns a copy of the request with as many of its entries as fit, one at least. */
     static AppendEntriesRequest cut(AppendEntriesRequest append, int maxBytes) {
         int bytes = 0;
@@ -179,7 +165,8 @@ final class RaftMessages {
                 : builder(append).setCommitIndex(index).build();
     }
 
-    private static AppendEntriesRequest.AppendEntriesRequestBuilder builder(AppendEntriesRequest like) {
+    /** Begins a copy of the request. */
+    static AppendEntriesRequest.AppendEntriesRequestBuilder builder(AppendEntriesRequest like) {
         return MODEL.createAppendEntriesRequestBuilder()
                 .setGroupId(like.getGroupId())
                 .setSender(like.getSender())

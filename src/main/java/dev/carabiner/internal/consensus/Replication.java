@@ -133,12 +133,12 @@ final class Replication {
         }
         follower.appendedNanos = nowNanos;
         follower.append = append;
-        follower.held = !append.getLogEntries().isEmpty() && follower.matchIndex >= Seat.OPENING;
+        follower.held = !append.getLogEntries().isEmpty() && follower.matchIndex >= Generation.OPENING;
         if (follower.held) {
             flushSoon();
         } else if (follower.matchIndex == 0 && follower.stepBack > 0) {
             // With one entry, because MicroRaft ignores a match at index 0.
-            post(follower, RaftMessages.cut(RaftMessages.rest(append, log, follower.soughtIndex()), 1));
+            post(follower, RaftMessages.cut(rest(append, follower.soughtIndex()), 1));
         } else {
             post(follower, append);
         }
@@ -147,7 +147,7 @@ final class Replication {
     private static boolean tellsOnlyTheCommit(AppendEntriesRequest append) {
         // The others wait for the first entries of a generation.
         return append.getLogEntries().isEmpty()
-                && append.getCommitIndex() > Seat.OPENING
+                && append.getCommitIndex() > Generation.OPENING
                 && append.getFlowControlSequenceNumber() == 0;
     }
 
@@ -213,7 +213,7 @@ final class Replication {
         Follower follower = operation instanceof Operation.Requested requested
                 ? followers.get(generation.voters().get(requested.voter()))
                 : null;
-        return follower != null && follower.matchIndex >= Seat.OPENING ? follower : null;
+        return follower != null && follower.matchIndex >= Generation.OPENING ? follower : null;
     }
 
     private void flushSoon() {
@@ -250,7 +250,7 @@ final class Replication {
         for (Follower follower : followers.values()) {
             if (follower.sentIndex > log.lastApplied()
                     && follower.unansweredNanos.isPresent()
-                    && follower.matchIndex >= Seat.OPENING) {
+                    && follower.matchIndex >= Generation.OPENING) {
                 return true;
             }
         }
@@ -272,7 +272,7 @@ final class Replication {
 
     private void release(Follower follower) {
         follower.held = false;
-        post(follower, RaftMessages.rest(follower.append, log, follower.append.getPreviousLogIndex()));
+        post(follower, rest(follower.append, follower.append.getPreviousLogIndex()));
     }
 
     /**
@@ -284,9 +284,19 @@ final class Replication {
         for (Follower follower : followers.values()) {
             int appends = 0;
             do {
-                post(follower, RaftMessages.rest(follower.append, log, follower.sentIndex));
+                post(follower, rest(follower.append, follower.sentIndex));
             } while (follower.sentIndex < log.lastApplied() && ++appends < LAST_APPENDS_LIMIT);
         }
+    }
+
+    /** Returns an append of this leader, which must still lead, with all of its log behind an index. */
+    private AppendEntriesRequest rest(AppendEntriesRequest like, long previousIndex) {
+        return RaftMessages.builder(like)
+                .setPreviousLogTerm(log.termAt(previousIndex))
+                .setPreviousLogIndex(previousIndex)
+                .setCommitIndex(log.lastApplied())
+                .setLogEntries(log.after(previousIndex))
+                .build();
     }
 
     private void post(Follower follower, AppendEntriesRequest append) {

@@ -23,7 +23,7 @@ final class RestartCheck {
 
     private final String self;
     private final OtherMembers others;
-    private final Forming.PacketSender sender;
+    private final PacketSender sender;
     private final long startedNanos;
     private final Map<String, Packet.LogEnd> heard = new HashMap<>();
 
@@ -31,7 +31,7 @@ final class RestartCheck {
     private boolean unconfirmed;
 
     /** @param resumed whether this member has found a generation in its journal */
-    RestartCheck(String self, OtherMembers others, Forming.PacketSender sender, boolean resumed, long nowNanos) {
+    RestartCheck(String self, OtherMembers others, PacketSender sender, boolean resumed, long nowNanos) {
         this.self = self;
         this.others = others;
         this.sender = sender;

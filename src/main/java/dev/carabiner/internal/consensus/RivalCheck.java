@@ -14,14 +14,14 @@ final class RivalCheck {
     /** Changes nothing, for no member has this id. Every release applies it, also in a parked group. */
     private static final Operation PROBE = new Operation.Forget("");
 
-    private final Forming.PacketSender sender;
+    private final PacketSender sender;
     private Optional<Question> open = Optional.empty();
     /** Counts downwards, because {@link PendingOperations} has the positive numbers. */
     private long lastCall;
 
     private record Question(String leader, Generation generation, long askedNanos) {}
 
-    RivalCheck(Forming.PacketSender sender) {
+    RivalCheck(PacketSender sender) {
         this.sender = sender;
     }
 

@@ -60,11 +60,6 @@ final class Seat {
     private static final Duration ELECTION_DELAY = Duration.ofMillis(150);
     /** How many bytes of operations may be under way. */
     private static final long MAX_PENDING_BYTES = 32 << 20;
-    /**
-     * The entry with which a new group begins to serve. A member that has it never takes part in
-     * another group instead.
-     */
-    static final long OPENING = 2;
 
     /** By how many times an election may take longer, after those before it have failed. */
     private static final int PATIENCE_LIMIT = 8;
@@ -293,7 +288,7 @@ final class Seat {
             return 0; // commit
         }
         boolean isMajority = appliesEarly()
-                && last > OPENING
+                && last > Generation.OPENING
                 && !entries.isEmpty()
                 && entries.get(entries.size() - 1).getTerm() == append.getTerm();
         return isMajority && !log.hasSeal() && !SeatLog.hasSeal(entries) ? last : append.getCommitIndex();
@@ -456,12 +451,12 @@ final class Seat {
 
     /** Whether the group has begun to serve. */
     boolean isOpen() {
-        return stateMachine.lastApplied() >= OPENING || !generation.isFirst();
+        return stateMachine.lastApplied() >= Generation.OPENING || !generation.isFirst();
     }
 
     /** Whether the group may have begun to serve with the help of this seat. */
     boolean mayHaveServed() {
-        return !generation.isFirst() || log.lastIndex() >= OPENING;
+        return !generation.isFirst() || log.lastIndex() >= Generation.OPENING;
     }
 
     Packet.LogEnd logEnd() {

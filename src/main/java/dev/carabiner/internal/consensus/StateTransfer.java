@@ -18,14 +18,14 @@ final class StateTransfer {
 
     private final Ticker ticker;
     private final int pieceBytes;
-    private final Forming.PacketSender sender;
+    private final PacketSender sender;
 
     private Optional<Download> download = Optional.empty();
 
     /** @param pieces how many have arrived, and make up {@code registers} */
     private record Download(String source, Generation generation, Registers registers, int pieces, long askedNanos) {}
 
-    StateTransfer(GenerationTracker generations, ConsensusEnvironment environment, Forming.PacketSender sender) {
+    StateTransfer(GenerationTracker generations, ConsensusEnvironment environment, PacketSender sender) {
 
         this.generations = generations;
 

@@ -18,12 +18,12 @@ final class Survivors {
 
     private final String self;
     private final Contacts contacts;
-    private final Forming.PacketSender sender;
+    private final PacketSender sender;
     private final Map<String, Heard> survivors = new HashMap<>();
 
     private record Heard(Packet.Lost lost, long nanos) {}
 
-    Survivors(String self, Contacts contacts, Forming.PacketSender sender) {
+    Survivors(String self, Contacts contacts, PacketSender sender) {
         this.self = self;
         this.contacts = contacts;
         this.sender = sender;

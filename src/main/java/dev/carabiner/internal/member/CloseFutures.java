@@ -1,5 +1,6 @@
 package dev.carabiner.internal.member;
 
+import dev.carabiner.internal.lock.holder.CallerScopes;
 import dev.carabiner.internal.lock.holder.LinkedLocks;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.Verticles;
@@ -28,7 +29,7 @@ public final class CloseFutures {
         caller.runOnContext(unblocked::complete);
         Promise<Void> answer = Promise.promise();
         Future.join(unblocked.future(), locks.workEnded())
-                .timeout(LinkedLocks.WORK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                .timeout(CallerScopes.WORK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .onFailure(stuck -> answer.tryComplete());
         closed.onComplete(answer::tryComplete, answer::tryFail);
         return answer.future();

@@ -40,7 +40,7 @@ class JournalCommandTest {
                     disk.openFor(member),
                     new JournalHead("00000000000000ab", name, Map.of("cluster.name", "shop", "locks.shards", "4"), 1),
                     JournalContent.none(),
-                    new ConsensusEnvironment(member, member, scheduler.random(), LogLimits.DEFAULT),
+                    new JournalStorage.Environment(member, member, scheduler.random(), LogLimits.DEFAULT.bytes()),
                     JournalListener.NONE);
         });
         scheduler.runFor(Duration.ofSeconds(1));

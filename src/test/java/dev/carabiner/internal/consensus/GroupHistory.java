@@ -170,7 +170,7 @@ final class GroupHistory implements ConsensusListener {
     public void leaves(String member, Generation generation) {
         scheduler.note(member + " leaves " + generation);
         Part part = part(member);
-        boolean open = part.applied.compareTo(new Version(generation.number(), Seat.OPENING)) >= 0;
+        boolean open = part.applied.compareTo(new Version(generation.number(), Generation.OPENING)) >= 0;
         boolean keeps = hosts.life(member).consensus.hasSeat() && (open || !generation.isFirst());
         boolean freely = part.mustLeaveNanos != scheduler.nowNanos();
         if (keeps && freely) {
@@ -235,7 +235,7 @@ final class GroupHistory implements ConsensusListener {
     private void commits(Generation generation, Version at) {
         boolean parked = setup.plan().strict()
                 && generation.voters().size() < setup.plan().seats();
-        boolean open = !generation.isFirst() || at.index() >= Seat.OPENING;
+        boolean open = !generation.isFirst() || at.index() >= Generation.OPENING;
         if (!open || parked || !served.add(generation)) {
             return;
         }

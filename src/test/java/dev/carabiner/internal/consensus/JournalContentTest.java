@@ -26,7 +26,7 @@ class JournalContentTest {
 
     private JournalStorage open(JournalContent found, LogLimits limits) {
         var environment = new ConsensusEnvironment(context, context, scheduler.random(), limits);
-        var opened = JournalStorage.open(disk.openFor(context), HEAD, found, environment, JournalListener.NONE);
+        var opened = JournalStorage.open(disk.openFor(context), HEAD, found, environment.forJournal(), JournalListener.NONE);
         scheduler.runUntil("an open journal", Duration.ofSeconds(1), opened::isComplete);
         return opened.result();
     }

@@ -204,7 +204,7 @@ final class PowerHosts {
                 begin(environment);
                 return;
             }
-            JournalStorage.open(host.disk.openFor(context), head, found, environment, new JournalListener() {
+            JournalStorage.open(host.disk.openFor(context), head, found, environment.forJournal(), new JournalListener() {
                         @Override
                         public void failed(Throwable cause) {
                             scheduler.note(voter + " cannot keep its state: " + cause);

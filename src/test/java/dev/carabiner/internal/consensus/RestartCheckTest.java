@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class RestartCheckTest {
     private static final Generation PRESENT = new Generation("1/a", 5, List.of("a", "b", "c"));
 
-    private final Forming.PacketSender sender = (to, packet) -> {};
+    private final PacketSender sender = (to, packet) -> {};
     private final OpenContacts contacts = () -> List.of("b", "c");
     private final RestartCheck check = new RestartCheck("a", new OtherMembers("a", contacts, sender), sender, true, 0);
 

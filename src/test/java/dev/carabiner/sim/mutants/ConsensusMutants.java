@@ -196,7 +196,7 @@ final class ConsensusMutants {
                     failing("internal.consensus.SeatTest#firstGeneration_servesOnlyWhenAMajorityKnowsThatItHasBegun"),
                     edit(
                             SEAT,
-                            "return stateMachine.lastApplied() >= OPENING || !generation.isFirst();",
+                            "return stateMachine.lastApplied() >= Generation.OPENING || !generation.isFirst();",
                             "return true;")),
             Mutant.of(
                     "too few voters serve",

@@ -24,7 +24,7 @@ final class HolderMutants {
                     "Work under withLock has 10 s to end when the locks close.",
                     edit(
                             SCOPES,
-                            "within(LinkedLocks.WORK_TIMEOUT, Future.join(worked))",
+                            "within(WORK_TIMEOUT, Future.join(worked))",
                             "within(Duration.ZERO, Future.join(worked))")),
             Mutant.of(
                     "holder closes before the verticles stop",
@@ -75,7 +75,7 @@ final class HolderMutants {
             Mutant.of(
                     "holder renews dead work for ever",
                     "Work under withLock has 10 s to end after its verticle is gone.",
-                    edit(SCOPES, "within(LinkedLocks.WORK_TIMEOUT, scope.workEnded())", "scope.workEnded()")),
+                    edit(SCOPES, "within(WORK_TIMEOUT, scope.workEnded())", "scope.workEnded()")),
             Mutant.of(
                     "holder keeps the leadership of a verticle that is gone",
                     "Leaderships and leases of endingWithVerticle end with their verticle.",

@@ -206,7 +206,7 @@ public final class DataDirectory {
                 memberName,
                 settings,
                 content.nextNumber(environment.ticker().wallMillis()));
-        return JournalStorage.open(files, head, content, environment, watch)
+        return JournalStorage.open(files, head, content, environment.forJournal(), watch)
                 .recover(failure -> Future.failedFuture(unusable(path, failure)))
                 .onSuccess(opened -> {
                     storage = Optional.of(opened);

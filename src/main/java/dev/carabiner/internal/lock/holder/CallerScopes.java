@@ -21,7 +21,10 @@ import java.util.Optional;
  * steps: withdraw the waits, wait for the work with its leases renewed, tell the holders of what is
  * still held, and release what no work runs under. Owned by the holder's context.
  */
-final class CallerScopes {
+public final class CallerScopes {
+    /** How long work under a lease may go on after its verticle is gone, or after {@link #close}. */
+    public static final Duration WORK_TIMEOUT = Duration.ofSeconds(10);
+
     /** How long to wait for the service to confirm releases and withdrawals. */
     static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -99,7 +102,7 @@ final class CallerScopes {
         Promise<Void> done = Promise.promise();
         context.run(() -> {
             Future<Void> withdrawn = scope.close(undeployed(name));
-            Future<Void> worked = within(LinkedLocks.WORK_TIMEOUT, scope.workEnded());
+            Future<Void> worked = within(WORK_TIMEOUT, scope.workEnded());
             Future<Void> released = worked.compose(over -> {
                 warnOfLeasesThatStay(scope, name);
                 return scope.revoke(EnumSet.of(Use.VERTICLE, Use.WORK));
@@ -147,7 +150,7 @@ final class CallerScopes {
                     return scope.workEnded();
                 }))
                 .toList();
-        return within(LinkedLocks.WORK_TIMEOUT, Future.join(worked)).compose(over -> {
+        return within(WORK_TIMEOUT, Future.join(worked)).compose(over -> {
             List<Future<Void>> settled = new ArrayList<>();
             // Waits first: otherwise the next caller here would get what the last one gives back.
             all.forEach(scope -> settled.add(scope.close(closed())));

@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 /** The locks of one holder, for threads that block. One lock is acquired as a set of one. */
 final class LinkedBlockingLocks implements BlockingLocks {
     private final HolderContext context;
-    private final LinkedLocks locks;
+    private final ScopedLocks locks;
     private final BlockingHolding.Shared shared;
     private final Map<ThreadLock.Key, ThreadLock.Hold> holds = new ConcurrentHashMap<>();
 
-    LinkedBlockingLocks(HolderContext context, LinkedLocks locks, LeasedWork work) {
+    LinkedBlockingLocks(HolderContext context, ScopedLocks locks, LeasedWork work) {
         this.context = context;
         this.locks = locks;
         this.shared = new BlockingHolding.Shared(new BlockedThreads(context), work, new LossListeners());

@@ -16,16 +16,18 @@ import java.util.Set;
 final class LinkedElection implements Election {
     private final HolderContext context;
     private final LockLink link;
-    private final LinkedLocks locks;
+    private final ScopedLocks locks;
+    private final LeaderWatches watches;
     private final String name;
 
     // Owned by the holder's context.
     private final Set<Acquisition> standing = new LinkedHashSet<>();
 
-    LinkedElection(HolderContext context, LockLink link, LinkedLocks locks, String name) {
+    LinkedElection(HolderContext context, LockLink link, ScopedLocks locks, LeaderWatches watches, String name) {
         this.context = context;
         this.link = link;
         this.locks = locks;
+        this.watches = watches;
         this.name = name;
     }
 
@@ -71,7 +73,7 @@ final class LinkedElection implements Election {
     @Override
     public Observation observe(Handler<Optional<Leader>> observer) {
         LeaderWatch watch = new LeaderWatch(context, link, lockOf(name), context.here(observer));
-        locks.observe(watch);
+        watches.observe(watch);
         return () -> context.run(watch::end);
     }
 }

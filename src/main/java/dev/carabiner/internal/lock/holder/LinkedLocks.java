@@ -33,10 +33,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The locks of one holder, over any {@link LockLink}. May be used from any context. */
-public final class LinkedLocks implements Locks {
-    /** How long work under a lease may go on after its verticle is gone, or after {@link #close}. */
-    public static final Duration WORK_TIMEOUT = Duration.ofSeconds(10);
-
+public final class LinkedLocks implements Locks, ScopedLocks {
     /** The longest wait that members accept by default. */
     private static final Duration MAX_WAIT = Duration.ofHours(1);
 
@@ -49,12 +46,12 @@ public final class LinkedLocks implements Locks {
     private final MaxWait bound = new MaxWait(MAX_WAIT);
     private final LeasedWork work;
     private final LinkedBlockingLocks blocking;
+    private final LeaderWatches watches;
 
     // Owned by the holder's context.
     private final CallerScopes scopes;
     private final Map<String, Acquisition> asking = new HashMap<>();
     private final Map<String, LinkedLease> held = new LinkedHashMap<>();
-    private final Map<String, List<LeaderWatch>> watches = new HashMap<>();
     private final Set<SingletonVerticle> singletons = new LinkedHashSet<>();
     private Optional<Future<Void>> closed = Optional.empty();
 
@@ -70,6 +67,7 @@ public final class LinkedLocks implements Locks {
         this.scopes = new CallerScopes(context);
         this.work = new LeasedWork(context, scopes);
         this.blocking = new LinkedBlockingLocks(context, this, work);
+        this.watches = new LeaderWatches(context, link, scopes);
         link.listen(new Events());
     }
 
@@ -113,7 +111,8 @@ public final class LinkedLocks implements Locks {
         return promise.future();
     }
 
-    Acquisition request(String name, LockOptions options, Use use, Optional<CallingVerticle> caller) {
+    @Override
+    public Acquisition request(String name, LockOptions options, Use use, Optional<CallingVerticle> caller) {
         Acquisition acquisition = acquisition(name, options, context.answer());
         context.run(() -> {
             checkHold(name, options, acquisition::giveUp);
@@ -179,8 +178,8 @@ public final class LinkedLocks implements Locks {
         return promise.future();
     }
 
-    /** Used on the holder's context. */
-    SetAcquisition beginAll(List<String> names, LockOptions options, Use use, Optional<CallingVerticle> caller) {
+    @Override
+    public SetAcquisition beginAll(List<String> names, LockOptions options, Use use, Optional<CallingVerticle> caller) {
         CallerScope scope = scopes.of(caller);
         boolean whileStopping = isStopping(caller);
         SetAcquisition all = new SetAcquisition(context, options, (name, one) -> {
@@ -219,24 +218,7 @@ public final class LinkedLocks implements Locks {
 
     /** The election with this name. Sends no request yet. */
     public Election election(String name) {
-        return new LinkedElection(context, link, this, name);
-    }
-
-    /** Runs a watch until it is ended, or until its caller is gone. */
-    void observe(LeaderWatch watch) {
-        Optional<CallingVerticle> caller = context.verticle();
-        context.run(() -> {
-            List<LeaderWatch> watching = watches.computeIfAbsent(watch.lock(), lock -> new ArrayList<>());
-            watching.add(watch);
-            Runnable forget = scopes.of(caller).onClose(watch::end);
-            watch.begin().onComplete(ended -> {
-                forget.run();
-                if (watching.remove(watch) && watching.isEmpty()) {
-                    watches.remove(watch.lock());
-                    link.unwatch(watch.lock());
-                }
-            });
-        });
+        return new LinkedElection(context, link, this, watches, name);
     }
 
     /**
@@ -258,8 +240,8 @@ public final class LinkedLocks implements Locks {
         return singleton;
     }
 
-    /** Whether these locks are about to close. Used on the holder's context. */
-    boolean isEnding() {
+    @Override
+    public boolean isEnding() {
         return scopes.isEnding();
     }
 
@@ -279,7 +261,7 @@ public final class LinkedLocks implements Locks {
 
     /**
      * Waits for the singletons to stop, however long that takes, and for work under
-     * {@link #withLock} for {@link #WORK_TIMEOUT}. Then tells the holders of the remaining leases,
+     * {@link #withLock} for {@link CallerScopes#WORK_TIMEOUT}. Then tells the holders of the remaining leases,
      * and releases those under which no work runs. Waits are withdrawn, and later requests fail.
      *
      * @return completes when the service has confirmed it all, or after 2 s more; never fails
@@ -337,7 +319,7 @@ public final class LinkedLocks implements Locks {
 
         @Override
         public void changed(String lock) {
-            context.run(() -> List.copyOf(watches.getOrDefault(lock, List.of())).forEach(LeaderWatch::hint));
+            watches.changed(lock);
         }
 
         @Override

@@ -39,7 +39,7 @@ final class SingletonVerticle implements SingletonDeployment {
     private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
     private final HolderContext context;
-    private final LinkedLocks locks;
+    private final ScopedLocks locks;
     private final String name;
     private final SingletonOptions options;
     private final Deployer deployer;
@@ -56,7 +56,7 @@ final class SingletonVerticle implements SingletonDeployment {
     private boolean closing;
 
     SingletonVerticle(
-            HolderContext context, LinkedLocks locks, String name, SingletonOptions options, Deployer deployer) {
+            HolderContext context, ScopedLocks locks, String name, SingletonOptions options, Deployer deployer) {
         this.context = context;
         this.locks = locks;
         this.name = name;
@@ -117,7 +117,7 @@ final class SingletonVerticle implements SingletonDeployment {
      */
     Future<Void> closedOrAbandoned() {
         return new Deadlines(context)
-                .within(LinkedLocks.WORK_TIMEOUT, "stop", closed())
+                .within(CallerScopes.WORK_TIMEOUT, "stop", closed())
                 .recover(late -> {
                     Optional<Term> stuck = term.filter(now -> now.starting);
                     stuck.ifPresent(now -> ((LinkedLease) now.leadership.lease()).abandon());

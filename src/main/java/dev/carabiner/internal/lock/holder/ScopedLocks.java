@@ -1,0 +1,19 @@
+package dev.carabiner.internal.lock.holder;
+
+import dev.carabiner.LockOptions;
+import dev.carabiner.internal.lock.holder.CallerScope.Use;
+import dev.carabiner.internal.lock.holder.HolderContext.CallingVerticle;
+import java.util.List;
+import java.util.Optional;
+
+/** Acquires locks in the scope of a caller. Elections, singletons and blocking locks are built on it. */
+interface ScopedLocks {
+    /** Begins to acquire one lock. May be used from any context. */
+    Acquisition request(String name, LockOptions options, Use use, Optional<CallingVerticle> caller);
+
+    /** Begins to acquire several locks, all or none. Used on the holder's context. */
+    SetAcquisition beginAll(List<String> names, LockOptions options, Use use, Optional<CallingVerticle> caller);
+
+    /** Whether these locks are about to close. Used on the holder's context. */
+    boolean isEnding();
+}
