@@ -1,5 +1,6 @@
 package dev.carabiner;
 
+import dev.carabiner.internal.member.GracefulShutdown;
 import dev.carabiner.cluster.CarabinerClusterManager;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.config.InvalidOptionException;
@@ -415,29 +416,53 @@ public final class Carabiner {
                 service.left().onComplete(closed); // The member leaves by itself.
             } else {
                 // Not on the caller's context, which ends with its verticle.
-                Contexts.create(vertx).runOnContext(now -> shutDown());
+                Contexts.create(vertx).runOnContext(now -> GracefulShutdown.run(new ShutdownSteps()).onComplete(closed));
             }
         }
         return CloseFutures.forCaller(vertx, locks, closed.future());
     }
 
-    /**
-     * The result goes to a promise without a context: a future of this Vert.x does not complete once
-     * Vert.x is closed. Each step runs whatever became of the one before.
-     */
-    private void shutDown() {
-        service.beginToStop();
-        Future.<Void>succeededFuture()
-                .eventually(keyed::close)
-                .eventually(locks::beginToClose)
-                .eventually(service::handOver)
-                .eventually(gateways::close)
-                .eventually(() -> Verticles.undeployAll(vertx))
-                .eventually(locks::close)
-                // Vert.x answers a second close at once, and the application may have made the first.
-                .onComplete(ended -> Future.join(vertx.close(), service.left())
-                        .<Void>mapEmpty()
-                        .onComplete(closed));
+    private final class ShutdownSteps implements GracefulShutdown.Steps {
+        @Override
+        public void announce() {
+            service.beginToStop();
+        }
+
+        @Override
+        public Future<Void> stopKeyedWork() {
+            return keyed.close();
+        }
+
+        @Override
+        public Future<Void> stopSingletons() {
+            return locks.beginToClose();
+        }
+
+        @Override
+        public Future<Void> handOver() {
+            return service.handOver();
+        }
+
+        @Override
+        public Future<Void> closeGateways() {
+            return gateways.close();
+        }
+
+        @Override
+        public Future<Void> undeployVerticles() {
+            return Verticles.undeployAll(vertx);
+        }
+
+        @Override
+        public Future<Void> closeLocks() {
+            return locks.close();
+        }
+
+        @Override
+        public Future<Void> closeVertx() {
+            // Vert.x answers a second close at once, and the application may have made the first.
+            return Future.join(vertx.close(), service.left()).mapEmpty();
+        }
     }
 
     @SuppressWarnings("deprecation") // Exists only for the deprecated methods.

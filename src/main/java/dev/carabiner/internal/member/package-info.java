@@ -8,7 +8,8 @@
  * {@code lock.shareddata}, {@code keyed} and Vert.x.
  *
  * <p>Entry class: {@link MemberService}. {@link LazyLockProvider} starts one when an application
- * that only named the cluster manager asks for its first lock.
+ * that only named the cluster manager asks for its first lock. {@link GracefulShutdown} has the order
+ * in which one closes.
  *
  * <p>Invariants:
  *

@@ -144,8 +144,8 @@ final class SimulationApplication {
         singleton.ifPresent(SimulationSingleton::ending);
     }
 
-    /** The steps of a member's shutdown between the handover and its leaving. */
-    Future<Void> shutDown() {
+    /** Stops the verticles of a member that shuts down. */
+    Future<Void> undeployAll() {
         reached("a shutdown of a member with holders");
         // Vert.x does not know a verticle that is still starting.
         List<SimulationVerticle> known =
@@ -153,10 +153,13 @@ final class SimulationApplication {
         known.forEach(SimulationVerticle::undeploy);
         List<Future<Void>> stopped =
                 known.stream().map(SimulationVerticle::undeployed).toList();
-        return Future.join(stopped).compose(all -> close()).compose(closed -> {
-            vertxClosed.complete();
-            return sharedData.orElseThrow().close();
-        });
+        return Future.join(stopped).mapEmpty();
+    }
+
+    /** Ends all code of the application, and releases the locks of {@code getLock}. */
+    Future<Void> closeVertx() {
+        vertxClosed.complete();
+        return sharedData.orElseThrow().close();
     }
 
     /** Closes the locks, whatever their callers are doing. */

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.operations;
 
+import dev.carabiner.internal.member.GracefulShutdown;
 import dev.carabiner.Member;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
@@ -192,56 +193,15 @@ final class SimulationCluster {
         members.kill(node.member());
     }
 
-    /**
-     * Makes a member leave as on SIGTERM, in the order of {@code Carabiner.close}: it stops its
-     * singletons, hands over its shards, sends its clients away, ends its holders, leaves the
-     * register, and ends.
-     */
+    /** Makes a member leave as on SIGTERM. */
     void drain(SimulationNode node, Runnable ended) {
         scheduler().note("drain " + node.id());
         running.remove(node);
-        Optional<SimulationApplication> application = applications.in(node);
-        node.context().run(() -> application
-                .map(SimulationApplication::beginToClose)
-                .orElseGet(Future::succeededFuture)
-                .transform(stopped -> handOver(node))
-                .compose(served ->
-                        application.map(SimulationApplication::shutDown).orElseGet(Future::succeededFuture))
-                .onComplete(closed -> node.context().run(() -> {
-                    if (closed.failed()) {
-                        throw new AssertionError("the shutdown of " + node + " failed", closed.cause());
-                    }
-                    node.locks().coordinator().giveUpAll();
-                    node.whenEmpty(Duration.ofMillis(500), () -> leaveRegister(node, ended));
-                })));
-    }
-
-    private Future<Void> handOver(SimulationNode node) {
-        Promise<Void> done = Promise.promise();
-        node.member()
-                .membership()
-                .leave()
-                .onComplete(left -> node.whenIdle(Duration.ofSeconds(3), () -> {
-                    node.retire();
-                    node.whenEmpty(Duration.ofMillis(500), done::complete);
-                }));
-        return done.future();
-    }
-
-    private void leaveRegister(SimulationNode node, Runnable ended) {
-        node.locks().close();
-        node.member()
-                .membership()
-                .remove()
-                .transform(out -> {
-                    node.member().membership().close();
-                    history.gone(node.id());
-                    return members.release(node.member());
-                })
-                .onSuccess(released -> {
-                    members.kill(node.member());
-                    ended.run();
-                });
+        SimulationShutdown steps = new SimulationShutdown(this, node);
+        node.context().run(() -> GracefulShutdown.run(steps).onSuccess(closed -> {
+            members.kill(node.member());
+            ended.run();
+        }));
     }
 
     /** Ends all members at once; their registers are lost too unless they are {@code kept}. */

@@ -304,29 +304,4 @@ final class SimulationNode {
                 + pending.stream().map(Pending::call).toList() + ")";
     }
 
-    /** Waits until other members have taken over its shards, if any is active, as a leaving member does. */
-    void whenIdle(Duration limit, Runnable next) {
-        boolean isLast = member.view().members().stream()
-                .noneMatch(other ->
-                        other.state() == MemberState.ACTIVE && !other.id().equals(id()));
-        if (limit.isNegative() || isLast || locks.isIdle()) {
-            next.run();
-        } else {
-            Duration pause = Duration.ofMillis(20);
-            if (limit.toMillis() % 200 == 0) {
-                locks.nudge();
-            }
-            var unused = context().after(pause, () -> whenIdle(limit.minus(pause), next));
-        }
-    }
-
-    /** Waits until its coordinator has undone what it gave up, as a leaving member does next. */
-    void whenEmpty(Duration limit, Runnable next) {
-        if (limit.isNegative() || locks.coordinator().waiting() == 0) {
-            next.run();
-        } else {
-            Duration pause = Duration.ofMillis(10);
-            var unused = context().after(pause, () -> whenEmpty(limit.minus(pause), next));
-        }
-    }
 }

@@ -31,6 +31,13 @@ final class HolderMutants {
                     "Leases are renewed, and the locks are usable, while verticles stop.",
                     edit(LOCKS, "stopSingletons(SingletonVerticle::closed)", "close()")),
             Mutant.of(
+                    "shutdown closes the locks before it stops the verticles",
+                    "A verticle may use its locks until it has stopped.",
+                    edit(
+                            "internal.member.GracefulShutdown",
+                            ".eventually(member::undeployVerticles).eventually(member::closeLocks)",
+                            ".eventually(member::closeLocks).eventually(member::undeployVerticles)")),
+            Mutant.of(
                     "holder releases before it has told",
                     "The listeners of lost() run before the library releases a lease.",
                     edit(
