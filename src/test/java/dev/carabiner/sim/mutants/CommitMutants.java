@@ -6,8 +6,8 @@ import java.util.List;
 
 /** Mutants of how an owner confirms its answers. */
 final class CommitMutants {
-    private static final String LANE = "internal.lock.owner.ShardLane";
-    private static final String COMMIT = "internal.lock.owner.Commit";
+    private static final String LANE = "ShardLane";
+    private static final String COMMIT = "Commit";
     private static final String WRITE = "Commit commit = new Commit(context, register, now.bytes(), step.next())";
     private static final String READ_IS_OURS = "if (now.bytes().equals(read.result())) { confirmed(now, step); }";
 
@@ -91,7 +91,7 @@ final class CommitMutants {
                     "a commit leaves out the locks that are free",
                     "What a commit writes behind the state before makes it the next state.",
                     edit(
-                            "internal.lock.rules.Batch",
+                            "Batch",
                             "changedLocks.add(lock);",
                             "if (!held.isEmpty()) { changedLocks.add(lock); }")),
             Mutant.of(

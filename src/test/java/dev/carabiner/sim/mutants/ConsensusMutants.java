@@ -10,87 +10,87 @@ import java.util.List;
  * a unit test are hunted in simulations of the consensus alone.
  */
 final class ConsensusMutants {
-    private static final String SEAT = "internal.consensus.Seat";
-    private static final String REGISTERS = "internal.consensus.RegisterStateMachine";
-    private static final String OPERATIONS = "internal.consensus.PendingOperations";
-    private static final String CONSENSUS = "internal.consensus.Consensus";
-    private static final String SELECTION = "internal.consensus.VoterSelection";
+    private static final String SEAT = "Seat";
+    private static final String REGISTERS = "RegisterStateMachine";
+    private static final String OPERATIONS = "PendingOperations";
+    private static final String CONSENSUS = "Consensus";
+    private static final String SELECTION = "VoterSelection";
 
     static final List<Mutant> ALL = List.of(
             Mutant.of(
                     "a seal names members that do not answer",
                     "The leader names only voters that live.",
                     failing(
-                            "internal.consensus.LivenessCheckTest#leader_ofWhoseVotersOneLeaves_doesNotNameAMemberThatHasJustDied"),
+                            "LivenessCheckTest#leader_ofWhoseVotersOneLeaves_doesNotNameAMemberThatHasJustDied"),
                     edit(
-                            "internal.consensus.LeaderDuties",
+                            "LeaderDuties",
                             ".filter(voters -> livenessCheck.isComplete(othersHere(voters), nowNanos))",
                             "")),
             Mutant.of(
                     "members write a newer format at once",
                     "An old member that was restarted can come back.",
                     failing(
-                            "internal.membership.CommonFormatTest#format_ifAnOldMemberComesBackInTime_staysAndTheDelayBeginsAnew"),
-                    edit("internal.membership.CommonFormat", ">= delay.toNanos()", ">= 0")),
+                            "CommonFormatTest#format_ifAnOldMemberComesBackInTime_staysAndTheDelayBeginsAnew"),
+                    edit("CommonFormat", ">= delay.toNanos()", ">= 0")),
             Mutant.of(
                     "any value is extended",
                     "A value is extended only if it still has the expected version.",
                     failing(
-                            "internal.consensus.VersionedRegisterTest#extend_anotherValueThanTheExpectedOne_changesNothing"),
+                            "VersionedRegisterTest#extend_anotherValueThanTheExpectedOne_changesNothing"),
                     edit(
-                            "internal.consensus.Registers",
+                            "Registers",
                             "present, extend.expected(), at",
                             "present, present.version(), at")),
             Mutant.of(
                     "a turn confirms a shard that was lost",
                     "Each part of a turn has a result of its own.",
-                    failing("internal.consensus.TurnsTest#write_ofALostShard_failsNoOther"),
-                    edit("internal.consensus.Turns", "held ? at : Version.NONE", "at")),
+                    failing("TurnsTest#write_ofALostShard_failsNoOther"),
+                    edit("Turns", "held ? at : Version.NONE", "at")),
             Mutant.of(
                     "a turn takes any value for the known one",
                     "A read confirms a batch only if it shows the same value.",
-                    failing("internal.consensus.TurnsTest#read_ofALostShard_showsTheOtherValue"),
-                    edit("internal.consensus.Turns", "else if (held)", "else if (true)")),
+                    failing("TurnsTest#read_ofALostShard_showsTheOtherValue"),
+                    edit("Turns", "else if (held)", "else if (true)")),
             Mutant.of(
                     "a second continuation overwrites the first",
                     "A value never changes, whatever is written behind it.",
-                    failing("internal.base.binary.GrowingBytesTest#plus_twiceOnOneValue_givesTwoValues"),
-                    edit("internal.base.binary.GrowingBytes", "|| shared.used != length", "")),
+                    failing("GrowingBytesTest#plus_twiceOnOneValue_givesTwoValues"),
+                    edit("GrowingBytes", "|| shared.used != length", "")),
             Mutant.of(
                     "a leader that was replaced sends what it held back",
                     "An append carries only entries from the log of its leader.",
-                    failing("internal.consensus.SeatTest#append_thatWaitsWhenAnotherLeaderReplacesTheLog_neverLeaves"),
+                    failing("SeatTest#append_thatWaitsWhenAnotherLeaderReplacesTheLog_neverLeaves"),
                     edit(SEAT, "replication.end(); } else if", "} else if")),
             Mutant.of(
                     "the second follower gets no entries",
                     "A follower that fails delays a commit by a moment only.",
-                    failing("internal.consensus.ReplicationTest#follower_thatFallsSilent_delaysOneCommitOnly"),
-                    edit("internal.consensus.Replication", "follower.held && !catchingUp", "false")),
+                    failing("ReplicationTest#follower_thatFallsSilent_delaysOneCommitOnly"),
+                    edit("Replication", "follower.held && !catchingUp", "false")),
             Mutant.of(
                     "answers of earlier terms count",
                     "An answer counts only in the term in which it was asked for.",
-                    failing("internal.consensus.SeatTest#answer_ofAnEarlierTerm_countsForNoEntryThatHasReplacedIt"),
+                    failing("SeatTest#answer_ofAnEarlierTerm_countsForNoEntryThatHasReplacedIt"),
                     edit(SEAT, "if (isAnswer(message) && message.getTerm() < term) {", "if (false) {")),
             Mutant.of(
                     "a late append sets the commit index back",
                     "What is committed stays committed.",
-                    failing("internal.consensus.SeatTest#append_thatComesLate_doesNotSetTheCommitIndexBack"),
+                    failing("SeatTest#append_thatComesLate_doesNotSetTheCommitIndexBack"),
                     edit(SEAT, "return 0; // commit", "return append.getCommitIndex();")),
             Mutant.of(
                     "one of five commits what the leader and it have",
                     "An entry is committed when a majority has it.",
-                    failing("internal.consensus.SeatTest#follower_oneOfFive_waitsForTheCommitOfTheLeader"),
+                    failing("SeatTest#follower_oneOfFive_waitsForTheCommitOfTheLeader"),
                     edit(SEAT, "return generation.majority() == 2", "return generation.majority() <= 3")),
             Mutant.of(
                     "a follower commits entries of an earlier term",
                     "Only entries of the present term are committed by counting.",
                     failing(
-                            "internal.consensus.SeatTest#follower_withEntriesOfAnEarlierTerm_waitsForOneOfThePresentTerm"),
+                            "SeatTest#follower_withEntriesOfAnEarlierTerm_waitsForOneOfThePresentTerm"),
                     edit(SEAT, "&& entries.get(entries.size() - 1).getTerm() == append.getTerm()", "")),
             Mutant.of(
                     "a follower commits a seal",
                     "A leader that has not committed its seal knows that no other generation has begun.",
-                    failing("internal.consensus.SeatTest#follower_withASeal_waitsForTheCommitOfTheLeader"),
+                    failing("SeatTest#follower_withASeal_waitsForTheCommitOfTheLeader"),
                     edit(SEAT, "isMajority && !log.hasSeal() && !SeatLog.hasSeal(entries)", "isMajority")),
             Mutant.of(
                     "a follower that missed its leader once elects no other",
@@ -100,17 +100,17 @@ final class ConsensusMutants {
                     "a leader counts as known after its connection has closed",
                     "Nothing is sent to a leader that is gone, for no answer would come.",
                     failing(
-                            "internal.consensus.SeatTest#leader_whoseConnectionHasClosed_isNamedOnlyOnceItIsHeardAgain"),
+                            "SeatTest#leader_whoseConnectionHasClosed_isNamedOnlyOnceItIsHeardAgain"),
                     edit(SEAT, "leaderHeardNanos = clock.agedNanos() - LEADER_TIMEOUT.toNanos();", "")),
             Mutant.of(
                     "a refusal does not teach its term",
                     "A voter learns of a higher term from any other voter.",
-                    failing("internal.consensus.SeatTest#refusal_ofAHigherTerm_isLearntOnlyIfAMajorityHearsNoLeader"),
+                    failing("SeatTest#refusal_ofAHigherTerm_isLearntOnlyIfAMajorityHearsNoLeader"),
                     edit(SEAT, "teach(refusal.getTerm());", "")),
             Mutant.of(
                     "one voter alone ends a term",
                     "A term ends early only if a majority hears no leader.",
-                    failing("internal.consensus.SeatTest#refusal_ofAHigherTerm_isLearntOnlyIfAMajorityHearsNoLeader"),
+                    failing("SeatTest#refusal_ofAHigherTerm_isLearntOnlyIfAMajorityHearsNoLeader"),
                     edit(SEAT, "if (selfSilent && silent + 1 >= generation.majority()) {", "if (true) {")),
             Mutant.of(
                     "an unknown outcome is taken for a refusal",
@@ -131,13 +131,13 @@ final class ConsensusMutants {
                     "a sealed generation goes on",
                     "Nothing changes after the seal.",
                     failing(
-                            "internal.consensus.RegisterStateMachineTest#seal_thatIsApplied_endsAllChangesAndFurtherSeals"),
+                            "RegisterStateMachineTest#seal_thatIsApplied_endsAllChangesAndFurtherSeals"),
                     edit(REGISTERS, "if (seal.isPresent()) {", "if (false) {")),
             Mutant.of(
                     "the last seal counts",
                     "The first seal that is applied counts.",
                     failing(
-                            "internal.consensus.RegisterStateMachineTest#seal_thatIsApplied_endsAllChangesAndFurtherSeals"),
+                            "RegisterStateMachineTest#seal_thatIsApplied_endsAllChangesAndFurtherSeals"),
                     edit(
                             REGISTERS,
                             "if (seal.isPresent()) {",
@@ -160,40 +160,40 @@ final class ConsensusMutants {
             Mutant.of(
                     "a member goes back to an earlier generation",
                     "A seat is never used again.",
-                    failing("internal.consensus.GenerationTrackerTest#begins_anEarlierOrTheSameGeneration_isIgnored"),
+                    failing("GenerationTrackerTest#begins_anEarlierOrTheSameGeneration_isIgnored"),
                     edit(
-                            "internal.consensus.GenerationTracker",
+                            "GenerationTracker",
                             "generation.number() > reached.getOrDefault(generation.group(), -1L)",
                             "latest.filter(start -> start.generation().equals(generation)).isEmpty()")),
             Mutant.of(
                     "a member that has lost its seat takes it again",
                     "What a seat knew is gone with it, and so are its votes.",
                     failing(
-                            "internal.consensus.GenerationTrackerTest#begins_afterTheGroupWasLeft_onlyALaterGeneration"),
+                            "GenerationTrackerTest#begins_afterTheGroupWasLeft_onlyALaterGeneration"),
                     edit(
-                            "internal.consensus.GenerationTracker",
+                            "GenerationTracker",
                             "reached.put(start.generation().group(), start.generation().number());",
                             "")),
             Mutant.of(
                     "a group forms before enough have taken it",
                     "A promise may have been taken back; only what was taken counts.",
-                    failing("internal.consensus.FormingTest#group_beginsOnlyWhenEnoughHaveTakenIt"),
+                    failing("FormingTest#group_beginsOnlyWhenEnoughHaveTakenIt"),
                     edit(
-                            "internal.consensus.Forming",
+                            "Forming",
                             "made.filter(mine -> mine.taken().size() >= mine.needed())",
                             "made")),
             Mutant.of(
                     "a member promises itself to two",
                     "Of two groups that form at the same time, only one gets enough members.",
-                    failing("internal.consensus.FormingTest#promise_isGivenToOneAtATime"),
+                    failing("FormingTest#promise_isGivenToOneAtATime"),
                     edit(
-                            "internal.consensus.Forming",
+                            "Forming",
                             "if (!given.get().to().equals(lowest)) {",
                             "if (!given.get().to().equals(lowest)) { given = Optional.empty();")),
             Mutant.of(
                     "a new group serves at once",
                     "It serves only when a majority knows that it has begun.",
-                    failing("internal.consensus.SeatTest#firstGeneration_servesOnlyWhenAMajorityKnowsThatItHasBegun"),
+                    failing("SeatTest#firstGeneration_servesOnlyWhenAMajorityKnowsThatItHasBegun"),
                     edit(
                             SEAT,
                             "return stateMachine.lastApplied() >= Generation.OPENING || !generation.isFirst();",
@@ -201,18 +201,18 @@ final class ConsensusMutants {
             Mutant.of(
                     "too few voters serve",
                     "A parked generation only waits for the next one.",
-                    failing("internal.consensus.SeatTest#parkedGeneration_takesNothingButASeal"),
+                    failing("SeatTest#parkedGeneration_takesNothingButASeal"),
                     edit(SEAT, "|| (parked && !operation.isInternal())", "")),
             Mutant.of(
                     "an increment that was sent twice counts twice",
                     "A member hears the result of its operation, however often it asks.",
-                    failing("internal.consensus.CountersTest#operation_thatComesTwice_countsOnce"),
-                    edit("internal.consensus.Counters", "if (before != null) {", "if (false) {")),
+                    failing("CountersTest#operation_thatComesTwice_countsOnce"),
+                    edit("Counters", "if (before != null) {", "if (false) {")),
             Mutant.of(
                     "the log has no bound in bytes",
                     "A generation ends when its log has become long.",
-                    failing("internal.consensus.RegisterStateMachineTest#log_ofLargeValues_endsSooner"),
-                    edit("internal.consensus.LogLimits", "|| written >= 2 * bytes", "")),
+                    failing("RegisterStateMachineTest#log_ofLargeValues_endsSooner"),
+                    edit("LogLimits", "|| written >= 2 * bytes", "")),
             Mutant.of(
                     "a generation begins with old registers",
                     "A generation begins with the registers at the seal.",
@@ -230,60 +230,60 @@ final class ConsensusMutants {
             Mutant.of(
                     "a member without a seat is heard",
                     "A new life of a voter has no part in the generation of the old one.",
-                    failing("internal.consensus.SeatTest#append_ofAMemberThatDoesNotVote_isIgnored"),
+                    failing("SeatTest#append_ofAMemberThatDoesNotVote_isIgnored"),
                     edit(SEAT, "|| !generation.voters().contains(from)", "")),
             Mutant.of(
                     "as many members as seats form a group",
                     "It takes so many that no majority of an older group can be among the rest.",
                     failing(
-                            "internal.consensus.GroupSimulationTest#restart_ofThreeOfFiveBehindAPartition_formsNoSecondGroup"),
-                    edit("internal.consensus.VoterPlan", "Math.max(seats, founders - majority() + 1)", "seats")),
+                            "GroupSimulationTest#restart_ofThreeOfFiveBehindAPartition_formsNoSecondGroup"),
+                    edit("VoterPlan", "Math.max(seats, founders - majority() + 1)", "seats")),
             Mutant.of(
                     "most of the next voters are new",
                     "A majority of the next voters has the registers.",
                     failing(
-                            "internal.consensus.VoterSelectionTest#voters_thatLeaveTogether_areReplacedOneAfterTheOther"),
+                            "VoterSelectionTest#voters_thatLeaveTogether_areReplacedOneAfterTheOther"),
                     edit(SELECTION, "chosen.size() < most &&", "")),
             Mutant.of(
                     "voters change while most are away",
                     "A seal is proposed only if a majority can commit it.",
-                    failing("internal.consensus.VoterSelectionTest#change_withoutAMajorityOfSeatsThatWereHeard_waits"),
+                    failing("VoterSelectionTest#change_withoutAMajorityOfSeatsThatWereHeard_waits"),
                     edit(SELECTION, "holders < present.majority()", "false")),
             Mutant.of(
                     "a voter is replaced as soon as it is away",
                     "A short silence costs no seat.",
-                    failing("internal.consensus.VoterSelectionTest#voter_thatIsAwayForAMoment_keepsItsSeat"),
+                    failing("VoterSelectionTest#voter_thatIsAwayForAMoment_keepsItsSeat"),
                     edit(SELECTION, "&& since.compareTo(REPLACEMENT_DELAY) >= 0", "")),
             Mutant.of(
                     "any member becomes a voter",
                     "Members that leave or only watch get no seat.",
                     failing(
-                            "internal.consensus.VoterSelectionTest#newcomers_thatAreTooNewOrLeaveOrOnlyWatch_doNotVote"),
+                            "VoterSelectionTest#newcomers_thatAreTooNewOrLeaveOrOnlyWatch_doNotVote"),
                     edit(SELECTION, "here && intent == Intent.STAYS &&", "here &&")),
             Mutant.of(
                     "the registers are never parked",
                     "If too few voters stay, a smaller generation keeps the registers.",
                     failing(
-                            "internal.consensus.VoterSelectionTest#voters_ofWhomTooFewStay_parkTheRegistersWithOneOfThem"),
+                            "VoterSelectionTest#voters_ofWhomTooFewStay_parkTheRegistersWithOneOfThem"),
                     edit(SELECTION, "here.size() <= seats / 2", "false")),
             Mutant.of(
                     "a voter stays without a seat",
                     "A new generation gives it one.",
                     failing(
-                            "internal.consensus.VoterSelectionTest#voter_withoutTheSeatThatItShouldHave_getsOneInANewGeneration"),
+                            "VoterSelectionTest#voter_withoutTheSeatThatItShouldHave_getsOneInANewGeneration"),
                     edit(SELECTION, "(same && !unseated)", "same")),
             Mutant.of(
                     "a founder never gets its seat back",
                     "Only while founders vote is it sure that no second group forms.",
                     failing(
-                            "internal.consensus.VoterSelectionTest#founder_takesThePlaceOfAnotherMember_whenItHasBeenHereForLongAndAllIsWell"),
+                            "VoterSelectionTest#founder_takesThePlaceOfAnotherMember_whenItHasBeenHereForLongAndAllIsWell"),
                     edit(SELECTION, "newcomer.founder() ||", "")),
             Mutant.of(
                     "a voter goes while the others are silent",
                     "A generation begins only with a majority that is here.",
-                    failing("internal.consensus.VoterSelectionTest#voter_thatGoesWhileAnotherOneIsSilent_waits"),
+                    failing("VoterSelectionTest#voter_thatGoesWhileAnotherOneIsSilent_waits"),
                     edit(
-                            "internal.consensus.VoterSelection",
+                            "VoterSelection",
                             "return !begins || (same",
                             "return next.isEmpty() || (same")));
 

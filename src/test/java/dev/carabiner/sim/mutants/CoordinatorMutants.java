@@ -7,10 +7,10 @@ import java.util.List;
 
 /** Mutants of the coordinator, the member that a client is connected to. */
 final class CoordinatorMutants {
-    private static final String COORDINATOR = "internal.lock.coordinator.LockCoordinator";
-    private static final String ROUTER = "internal.lock.coordinator.LockRouter";
+    private static final String COORDINATOR = "LockCoordinator";
+    private static final String ROUTER = "LockRouter";
 
-    private static final String EARLY = "internal.lock.coordinator.EarlyConfirmationTest#";
+    private static final String EARLY = "EarlyConfirmationTest#";
 
     static final List<Mutant> ALL = List.of(
             Mutant.of(
@@ -18,7 +18,7 @@ final class CoordinatorMutants {
                     "A confirmation without a token names the grant by its invocation.",
                     failing(EARLY + "grant_toTheSameLeaseIdAtADeadMember_isNotConfirmedByAnotherOne"),
                     edit(
-                            "internal.lock.rules.Renewals",
+                            "Renewals",
                             "!timerOf(found.get()).undoableBy.contains(command.invocationId())",
                             "false")),
             Mutant.of(
@@ -59,7 +59,7 @@ final class CoordinatorMutants {
                     "a request overtakes the undoing of the last one",
                     "An earlier request under the same id is over before the next one asks.",
                     failing(
-                            "internal.lock.coordinator.LockCoordinatorTest#acquire_withAnotherModeWhileTheLastRequestIsUndone_holdsWhatItIsTold"),
+                            "LockCoordinatorTest#acquire_withAnotherModeWhileTheLastRequestIsUndone_holdsWhatItIsTold"),
                     edit(
                             COORDINATOR,
                             "askNext(entry, request, waitMillis, now, caller);",
@@ -69,7 +69,7 @@ final class CoordinatorMutants {
                     "a lapsed grant costs its place",
                     "A wait whose grant has lapsed goes back to its place.",
                     failing(
-                            "internal.lock.coordinator.LockCoordinatorTest#grantFromQueue_thatLapses_goesBackToItsPlaceThoughItsAnswerWasLost"),
+                            "LockCoordinatorTest#grantFromQueue_thatLapses_goesBackToItsPlaceThoughItsAnswerWasLost"),
                     edit(COORDINATOR, "entry.ticket = Optional.of(push.ticket());", "")),
             Mutant.of(
                     "forget to cancel",
@@ -103,7 +103,7 @@ final class CoordinatorMutants {
             Mutant.of(
                     "an ended wait ends a later invocation",
                     "The end of one invocation does not end the next.",
-                    failing("internal.lock.coordinator.LockCoordinatorTest#waitEnded_ofAnOlderInvocation_isIgnored"),
+                    failing("LockCoordinatorTest#waitEnded_ofAnOlderInvocation_isIgnored"),
                     edit(COORDINATOR, "|| entry.invocation > push.invocation().number()", "")),
             Mutant.of(
                     "the coordinator drops the ticket",
@@ -112,7 +112,7 @@ final class CoordinatorMutants {
             Mutant.of(
                     "waits are never reclaimed",
                     "A coordinator reclaims all its waits every 2 s.",
-                    edit("internal.lock.coordinator.WaitReclaimer", "all(); start();", "start();")),
+                    edit("WaitReclaimer", "all(); start();", "start();")),
             Mutant.of(
                     "attempts are not repeated",
                     "A lost message costs a moment: each request is sent again until its deadline.",
@@ -123,12 +123,12 @@ final class CoordinatorMutants {
             Mutant.of(
                     "a closed router goes on asking",
                     "A request that comes after the end of its member is answered all the same.",
-                    failing("internal.lock.coordinator.LockRouterTest#close_endsCallsUnansweredAndThoseThatComeLater"),
+                    failing("LockRouterTest#close_endsCallsUnansweredAndThoseThatComeLater"),
                     edit(ROUTER, "closed || now - deadlineNanos", "now - deadlineNanos")),
             Mutant.of(
                     "no coordinator hears that a connection has closed",
                     "A request that was lost with its connection is sent again at once.",
-                    edit("internal.lock.service.LockMember", "ports.bus().onClosed(this::connectionClosed);", "")));
+                    edit("LockMember", "ports.bus().onClosed(this::connectionClosed);", "")));
 
     private CoordinatorMutants() {}
 }

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Mutants of how a writer becomes a reader. */
 final class DowngradeMutants {
-    private static final String GRANTS = "internal.lock.rules.Grants";
+    private static final String GRANTS = "Grants";
 
     static final List<Mutant> ALL = List.of(
             Mutant.of(

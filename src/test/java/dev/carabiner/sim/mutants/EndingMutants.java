@@ -7,7 +7,7 @@ import java.util.List;
 
 /** Mutants of how leases and waits end, and stay ended. */
 final class EndingMutants {
-    private static final String ENDINGS = "internal.lock.rules.Endings";
+    private static final String ENDINGS = "Endings";
 
     static final List<Mutant> ALL = List.of(
             Mutant.of(
@@ -29,26 +29,26 @@ final class EndingMutants {
                     "no tombstones",
                     "A late copy of a request whose lease has ended revives nothing.",
                     edit(
-                            "internal.lock.rules.Tombstones",
+                            "Tombstones",
                             "Flat flat = Flat.of(ended);",
                             "Flat flat = Flat.of(ended); if (true) { return; }")),
             Mutant.of(
                     "tombstones last a second",
                     "Tombstones last a minute.",
                     edit(
-                            "internal.lock.rules.Tombstones",
+                            "Tombstones",
                             ">= LockLimits.TOMBSTONE_LIFETIME.toNanos()",
                             ">= 1_000_000_000L")),
             Mutant.of(
                     "expired leases leave no tombstone",
                     "A late copy of a request whose lease has expired revives nothing.",
-                    failing("internal.lock.rules.LockRulesEndTest#ended_expired_isRefusedForAMinuteAndForgottenAfter"),
+                    failing("LockRulesEndTest#ended_expired_isRefusedForAMinuteAndForgottenAfter"),
                     edit(ENDINGS, "remember(lease, LeaseTombstone.End.EXPIRED);", "")),
             Mutant.of(
                     "broken leases leave no tombstone",
                     "A late copy of a request whose lease was broken revives nothing.",
                     failing(
-                            "internal.lock.rules.LockRulesEndTest#breakLeases_repeated_isAnsweredTheSameAndSparesTheSuccessor"),
+                            "LockRulesEndTest#breakLeases_repeated_isAnsweredTheSameAndSparesTheSuccessor"),
                     edit(ENDINGS, "remember(lease, LeaseTombstone.End.BROKEN);", "")),
             Mutant.of(
                     "a cancel ends only what is there",
@@ -57,7 +57,7 @@ final class EndingMutants {
             Mutant.of(
                     "a withdrawal ends only what is there",
                     "An acquire of an invocation that was withdrawn is refused when it arrives late.",
-                    failing("internal.lock.rules.LockRulesWaitTest#withdraw_ownWait_endsItAndItsLateCopies"),
+                    failing("LockRulesWaitTest#withdraw_ownWait_endsItAndItsLateCopies"),
                     edit(
                             ENDINGS,
                             "soft.tombstones.add(LeaseTombstone.withdrawn(key, invocations, batch.now.nanos()));",
@@ -77,7 +77,7 @@ final class EndingMutants {
                     "a withdrawal is forgotten",
                     "A lease ends with the last of the invocations that were told of it.",
                     failing(
-                            "internal.lock.rules.LockRulesWaitTest#withdraw_ofAllInvocationsThatWereToldOfTheGrant_endsIt"),
+                            "LockRulesWaitTest#withdraw_ofAllInvocationsThatWereToldOfTheGrant_endsIt"),
                     edit(ENDINGS, "batch.undoableBy(lease, rest);", "rest.size();")),
             Mutant.of(
                     "a break ends whatever stands",
@@ -90,79 +90,79 @@ final class EndingMutants {
                     "a closed socket ends whatever stands",
                     "A closed socket ends a lease only if no other socket has renewed it since.",
                     edit(
-                            "internal.lock.rules.LeaseTimer",
+                            "LeaseTimer",
                             "return !countedOnElsewhere",
                             "return true || !countedOnElsewhere")),
             Mutant.of(
                     "a closed socket ends what was renewed for longer",
                     "A client counts on its lease for as long as any answer has allowed.",
                     failing(
-                            "internal.lock.rules.LockRulesEndTest#close_afterARenewalForLonger_waitsForTheOtherSocketAsLong"),
+                            "LockRulesEndTest#close_afterARenewalForLonger_waitsForTheOtherSocketAsLong"),
                     edit(
-                            "internal.lock.rules.LeaseTimer",
+                            "LeaseTimer",
                             "< longestTtlMillis * 1_000_000",
                             "< longestTtlMillis * 100_000")),
             Mutant.of(
                     "a closed socket ends what the next one of its coordinator holds",
                     "Attempts sent after a socket was closed belong to other sockets.",
                     failing(
-                            "internal.lock.rules.LockRulesEndTest#close_thatComesAgainBehindTheNextSocketOfItsCoordinator_isRefused"),
-                    edit("internal.lock.rules.LeaseTimer", "&& word.number() <= last.number()", "")),
+                            "LockRulesEndTest#close_thatComesAgainBehindTheNextSocketOfItsCoordinator_isRefused"),
+                    edit("LeaseTimer", "&& word.number() <= last.number()", "")),
             Mutant.of(
                     "an overtaken renewal takes the lease back",
                     "The last attempt of a coordinator is the one with the greatest number.",
                     failing(
-                            "internal.lock.rules.LockRulesEndTest#close_afterAnOvertakenRenewal_leavesTheLeaseToTheLaterSocketOfItsCoordinator"),
+                            "LockRulesEndTest#close_afterAnOvertakenRenewal_leavesTheLeaseToTheLaterSocketOfItsCoordinator"),
                     edit(
-                            "internal.lock.rules.LeaseTimer",
+                            "LeaseTimer",
                             " || spokeLast.get().number() < attempt.number()",
                             " || true")),
             Mutant.of(
                     "a late acquire takes the lease back",
                     "A closed socket ends no lease that the client may use over another socket of the member.",
                     failing(
-                            "internal.lock.coordinator.LossSubscriptionsTest#leave_afterALateAcquireOverAReplacedConnection_sparesTheLease"),
+                            "LossSubscriptionsTest#leave_afterALateAcquireOverAReplacedConnection_sparesTheLease"),
                     edit(
-                            "internal.lock.coordinator.LossSubscriptions",
+                            "LossSubscriptions",
                             "return closes && !contested && others.isEmpty();",
                             "return closes && !contested;")),
             Mutant.of(
                     "the newest tombstones are dropped first",
                     "The memory of ended leases is bounded, and what ended last is remembered longest.",
-                    failing("internal.lock.rules.TombstoneMemoryTest#add_beyondTheLimit_dropsTheOldestOfAllShards"),
+                    failing("TombstoneMemoryTest#add_beyondTheLimit_dropsTheOldestOfAllShards"),
                     edit(
-                            "internal.lock.rules.TombstoneMemory",
+                            "TombstoneMemory",
                             "shard.oldestNanos() > nowNanos",
                             "shard.oldestNanos() < nowNanos")),
             Mutant.of(
                     "tombstones of a lost shard take memory for ever",
                     "A member that has given a shard up remembers as much of its other shards as before.",
-                    failing("internal.lock.rules.TombstoneMemoryTest#clear_givesItsBytesBack"),
+                    failing("TombstoneMemoryTest#clear_givesItsBytesBack"),
                     edit(
-                            "internal.lock.rules.Tombstones",
+                            "Tombstones",
                             "byKey.values().forEach(flat -> memory.freed(flat.bytes()));",
                             "")),
             Mutant.of(
                     "a repeated break looks for holders again",
                     "A break ends the leases that were held when it was asked for, however often it is repeated.",
                     failing(
-                            "internal.operations.LockOperationsTest#breakLeases_answerLost_isRepeatedForTheSameHoldersAndSparesTheirSuccessors"),
+                            "LockOperationsTest#breakLeases_answerLost_isRepeatedForTheSameHoldersAndSparesTheirSuccessors"),
                     edit(
-                            "internal.operations.LockOperations",
+                            "LockOperations",
                             "Duration.ofNanos(deadlineNanos - locks.ticker().nanoTime())));",
                             "Duration.ofMillis(300)).recover(unanswered -> breakLeases(args)));")),
             Mutant.of(
                     "a renewal is repeated after its socket has closed",
                     "A lease that ends with its socket ends when that socket closes.",
                     failing(
-                            "internal.operations.SessionLeasesTest#closedByClient_whileARenewalIsUnanswered_endsTheLease"),
-                    edit("internal.operations.SessionLeases", "() -> !closed", "() -> true")),
+                            "SessionLeasesTest#closedByClient_whileARenewalIsUnanswered_endsTheLease"),
+                    edit("SessionLeases", "() -> !closed", "() -> true")),
             Mutant.of(
                     "a release ends the newest grant of its id",
                     "A command that names a grant ends no other.",
-                    failing("internal.lock.rules.LockRulesEndTest#release_ofAnEarlierGrant_leavesTheNewerOneOfItsId"),
+                    failing("LockRulesEndTest#release_ofAnEarlierGrant_leavesTheNewerOneOfItsId"),
                     edit(
-                            "internal.lock.rules.HeldLease",
+                            "HeldLease",
                             "return named.isEmpty() || named.get().equals(token);",
                             "return true;")),
             Mutant.of(
@@ -173,7 +173,7 @@ final class EndingMutants {
                     "drop waits before reading their reclaims",
                     "The owner keeps a wait that was reclaimed in time, however slow the owner was.",
                     edit(
-                            "internal.lock.rules.LockRules",
+                            "LockRules",
                             "endings.expireDue();",
                             "endings.expireDue(); endings.forgetUnreclaimed();")));
 

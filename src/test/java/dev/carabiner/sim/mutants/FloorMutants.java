@@ -7,8 +7,8 @@ import java.util.List;
 
 /** Mutants of how the token floor binds shards that are created after it. */
 final class FloorMutants {
-    private static final String REGISTER = "internal.consensus.VersionedRegister";
-    private static final String TEST = "internal.consensus.VersionedRegisterTest#";
+    private static final String REGISTER = "VersionedRegister";
+    private static final String TEST = "VersionedRegisterTest#";
 
     static final List<Mutant> ALL = List.of(
             Mutant.of(
@@ -25,7 +25,7 @@ final class FloorMutants {
                     "floor: the next group forgets it",
                     "A floor that no shard has reached yet binds the next group too.",
                     failing(TEST + "floorAbove_ofAGroupWithoutShards_isAboveItsFloor"),
-                    edit("internal.consensus.host.ShardTokens", "Stream.concat(last, floor)", "last")));
+                    edit("ShardTokens", "Stream.concat(last, floor)", "last")));
 
     private FloorMutants() {}
 }

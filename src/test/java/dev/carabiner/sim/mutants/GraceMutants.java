@@ -7,9 +7,9 @@ import java.util.List;
 
 /** Mutants of what becomes of the leases in a shard that may lack commits. */
 final class GraceMutants {
-    private static final String RENEWALS = "internal.lock.rules.Renewals";
-    private static final String OWNERSHIP = "internal.lock.rules.Ownership";
-    private static final String TEST = "internal.lock.rules.LockRulesGraceTest#";
+    private static final String RENEWALS = "Renewals";
+    private static final String OWNERSHIP = "Ownership";
+    private static final String TEST = "LockRulesGraceTest#";
     private static final String REFUSAL = "if (soft.isInGrace()) { return Refusing.inGrace(); } ";
 
     static final List<Mutant> ALL = List.of(
@@ -32,7 +32,7 @@ final class GraceMutants {
                     "grace: a token is current",
                     "A lease that may have ended is not confirmed during the grace.",
                     failing(TEST + "check_isConfirmedOnlyAfterTheGrace"),
-                    edit("internal.lock.rules.LockRules", "current && batch.soft.isInGrace()", "false")),
+                    edit("LockRules", "current && batch.soft.isInGrace()", "false")),
             Mutant.of(
                     "grace: a lease expires in it",
                     "A holder has a whole time to live in which it can renew.",
@@ -42,11 +42,11 @@ final class GraceMutants {
                     "grace: a grant starts it",
                     "A shard that has all its commits refuses no renewal.",
                     failing(TEST + "nextToken_isNeverABase"),
-                    edit("internal.lock.rules.FencingToken", "next.isBase() ? next.next() : next", "next")),
+                    edit("FencingToken", "next.isBase() ? next.next() : next", "next")),
             Mutant.of(
                     "grace: a claim starts it",
                     "A shard that has all its commits refuses no renewal.",
-                    failing("internal.lock.rules.OwnershipTest#claim_registerThatMayRollBack_raisesTokensToTheBase"),
+                    failing("OwnershipTest#claim_registerThatMayRollBack_raisesTokensToTheBase"),
                     edit(OWNERSHIP, "last.lastToken().movedTo(base)", "base")));
 
     private GraceMutants() {}

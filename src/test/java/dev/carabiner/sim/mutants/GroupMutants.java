@@ -12,95 +12,95 @@ final class GroupMutants {
                     "a group that ends takes its tokens with it",
                     "Its members raise the tokens of the group that they join.",
                     failing(
-                            "internal.consensus.GroupChangeTest#groups_thatMeet_goOnInTheOlderOne_aboveTheTokensOfBoth"),
+                            "GroupChangeTest#groups_thatMeet_goOnInTheOlderOne_aboveTheTokensOfBoth"),
                     edit(
-                            "internal.consensus.TokenFloor",
+                            "TokenFloor",
                             "new Operation.Raise(asked.floor())",
                             "new Operation.Raise(0)")),
             Mutant.of(
                     "a member uses the registers before it has raised them",
                     "Its clients never get a lower token than before.",
                     failing(
-                            "internal.consensus.GroupChangeTest#groups_thatMeet_goOnInTheOlderOne_aboveTheTokensOfBoth"),
-                    edit("internal.consensus.Consensus", "floor.isDueIn(generation.get()) &&", "false &&")),
+                            "GroupChangeTest#groups_thatMeet_goOnInTheOlderOne_aboveTheTokensOfBoth"),
+                    edit("Consensus", "floor.isDueIn(generation.get()) &&", "false &&")),
             Mutant.of(
                     "the older of two groups ends",
                     "The younger one does.",
                     failing(
-                            "internal.consensus.GroupChangeTest#groups_thatMeet_goOnInTheOlderOne_aboveTheTokensOfBoth"),
-                    edit("internal.consensus.QuorumLossPolicy", "return outlasted &&", "return !outlasted &&")),
+                            "GroupChangeTest#groups_thatMeet_goOnInTheOlderOne_aboveTheTokensOfBoth"),
+                    edit("QuorumLossPolicy", "return outlasted &&", "return !outlasted &&")),
             Mutant.of(
                     "a member goes on alone with the old tokens",
                     "The others may have issued more.",
-                    failing("internal.consensus.GroupChangeTest#member_thatGoesOnAlone_raisesTheTokens"),
-                    edit("internal.consensus.Consensus", "raised.renewed(first)", "registers.renewed(first)")),
+                    failing("GroupChangeTest#member_thatGoesOnAlone_raisesTheTokens"),
+                    edit("Consensus", "raised.renewed(first)", "registers.renewed(first)")),
             Mutant.of(
                     "the last of three voters goes on alone",
                     "The other two may have committed without it.",
-                    failing("internal.consensus.GroupChangeTest#lastVoter_thatMayLackCommits_waitsForAnOperator"),
-                    edit("internal.consensus.QuorumLossPolicy", "!plan.strict() || hasEverything(view)", "true")),
+                    failing("GroupChangeTest#lastVoter_thatMayLackCommits_waitsForAnOperator"),
+                    edit("QuorumLossPolicy", "!plan.strict() || hasEverything(view)", "true")),
             Mutant.of(
                     "an operator begins anew behind a firewall",
                     "A refused connection proves nothing.",
-                    failing("internal.consensus.GroupChangeTest#beginAnew_withoutProofThatAMajorityHasEnded_isRefused"),
+                    failing("GroupChangeTest#beginAnew_withoutProofThatAMajorityHasEnded_isRefused"),
                     edit(
-                            "internal.consensus.QuorumLossPolicy",
+                            "QuorumLossPolicy",
                             "others.count(present, id -> others.isOut(present, id))",
                             "others.count(present, others::hasEnded)")),
             Mutant.of(
                     "a member forms alone before it has heard the others",
                     "One of them may know a group.",
-                    failing("internal.consensus.GroupChangeTest#formAlone_besideARunningGroup_joinsIt"),
-                    edit("internal.consensus.Joining", "others.fresh().containsAll(connected)", "true")),
+                    failing("GroupChangeTest#formAlone_besideARunningGroup_joinsIt"),
+                    edit("Joining", "others.fresh().containsAll(connected)", "true")),
             Mutant.of(
                     "members form a group without a join list",
                     "A partition may hide the group that runs.",
                     failing(
-                            "internal.consensus.GroupChangeTest#threeNewMembers_behindAPartitionWithoutAJoinList_waitForTheGroup"),
-                    edit("internal.consensus.Joining", "contacts.mayForm()", "true")),
+                            "GroupChangeTest#threeNewMembers_behindAPartitionWithoutAJoinList_waitForTheGroup"),
+                    edit("Joining", "contacts.mayForm()", "true")),
             Mutant.of(
                     "a voter skips an entry that it cannot apply",
                     "Its registers would differ from those of the others.",
-                    failing("internal.consensus.GroupChangeTest#voter_thatCannotApplyAnEntry_getsTheRegistersAnew"),
-                    edit("internal.consensus.RegisterStateMachine", "fail(thrown);", "")),
+                    failing("GroupChangeTest#voter_thatCannotApplyAnEntry_getsTheRegistersAnew"),
+                    edit("RegisterStateMachine", "fail(thrown);", "")),
             Mutant.of(
                     "a leader stays out of a member's reach",
                     "The voter that hears most members leads.",
                     failing(
-                            "internal.consensus.LeadershipTest#leader_thatOneMemberCannotReach_givesWayToAVoterThatAllReach"),
-                    edit("internal.consensus.Consensus", "duties.hears(from, news, now);", "")),
+                            "LeadershipTest#leader_thatOneMemberCannotReach_givesWayToAVoterThatAllReach"),
+                    edit("Consensus", "duties.hears(from, news, now);", "")),
             Mutant.of(
                     "a leader gives way at once",
                     "Voters miss a dead member at different times.",
-                    failing("internal.consensus.LeadershipTest#leader_thatMissesADeadMemberFirst_stays"),
-                    edit("internal.consensus.LeaderPlacement", ">= DELAY.toNanos()", ">= 0")),
+                    failing("LeadershipTest#leader_thatMissesADeadMemberFirst_stays"),
+                    edit("LeaderPlacement", ">= DELAY.toNanos()", ">= 0")),
             Mutant.of(
                     "the time-out ignores stalls",
                     "A machine that stalls costs no election.",
                     failing(
-                            "internal.consensus.LeadershipTest#leader_thatIsSilent_isReplacedOnlyAfterThePresentTimeout"),
-                    edit("internal.consensus.SeatClock", "timeout.get().toMillis()", "0")),
+                            "LeadershipTest#leader_thatIsSilent_isReplacedOnlyAfterThePresentTimeout"),
+                    edit("SeatClock", "timeout.get().toMillis()", "0")),
             Mutant.of(
                     "a former leader removes members",
                     "Its write is not forwarded.",
-                    failing("internal.consensus.LeadershipTest#compareAndSetAsLeader_ofAFollower_isNotForwarded"),
-                    edit("internal.consensus.Consensus", "this::asLeader", "operations::begin")),
+                    failing("LeadershipTest#compareAndSetAsLeader_ofAFollower_isNotForwarded"),
+                    edit("Consensus", "this::asLeader", "operations::begin")),
             Mutant.of(
                     "new members form an empty group beside the last voter",
                     "They wait for an operator.",
-                    failing("internal.consensus.GroupChangeTest#lastVoter_thatMayLackCommits_waitsForAnOperator"),
-                    edit("internal.consensus.Joining", "plan.strict() && there.voters().contains(from)", "false")),
+                    failing("GroupChangeTest#lastVoter_thatMayLackCommits_waitsForAnOperator"),
+                    edit("Joining", "plan.strict() && there.voters().contains(from)", "false")),
             Mutant.of(
                     "a voter goes on alone behind a seal that did not need it",
                     "The others may have gone on.",
                     failing(
-                            "internal.consensus.GroupChangeTest#voter_withASealThatOthersCouldCarryOutWithoutIt_doesNotGoOnAlone"),
-                    edit("internal.consensus.QuorumLossPolicy", "rest.size() <= voters.size() / 2 &&", "")),
+                            "GroupChangeTest#voter_withASealThatOthersCouldCarryOutWithoutIt_doesNotGoOnAlone"),
+                    edit("QuorumLossPolicy", "rest.size() <= voters.size() / 2 &&", "")),
             Mutant.of(
                     "pieces are not checked",
                     "A seat begins only with registers that have the digest of their source.",
-                    failing("internal.consensus.StateTransferTest#registers_withAWrongPiece_areDropped"),
-                    edit("internal.consensus.StateTransfer", "digest == registers.digest()", "true")));
+                    failing("StateTransferTest#registers_withAWrongPiece_areDropped"),
+                    edit("StateTransfer", "digest == registers.digest()", "true")));
 
     private GroupMutants() {}
 }

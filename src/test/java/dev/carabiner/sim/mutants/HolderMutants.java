@@ -6,13 +6,13 @@ import java.util.List;
 
 /** Mutants of the rule that a lease lasts as long as its holder's work, and no longer. */
 final class HolderMutants {
-    private static final String ACQUISITION = "internal.lock.holder.Acquisition";
-    private static final String LEASE = "internal.lock.holder.LinkedLease";
-    private static final String LOCKS = "internal.lock.holder.LinkedLocks";
-    private static final String SCOPE = "internal.lock.holder.CallerScope";
-    private static final String SCOPES = "internal.lock.holder.CallerScopes";
-    private static final String SINGLETON = "internal.lock.holder.SingletonVerticle";
-    private static final String GET_LOCK = "internal.lock.shareddata.SharedDataLocks";
+    private static final String ACQUISITION = "Acquisition";
+    private static final String LEASE = "LinkedLease";
+    private static final String LOCKS = "LinkedLocks";
+    private static final String SCOPE = "CallerScope";
+    private static final String SCOPES = "CallerScopes";
+    private static final String SINGLETON = "SingletonVerticle";
+    private static final String GET_LOCK = "SharedDataLocks";
 
     static final List<Mutant> ALL = List.of(
             Mutant.of(
@@ -34,7 +34,7 @@ final class HolderMutants {
                     "shutdown closes the locks before it stops the verticles",
                     "A verticle may use its locks until it has stopped.",
                     edit(
-                            "internal.member.GracefulShutdown",
+                            "GracefulShutdown",
                             ".eventually(member::undeployVerticles).eventually(member::closeLocks)",
                             ".eventually(member::closeLocks).eventually(member::undeployVerticles)")),
             Mutant.of(
@@ -55,7 +55,7 @@ final class HolderMutants {
                     "holder of the last member has no owner",
                     "A member that leaves stays active while no other member is.",
                     edit(
-                            "internal.membership.MembershipReconciler",
+                            "MembershipReconciler",
                             "relieved ? MemberState.LEAVING : MemberState.ACTIVE",
                             "MemberState.LEAVING")),
             Mutant.of(

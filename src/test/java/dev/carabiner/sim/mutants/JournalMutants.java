@@ -7,14 +7,14 @@ import java.util.List;
 
 /** Mutants that speak before the disk has it, or trust it too much. Those without a unit test are for the power simulation. */
 final class JournalMutants {
-    private static final String CONSENSUS = "internal.consensus.Consensus";
-    private static final String SEAT = "internal.consensus.Seat";
-    private static final String LOG = "internal.consensus.SeatLog";
-    private static final String STORAGE = "internal.consensus.JournalStorage";
-    private static final String CONTENT = "internal.consensus.JournalContent";
-    private static final String JOURNAL = "internal.consensus.journal.Journal";
-    private static final String CLUSTER_TEST = "internal.consensus.DurableClusterTest#";
-    private static final String CONTENT_TEST = "internal.consensus.JournalContentTest#";
+    private static final String CONSENSUS = "Consensus";
+    private static final String SEAT = "Seat";
+    private static final String LOG = "SeatLog";
+    private static final String STORAGE = "JournalStorage";
+    private static final String CONTENT = "JournalContent";
+    private static final String JOURNAL = "Journal";
+    private static final String CLUSTER_TEST = "DurableClusterTest#";
+    private static final String CONTENT_TEST = "JournalContentTest#";
     private static final String SEND = "log.afterStored(() -> callbacks.send(to, message));";
 
     static final List<Mutant> ALL = List.of(
@@ -97,7 +97,7 @@ final class JournalMutants {
                     "a corrupt middle is taken for a torn tail",
                     "Entries that were acknowledged would be forgotten.",
                     edit(
-                            "internal.consensus.journal.JournalFile",
+                            "JournalFile",
                             "return hasSuccessor(bytes, at, salt, bad)",
                             "return false")),
             Mutant.of(
@@ -122,7 +122,7 @@ final class JournalMutants {
                     "seats that were given up are forgotten",
                     "The same id could take one again.",
                     edit(
-                            "internal.consensus.GenerationTracker",
+                            "GenerationTracker",
                             "new LeftGroups(givenUp, served, left)",
                             "LeftGroups.NONE")),
             Mutant.of(
@@ -136,13 +136,13 @@ final class JournalMutants {
                     "a refused dial ends a durable voter",
                     "It comes back with its seat.",
                     edit(
-                            "internal.consensus.OtherMembers",
+                            "OtherMembers",
                             "!VoterIds.isDurable(id) && contacts.hasEnded(id)",
                             "contacts.hasEnded(id)")),
             Mutant.of(
                     "silence ends a durable voter",
                     "It may have commits that the others lack.",
-                    edit("internal.consensus.QuorumLossPolicy", "!VoterIds.isDurable(id) &&", "")),
+                    edit("QuorumLossPolicy", "!VoterIds.isDurable(id) &&", "")),
             Mutant.of(
                     "settings are not compared",
                     "Locks would be looked for in other shards.",
@@ -151,12 +151,12 @@ final class JournalMutants {
             Mutant.of(
                     "a restarted member votes at once",
                     "Its journal may be an old copy.",
-                    edit("internal.consensus.RestartCheck", "return !isWary(nowNanos)", "return true")),
+                    edit("RestartCheck", "return !isWary(nowNanos)", "return true")),
             Mutant.of(
                     "a restarted member votes in a term that others have reached",
                     "It may have voted in it before.",
-                    failing("internal.consensus.RestartCheckTest#vote_inATermThatAnotherVoterHasReached_isRefused"),
-                    edit("internal.consensus.RestartCheck", "id.equals(voter) ||", "true ||")),
+                    failing("RestartCheckTest#vote_inATermThatAnotherVoterHasReached_isRefused"),
+                    edit("RestartCheck", "id.equals(voter) ||", "true ||")),
             Mutant.of(
                     "a candidate that may not stand stays one",
                     "Its term would run ahead, and keep the voter with the longest log from standing.",
@@ -180,7 +180,7 @@ final class JournalMutants {
                     "durable voters hand their seats to any member",
                     "The last one to stop would take the registers with it.",
                     failing(CLUSTER_TEST + "members_thatStopBeforeThoseWithoutDirectories_keepTheRegisters"),
-                    edit("internal.consensus.DurableQuorum", "|| has(next)", "|| true")));
+                    edit("DurableQuorum", "|| has(next)", "|| true")));
 
     private JournalMutants() {}
 

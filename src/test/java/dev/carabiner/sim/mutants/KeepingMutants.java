@@ -6,11 +6,11 @@ import java.util.List;
 
 /** Mutants of the minimum hold, at the owner and at the holder. */
 final class KeepingMutants {
-    private static final String ENDINGS = "internal.lock.rules.Endings";
-    private static final String BATCH = "internal.lock.rules.Batch";
-    private static final String OWNERSHIP = "internal.lock.rules.Ownership";
-    private static final String LEASE = "internal.lock.holder.LinkedLease";
-    private static final String HOLD = "internal.lock.holder.MinimumHold";
+    private static final String ENDINGS = "Endings";
+    private static final String BATCH = "Batch";
+    private static final String OWNERSHIP = "Ownership";
+    private static final String LEASE = "LinkedLease";
+    private static final String HOLD = "MinimumHold";
 
     static final List<Mutant> ALL = List.of(
             Mutant.of(
@@ -28,7 +28,7 @@ final class KeepingMutants {
             Mutant.of(
                     "kept: its token is current",
                     "The holder of a kept lease works no more.",
-                    edit("internal.lock.rules.LockRules", ".filter(holder -> !holder.lease().isKept())", "")),
+                    edit("LockRules", ".filter(holder -> !holder.lease().isKept())", "")),
             Mutant.of(
                     "kept: for one term only",
                     "A long minimum hold goes on after its first term.",

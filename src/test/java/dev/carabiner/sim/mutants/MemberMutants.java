@@ -14,18 +14,18 @@ final class MemberMutants {
             Mutant.of(
                     "a keyed message misses the change that takes its target",
                     "A lane is told of each change of the ring that comes after its look at the ring.",
-                    failing("internal.keyed.OrderedSenderTest#submit_whileItsTargetLeavesTheRing_isGivenUpAsUnknown"),
+                    failing("OrderedSenderTest#submit_whileItsTargetLeavesTheRing_isGivenUpAsUnknown"),
                     edit(
-                            "internal.keyed.OrderedSender",
+                            "OrderedSender",
                             "count(1); KeyedRoutes routes = ports.routes().get();",
                             "KeyedRoutes routes = ports.routes().get(); count(1);")),
             Mutant.of(
                     "a stop that overtakes its start is the last",
                     "Work that began during a stop is stopped too.",
                     failing(
-                            "internal.lock.holder.ShardLoopTest#loss_whileStarting_withAStartThatEndsBeforeTheStop_stopsAgain"),
+                            "ShardLoopTest#loss_whileStarting_withAStartThatEndsBeforeTheStop_stopsAgain"),
                     edit(
-                            "internal.lock.holder.ShardLoop",
+                            "ShardLoop",
                             "boolean overtaking = starting;",
                             "boolean overtaking = false;")),
             Mutant.of(

@@ -25,7 +25,7 @@ record Mutant(String name, String leavesOut, Optional<UnitTest> test, List<Edit>
     /**
      * One change of one source file.
      *
-     * @param type the class, below {@code dev.carabiner}, such as {@code internal.lock.rules.Grants}
+     * @param type the simple name of the class
      * @param find text that must occur exactly once; white space does not matter
      */
     record Edit(String type, String find, String replacement) {}
@@ -37,16 +37,16 @@ record Mutant(String name, String leavesOut, Optional<UnitTest> test, List<Edit>
     /**
      * A unit test that passes on the code and fails on the mutant.
      *
-     * @param type the class, below {@code dev.carabiner}
+     * @param type the simple name of the class
      */
     record UnitTest(String type, String method) {
         @Override
         public String toString() {
-            return type.substring(type.lastIndexOf('.') + 1) + "#" + method;
+            return type + "#" + method;
         }
     }
 
-    /** @param test such as {@code internal.lock.rules.OwnershipTest#name} */
+    /** @param test such as {@code OwnershipTest#name} */
     static UnitTest failing(String test) {
         int hash = test.indexOf('#');
         return new UnitTest(test.substring(0, hash), test.substring(hash + 1));

@@ -32,7 +32,6 @@ import javax.tools.ToolProvider;
  * to compile a file.
  */
 final class MutantCompiler implements AutoCloseable {
-    private static final Path SOURCES = Path.of(System.getProperty("basedir", "."), "src", "main", "java");
     private static final Pattern TOKEN = Pattern.compile("\\w+|[^\\w\\s]");
 
     private final JavaCompiler compiler;
@@ -62,19 +61,11 @@ final class MutantCompiler implements AutoCloseable {
     static Map<String, String> sources(Mutant mutant) {
         Map<String, String> sources = new LinkedHashMap<>();
         for (Mutant.Edit edit : mutant.edits()) {
-            String name = "dev.carabiner." + edit.type();
-            String source = sources.containsKey(name) ? sources.get(name) : read(name);
+            String name = SourceTree.MAIN.className(edit.type());
+            String source = sources.containsKey(name) ? sources.get(name) : SourceTree.MAIN.read(edit.type());
             sources.put(name, apply(mutant, edit, source));
         }
         return sources;
-    }
-
-    private static String read(String name) {
-        try {
-            return Files.readString(SOURCES.resolve(name.replace('.', '/') + ".java"));
-        } catch (IOException missing) {
-            throw new UncheckedIOException(missing);
-        }
     }
 
     private static String apply(Mutant mutant, Mutant.Edit edit, String source) {

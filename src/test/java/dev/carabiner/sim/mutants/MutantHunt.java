@@ -6,10 +6,10 @@ import java.util.function.LongFunction;
 
 /** Runs simulations of a mutant until one of them finds a violation. */
 final class MutantHunt {
-    private static final String LOCKS = "dev.carabiner.internal.operations.SimulationRun";
-    private static final String CONSENSUS = "dev.carabiner.internal.consensus.ConsensusRun";
+    private static final String LOCKS = "SimulationRun";
+    private static final String CONSENSUS = "ConsensusRun";
 
-    private static final String POWER = "dev.carabiner.internal.consensus.PowerRun";
+    private static final String POWER = "PowerRun";
 
     private MutantHunt() {}
 
@@ -65,14 +65,14 @@ final class MutantHunt {
         if (JournalMutants.ALL.contains(mutant)) {
             return POWER;
         }
-        return mutant.edits().get(0).type().startsWith("internal.consensus.") ? CONSENSUS : LOCKS;
+        return SourceTree.MAIN.className(mutant.edits().get(0).type()).contains(".consensus.") ? CONSENSUS : LOCKS;
     }
 
     @SuppressWarnings("unchecked")
     private static LongFunction<String> simulation(ClassLoader loader, String type) {
         try {
             return (LongFunction<String>)
-                    loader.loadClass(type).getConstructor().newInstance();
+                    loader.loadClass(SourceTree.TESTS.className(type)).getConstructor().newInstance();
         } catch (ReflectiveOperationException missing) {
             throw new IllegalStateException(missing);
         }

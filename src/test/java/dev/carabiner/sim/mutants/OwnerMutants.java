@@ -7,16 +7,16 @@ import java.util.List;
 
 /** Mutants of how a shard passes from owner to owner. */
 final class OwnerMutants {
-    private static final String CLAIM = "internal.lock.owner.ShardClaim";
-    private static final String INBOX = "internal.lock.owner.HandoverInbox";
-    private static final String OWNERSHIP = "internal.lock.rules.Ownership";
+    private static final String CLAIM = "ShardClaim";
+    private static final String INBOX = "HandoverInbox";
+    private static final String OWNERSHIP = "Ownership";
 
     static final List<Mutant> ALL = List.of(
             Mutant.of(
                     "a claim goes by an old ring",
                     "The new owner of a shard asks the present members for their waits.",
                     failing(
-                            "internal.lock.owner.ShardLaneTest#claim_processSuspendedAfterItHasReadTheRing_readsItAgain"),
+                            "ShardLaneTest#claim_processSuspendedAfterItHasReadTheRing_readsItAgain"),
                     edit(CLAIM, "> RING_AGE_LIMIT.toNanos()", "> Long.MAX_VALUE")),
             Mutant.of(
                     "serve what was only read",
@@ -50,9 +50,9 @@ final class OwnerMutants {
                     "remaining times are used twice",
                     "The next claim uses the remaining times and removes them in the same commit.",
                     failing(
-                            "internal.lock.rules.OwnershipTest#claim_secondOneAfterAHandover_doesNotUseTheRemainingTimesAgain"),
+                            "OwnershipTest#claim_secondOneAfterAHandover_doesNotUseTheRemainingTimesAgain"),
                     edit(OWNERSHIP, "token, last.leases(), Map.of())", "token, last.leases(), last.remainingMillis())"),
-                    edit("internal.lock.rules.ShardState", "owner.isEmpty() || remainingMillis.isEmpty()", "true")),
+                    edit("ShardState", "owner.isEmpty() || remainingMillis.isEmpty()", "true")),
             Mutant.of(
                     "tokens restart at 1",
                     "A register that does not exist yet starts at the seconds since 1970.",
@@ -72,7 +72,7 @@ final class OwnerMutants {
                     "no reclaim period",
                     "After a claim without a handover, older waits can be reclaimed before any grant.",
                     failing(
-                            "internal.lock.rules.OwnershipTest#reclaimPeriod_queuesNewcomersAndGrantsInTheOrderOfTickets"),
+                            "OwnershipTest#reclaimPeriod_queuesNewcomersAndGrantsInTheOrderOfTickets"),
                     edit(
                             OWNERSHIP,
                             "soft.startReclaimPeriod(coordinators, now.nanos() + LockLimits.RECLAIM_PERIOD.toNanos());",
@@ -84,19 +84,19 @@ final class OwnerMutants {
             Mutant.of(
                     "waits stay behind",
                     "Waits follow an orderly handover.",
-                    failing("internal.lock.rules.OwnershipTest#handOver_orderly_carriesWaitsInOrderAndTombstones"),
+                    failing("OwnershipTest#handOver_orderly_carriesWaitsInOrderAndTombstones"),
                     edit(OWNERSHIP, "new SoftTransfer(waits, ended,", "new SoftTransfer(List.of(), ended,")),
             Mutant.of(
                     "unconfirmed grants stay behind",
                     "A grant that was handed over unconfirmed can still be undone by its coordinator.",
                     failing(
-                            "internal.lock.rules.OwnershipTest#handOver_ofAGrantThatNoCoordinatorHasConfirmed_letsItsWaitGoOn"),
+                            "OwnershipTest#handOver_ofAGrantThatNoCoordinatorHasConfirmed_letsItsWaitGoOn"),
                     edit(OWNERSHIP, "if (timer != null && timer.unconfirmed)", "if (timer == null)")),
             Mutant.of(
                     "a handover fits any state",
                     "A handover belongs to exactly the state that it committed.",
                     failing(
-                            "internal.lock.owner.ShardLaneTest#claim_afterAnotherOwnerHasCommitted_doesNotUseAnOldHandover"),
+                            "ShardLaneTest#claim_afterAnotherOwnerHasCommitted_doesNotUseAnOldHandover"),
                     edit(
                             INBOX,
                             "parts = partsOf(commitId);",
@@ -104,28 +104,28 @@ final class OwnerMutants {
             Mutant.of(
                     "a handover is one message",
                     "A message between members carries so much that no event loop is held up.",
-                    failing("internal.lock.owner.ShardLaneTest#handOver_ofManyWaits_comesInPartsAndKeepsTheirOrder"),
-                    edit("internal.lock.owner.Outbox", "handed.get().inParts(bulk)", "List.of(handed.get())")),
+                    failing("ShardLaneTest#handOver_ofManyWaits_comesInPartsAndKeepsTheirOrder"),
+                    edit("Outbox", "handed.get().inParts(bulk)", "List.of(handed.get())")),
             Mutant.of(
                     "the first part of a handover is the last awaited",
                     "While parts of a handover keep coming, the claimer waits for the rest.",
                     failing(
-                            "internal.lock.owner.ShardLaneTest#claim_whilePartsOfTheHandoverKeepComing_waitsForAllOfThem"),
+                            "ShardLaneTest#claim_whilePartsOfTheHandoverKeepComing_waitsForAllOfThem"),
                     edit(CLAIM, "else if (handover.isPresent()) { awaitHandover(); }", "")),
             Mutant.of(
                     "a handover lasts as long as its parts keep coming",
                     "A former owner that never comes to an end delays a claim by 2 s at most.",
-                    failing("internal.lock.owner.ShardLaneTest#claim_partsOfTheHandoverNeverEnd_goesOnAfterTwoSeconds"),
+                    failing("ShardLaneTest#claim_partsOfTheHandoverNeverEnd_goesOnAfterTwoSeconds"),
                     edit(CLAIM, "Math.min(HANDOVER_TIMEOUT.toNanos(), leftNanos)", "HANDOVER_TIMEOUT.toNanos()")),
             Mutant.of(
                     "some waits of a handover are taken for all",
                     "If waits are missing from a handover, their coordinators reclaim them before any grant.",
-                    failing("internal.lock.owner.HandoverInboxTest#received_withoutSomeOfTheWaits_isNothing"),
+                    failing("HandoverInboxTest#received_withoutSomeOfTheWaits_isNothing"),
                     edit(INBOX, "if (!parts.containsKey(i))", "if (parts.isEmpty())")),
             Mutant.of(
                     "parts of two handovers make one",
                     "The parts of a handover belong to one state of the register.",
-                    failing("internal.lock.owner.HandoverInboxTest#received_partsOfTwoHandovers_hasNothingOfTheFormer"),
+                    failing("HandoverInboxTest#received_partsOfTwoHandovers_hasNothingOfTheFormer"),
                     edit(
                             INBOX,
                             "first -> new TreeMap<>()",
@@ -134,7 +134,7 @@ final class OwnerMutants {
                     "a late part displaces a handover",
                     "Waits and tombstones survive an orderly change of owner, whatever else arrives.",
                     failing(
-                            "internal.lock.owner.HandoverInboxTest#received_afterALatePartOfAnEarlierHandover_isStillWhole"),
+                            "HandoverInboxTest#received_afterALatePartOfAnEarlierHandover_isStillWhole"),
                     edit(INBOX, "HANDOVER_LIMIT = 4", "HANDOVER_LIMIT = 1")),
             Mutant.of(
                     "no remaining times",

@@ -10,10 +10,10 @@ import java.util.List;
  * a unit test are for the group simulation.
  */
 final class ProofMutants {
-    private static final String CONSENSUS = "internal.consensus.Consensus";
-    private static final String OTHERS = "internal.consensus.OtherMembers";
-    private static final String RIVAL = "internal.consensus.RivalCheck";
-    private static final String LOST = "internal.consensus.LostVoterTest#";
+    private static final String CONSENSUS = "Consensus";
+    private static final String OTHERS = "OtherMembers";
+    private static final String RIVAL = "RivalCheck";
+    private static final String LOST = "LostVoterTest#";
 
     static final List<Mutant> ALL = List.of(
             Mutant.of(
@@ -28,13 +28,13 @@ final class ProofMutants {
                     "a follower far behind is searched for entry by entry",
                     "The leader doubles its step.",
                     edit(
-                            "internal.consensus.Replication",
+                            "Replication",
                             "Math.min(2 * follower.stepBack + 1, log.lastIndex())",
                             "0")),
             Mutant.of(
                     "a voter that has served is taken for one that never did",
                     "It may have had a write that the last voter lacks.",
-                    edit("internal.consensus.GenerationTracker", "served.contains(group)", "false")),
+                    edit("GenerationTracker", "served.contains(group)", "false")),
             Mutant.of(
                     "a voter ends only at its address",
                     "A new life under its name is a proof too.",
@@ -47,27 +47,27 @@ final class ProofMutants {
                     "only the survivor knows that it is one",
                     "All members name it.",
                     failing(LOST + "beginAnew_afterVotersCameBackAtOtherAddresses_worksThroughOneOfThem"),
-                    edit("internal.consensus.Survivors", "sender.send(id, lost)", "{}")),
+                    edit("Survivors", "sender.send(id, lost)", "{}")),
             Mutant.of(
                     "a member leaves the last voter",
                     "It could form an empty group with others.",
                     failing(LOST + "memberWithoutASeat_thatHearsTheLastVoter_staysInItsGroup"),
-                    edit("internal.consensus.QuorumLossPolicy", "&& !others.hearsVoter(view.nowNanos())", "")),
+                    edit("QuorumLossPolicy", "&& !others.hearsVoter(view.nowNanos())", "")),
             Mutant.of(
                     "any survivor is named",
                     "The one with the longest log has lost the fewest commits.",
                     failing(LOST + "survivors_ofFiveVoters_areLedByTheOneWithTheLongerLog"),
-                    edit("internal.consensus.Survivors", "PROGRESS.reversed()", "PROGRESS")),
+                    edit("Survivors", "PROGRESS.reversed()", "PROGRESS")),
             Mutant.of(
                     "any answer of a namesake is a proof",
                     "It may be from an earlier life.",
                     failing(LOST + "namesake_thatAnswersAPingFromBeforeTheVoterWasKnown_provesNothing"),
-                    edit("internal.consensus.Namesakes", "ping < life.pingBefore &&", "")),
+                    edit("Namesakes", "ping < life.pingBefore &&", "")),
             Mutant.of(
                     "any namesake is a proof",
                     "Only cluster.join vouches for a name.",
                     failing(LOST + "beginAnew_besideANamesakeThatIsNotListed_isRefused"),
-                    edit("internal.consensus.Namesakes", "contacts.isListed(id)", "true")),
+                    edit("Namesakes", "contacts.isListed(id)", "true")),
             Mutant.of(
                     "older members get new packets",
                     "They cannot read them.",
@@ -76,28 +76,28 @@ final class ProofMutants {
             Mutant.of(
                     "a late proof counts",
                     "The member may have stood still.",
-                    failing("internal.consensus.RivalGroupTest#reply_thatRefusesOrIsLate_isNoProof"),
+                    failing("RivalGroupTest#reply_thatRefusesOrIsLate_isNoProof"),
                     edit(RIVAL, "|| !isAsking(nowNanos)", "")),
             Mutant.of(
                     "two groups give way to each other",
                     "A member that waits for a proof gives none.",
-                    failing("internal.consensus.RivalGroupTest#member_thatWaitsForAProof_givesNone"),
+                    failing("RivalGroupTest#member_thatWaitsForAProof_givesNone"),
                     edit(RIVAL, "PROBE.equals(call.operation()) &&", "false &&")),
             Mutant.of(
                     "a late pong counts",
                     "The member may have died while the leader stood still.",
-                    failing("internal.consensus.LivenessCheckTest#answer_thatIsReadAfterAPause_doesNotCount"),
-                    edit("internal.consensus.LivenessCheck", "&& nowNanos - begunNanos < TIMEOUT.toNanos()", "")),
+                    failing("LivenessCheckTest#answer_thatIsReadAfterAPause_doesNotCount"),
+                    edit("LivenessCheck", "&& nowNanos - begunNanos < TIMEOUT.toNanos()", "")),
             Mutant.of(
                     "a member without a seat believes in its leader for ever",
                     "It would report a cluster that serves.",
-                    failing("internal.consensus.ConsensusTest#leader_ofWhichNoVoterSpeaksAnyMore_isForgotten"),
+                    failing("ConsensusTest#leader_ofWhichNoVoterSpeaksAnyMore_isForgotten"),
                     edit(CONSENSUS, "leader = leader.filter(known -> !isLeaderless());", "")),
             Mutant.of(
                     "a member is forgotten while it counts",
                     "A count that is sent again would be applied twice.",
-                    failing("internal.consensus.ConsensusTest#leave_whileACountMayBeSentAgain_keepsItsResultUntilThen"),
-                    edit("internal.consensus.Departure", "|| !counters.isIdle()", "")));
+                    failing("ConsensusTest#leave_whileACountMayBeSentAgain_keepsItsResultUntilThen"),
+                    edit("Departure", "|| !counters.isIdle()", "")));
 
     private ProofMutants() {}
 }

@@ -7,10 +7,10 @@ import java.util.List;
 
 /** Mutants of the rules that decide which request is granted, in which order and for how long. */
 final class RuleMutants {
-    private static final String GRANTS = "internal.lock.rules.Grants";
-    private static final String ADMISSION = "internal.lock.rules.Admission";
-    private static final String RENEWALS = "internal.lock.rules.Renewals";
-    private static final String RULES = "internal.lock.rules.LockRules";
+    private static final String GRANTS = "Grants";
+    private static final String ADMISSION = "Admission";
+    private static final String RENEWALS = "Renewals";
+    private static final String RULES = "LockRules";
     private static final String IS_NEXT = "return soft.waits.size(request.key().lock()) == 0 && fits(request);";
 
     static final List<Mutant> ALL = List.of(
@@ -76,29 +76,29 @@ final class RuleMutants {
             Mutant.of(
                     "a renewal is confirmed though its lease has ended",
                     "A renewal is confirmed only if its lease stands in what was committed.",
-                    failing("internal.lock.rules.LockRulesBatchTest#renew_thenReleaseInTheSameBatch_isNotConfirmed"),
-                    edit("internal.lock.rules.Batch", "answers.replaceAll(this::unlessItHasEnded);", "")),
+                    failing("LockRulesBatchTest#renew_thenReleaseInTheSameBatch_isNotConfirmed"),
+                    edit("Batch", "answers.replaceAll(this::unlessItHasEnded);", "")),
             Mutant.of(
                     "the register does not record who was told",
                     "The register names who may undo a lease before a caller is told that it is held.",
                     failing(
-                            "internal.lock.rules.LockRulesWaitTest#withdraw_afterAClaim_leavesWhatAnotherCoordinatorWasToldOf"),
-                    edit("internal.lock.rules.Batch", "replace(next); return next;", "return lease;")),
+                            "LockRulesWaitTest#withdraw_afterAClaim_leavesWhatAnotherCoordinatorWasToldOf"),
+                    edit("Batch", "replace(next); return next;", "return lease;")),
             Mutant.of(
                     "a claim forgets who may undo a grant",
                     "A grant whose owner died before the coordinator had it can be undone at the next owner.",
                     failing(
-                            "internal.lock.rules.LockRulesWaitTest#withdraw_grantWhoseOwnerDiedBeforeTheConfirmation_endsIt"),
-                    edit("internal.lock.rules.Ownership", "timer.claimed(lease.grantedTo());", "")),
+                            "LockRulesWaitTest#withdraw_grantWhoseOwnerDiedBeforeTheConfirmation_endsIt"),
+                    edit("Ownership", "timer.claimed(lease.grantedTo());", "")),
             Mutant.of(
                     "the first part of a reclaim is taken for all",
                     "A new owner waits for all parts of a coordinator's reclaim.",
-                    failing("internal.lock.rules.OwnershipTest#reclaimPeriod_aReclaimInParts_isWaitedForToItsLastPart"),
-                    edit("internal.lock.rules.SoftState", "&& parts.size() == part.count()", "")),
+                    failing("OwnershipTest#reclaimPeriod_aReclaimInParts_isWaitedForToItsLastPart"),
+                    edit("SoftState", "&& parts.size() == part.count()", "")),
             Mutant.of(
                     "a late copy shortens",
                     "No renewal brings the end of a lease nearer.",
-                    edit("internal.lock.rules.SoftState", "if (endNanos - timer.deadlineNanos <= 0) { return; }", "")),
+                    edit("SoftState", "if (endNanos - timer.deadlineNanos <= 0) { return; }", "")),
             Mutant.of(
                     "a shorter ttl is stored",
                     "The next owner grants the longest time that was promised.",
@@ -110,7 +110,7 @@ final class RuleMutants {
                     "wall clocks decide",
                     "No wall clock decides anything but the token base.",
                     edit(
-                            "internal.lock.owner.LaneContext",
+                            "LaneContext",
                             "new Now(ticker.nanoTime(), ticker.wallMillis())",
                             "new Now(ticker.wallMillis() * 1_000_000, ticker.wallMillis())")),
             Mutant.of(
@@ -135,7 +135,7 @@ final class RuleMutants {
                     "newcomers of another mode end an older wait",
                     "First come, first granted, for all waits reclaimed within the reclaim period.",
                     failing(
-                            "internal.lock.rules.OwnershipTest#reclaimPeriod_anOlderWaitOfAnotherMode_endsTheNewcomers"),
+                            "OwnershipTest#reclaimPeriod_anOlderWaitOfAnotherMode_endsTheNewcomers"),
                     edit(
                             GRANTS,
                             "waiter -> ticket.isEmpty() || waiter.ticket.compareTo(ticket.get()) < 0",
@@ -144,7 +144,7 @@ final class RuleMutants {
                     "a confirmed batch restarts the time of another grant",
                     "A time to live belongs to one grant, not to its lease id.",
                     failing(
-                            "internal.lock.rules.LockRulesBatchTest#acquire_afterAWithdrawalInTheSameStep_doesNotInheritItsTime"),
+                            "LockRulesBatchTest#acquire_afterAWithdrawalInTheSameStep_doesNotInheritItsTime"),
                     edit(RULES, "timer != null && timer.token.equals(armed.token())", "timer != null")),
             Mutant.of(
                     "an older place is not given back",
@@ -164,14 +164,14 @@ final class RuleMutants {
                     "tokens of short-lived leases are not burned",
                     "A batch in which a lease came and went has changed the shard.",
                     edit(
-                            "internal.lock.rules.Batch",
+                            "Batch",
                             "ShardState next = changed",
                             "changed = changed && !leases.equals(before.leases()); ShardState next = changed")),
             Mutant.of(
                     "one token a batch",
                     "Tokens strictly increase per lock in the order of grants.",
                     edit(
-                            "internal.lock.rules.Batch",
+                            "Batch",
                             "lastToken = lastToken.next();\n        HeldLease",
                             "lastToken = lastToken.equals(before.lastToken()) ? lastToken.next() : lastToken;\n"
                                     + "        HeldLease")),
@@ -186,13 +186,13 @@ final class RuleMutants {
                     "grant before the reclaims of the batch",
                     "A wait that has reached its owner is not passed by a later one.",
                     failing(
-                            "internal.lock.rules.LockRulesBatchTest#expiry_inTheStepThatReclaimsAnOlderWait_grantsToThatWait"),
+                            "LockRulesBatchTest#expiry_inTheStepThatReclaimsAnOlderWait_grantsToThatWait"),
                     edit(RULES, "grants.suspend();", "")),
             Mutant.of(
                     "break what is about to be granted",
                     "No client is told of a lease that the register never held.",
                     failing(
-                            "internal.lock.rules.LockRulesBatchTest#breakLeases_behindAnAcquire_sparesWhatIsAboutToBeGranted"),
+                            "LockRulesBatchTest#breakLeases_behindAnAcquire_sparesWhatIsAboutToBeGranted"),
                     edit(
                             RULES,
                             "return command instanceof LockCommand.Break;",

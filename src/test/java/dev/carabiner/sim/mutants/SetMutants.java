@@ -6,9 +6,9 @@ import java.util.List;
 
 /** Mutants of how a holder takes several locks, all or none. */
 final class SetMutants {
-    private static final String SET = "internal.lock.holder.SetAcquisition";
-    private static final String NAMES = "internal.protocol.LockNames";
-    private static final String LEASES = "internal.lock.holder.LinkedLeaseSet";
+    private static final String SET = "SetAcquisition";
+    private static final String NAMES = "LockNames";
+    private static final String LEASES = "LinkedLeaseSet";
 
     static final List<Mutant> ALL = List.of(
             Mutant.of(

@@ -18,7 +18,7 @@ final class UnitTestRun {
     /** Returns how the test failed; empty if it passed. */
     static Optional<String> failure(ClassLoader loader, Mutant.UnitTest test) {
         try {
-            Class<?> type = loader.loadClass("dev.carabiner." + test.type());
+            Class<?> type = loader.loadClass(SourceTree.TESTS.className(test.type()));
             Constructor<?> constructor = type.getDeclaredConstructor();
             constructor.setAccessible(true);
             Object instance = constructor.newInstance();
