@@ -17,7 +17,7 @@ import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.Gateways;
 import dev.carabiner.internal.gateway.server.MemberLibraries;
 import dev.carabiner.internal.lock.holder.LinkedLocks;
-import dev.carabiner.internal.lock.holder.VertxDeployer;
+import dev.carabiner.internal.lock.holder.recipes.VertxDeployer;
 import dev.carabiner.internal.member.CloseFutures;
 import dev.carabiner.internal.member.MemberService;
 import dev.carabiner.internal.observe.Observation;

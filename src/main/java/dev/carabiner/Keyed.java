@@ -1,8 +1,8 @@
 package dev.carabiner;
 
 import dev.carabiner.internal.keyed.KeyedMessaging;
-import dev.carabiner.internal.lock.holder.ShardLoop;
-import dev.carabiner.internal.lock.holder.ShardLoops;
+import dev.carabiner.internal.lock.holder.recipes.ShardLoop;
+import dev.carabiner.internal.lock.holder.recipes.ShardLoops;
 import dev.carabiner.internal.lock.rules.LockName;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;

@@ -1,5 +1,6 @@
 package dev.carabiner;
 
+import dev.carabiner.internal.member.GracefulShutdown;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
@@ -32,9 +33,9 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import dev.carabiner.internal.lock.holder.OwnContext;
-import dev.carabiner.internal.lock.holder.ShardLoops;
-import dev.carabiner.internal.lock.holder.VertxDeployer;
+import dev.carabiner.internal.lock.holder.lease.OwnContext;
+import dev.carabiner.internal.lock.holder.recipes.ShardLoops;
+import dev.carabiner.internal.lock.holder.recipes.VertxDeployer;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.lock.shareddata.QueueingLockProvider;
 import dev.carabiner.internal.operations.CoordinatorLink;
@@ -249,9 +250,19 @@ final class ArchitectureTest {
             .resideInAnyPackage("com.hazelcast..", "io.vertx.spi.cluster.hazelcast..");
 
     @ArchTest
-    static final ArchRule ONE_PACKAGE_KNOWS_MICRORAFT = noClasses()
+    static final ArchRule ONE_PACKAGE_RUNS_MICRORAFT = noClasses()
             .that()
-            .resideOutsideOfPackage(CONSENSUS)
+            .resideOutsideOfPackage(CONSENSUS + ".seat")
+            .should()
+            .dependOnClassesThat(resideInAPackage("io.microraft..")
+                    .and(resideOutsideOfPackage("io.microraft.model.."))
+                    .and(not(simpleName("RaftEndpoint"))));
+
+    /** Its messages and log entries are also encoded, stored, and passed between mesh and seat. */
+    @ArchTest
+    static final ArchRule FOUR_PACKAGES_KNOW_MICRORAFT = noClasses()
+            .that()
+            .resideOutsideOfPackages(CONSENSUS, CONSENSUS + ".seat", CONSENSUS + ".storage", CONSENSUS + ".packets")
             .should()
             .dependOnClassesThat()
             .resideInAPackage("io.microraft..");
@@ -340,22 +351,23 @@ final class ArchitectureTest {
 
     /** The holders and their link to a member, without what adapts them to a real Vert.x or to threads. */
     private static final DescribedPredicate<JavaClass> SIMULATED_HOLDERS = resideInAnyPackage(
-                    ROOT + ".internal.lock.holder", ROOT + ".internal.lock.shareddata")
+                    ROOT + ".internal.lock.holder..", ROOT + ".internal.lock.shareddata")
             .and(not(
                     belongToAnyOf(OwnContext.class, VertxDeployer.class, ShardLoops.class, QueueingLockProvider.class)))
-            .and(not(nameMatching(
-                    ".*\\.(LinkedBlockingLocks|BlockingHolding|ThreadLock|BlockedThreads|LossListeners)(\\$.*)?")))
+            .and(resideOutsideOfPackage(ROOT + ".internal.lock.holder.blocking"))
             .or(belongToAnyOf(CoordinatorLink.class));
 
     /** Simulations run these production classes. Verticles connect them to a real Vert.x. */
     private static final DescribedPredicate<JavaClass> SIMULATED = resideInAnyPackage(
-                    CONSENSUS,
+                    CONSENSUS + "..",
                     ROOT + ".internal.membership",
                     ROOT + ".internal.lock",
                     OWNERS_SIDE,
                     CALLERS_SIDE,
                     ROOT + ".internal.lock.service")
+            .and(not(resideInAnyPackage(CONSENSUS + ".host", CONSENSUS + ".journal")))
             .and(not(assignableTo(io.vertx.core.Deployable.class)))
+            .or(belongToAnyOf(GracefulShutdown.class))
             .or(SIMULATED_HOLDERS);
 
     @ArchTest

@@ -2,7 +2,7 @@ package dev.carabiner;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.carabiner.internal.lock.holder.FakeLocks;
+import dev.carabiner.internal.lock.holder.recipes.FakeLocks;
 import org.junit.jupiter.api.Test;
 
 /** Tests which arguments are refused before the member is asked. */

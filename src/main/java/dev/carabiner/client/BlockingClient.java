@@ -3,7 +3,7 @@ package dev.carabiner.client;
 import dev.carabiner.BlockingLocks;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.LockException;
-import dev.carabiner.internal.lock.holder.BlockedThreads;
+import dev.carabiner.internal.lock.holder.blocking.BlockedThreads;
 import dev.carabiner.internal.lock.holder.LinkedLocks;
 import dev.carabiner.internal.vertx.NettyVersion;
 import io.vertx.core.Future;

@@ -1,8 +1,9 @@
 /**
  * The client: gives applications outside the cluster access to its locks, over a WebSocket.
  *
- * <p>May use {@code dev.carabiner}, {@code base.timing}, {@code lock.holder}, {@code vertx} and
- * {@code protocol}. It knows nothing of how members work.
+ * <p>May use {@code dev.carabiner}, {@code base.timing}, {@code lock.holder},
+ * {@code lock.holder.blocking}, {@code lock.holder.lease}, {@code vertx} and {@code protocol}. It
+ * knows nothing of how members work.
  *
  * <p>Entry class: {@link CarabinerClient}. {@link SocketLink} keeps the calls,
  * {@link Connection} the current socket, {@link AddressRotation} the order in which the client

@@ -2,7 +2,7 @@ package dev.carabiner.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.consensus.LogLimits;
+import dev.carabiner.internal.consensus.seat.LogLimits;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;

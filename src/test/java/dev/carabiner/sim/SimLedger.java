@@ -1,10 +1,10 @@
 package dev.carabiner.sim;
 
-import dev.carabiner.internal.consensus.Answer;
-import dev.carabiner.internal.consensus.Generation;
-import dev.carabiner.internal.consensus.JournalContent;
-import dev.carabiner.internal.consensus.Operation;
-import dev.carabiner.internal.consensus.Version;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.storage.JournalContent;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Version;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

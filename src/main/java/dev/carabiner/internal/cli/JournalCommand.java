@@ -4,7 +4,7 @@ import dev.carabiner.internal.base.text.PlatformText;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
 import dev.carabiner.internal.cli.terminal.TextTable;
-import dev.carabiner.internal.consensus.JournalContent;
+import dev.carabiner.internal.consensus.storage.JournalContent;
 import dev.carabiner.internal.consensus.host.DataDirectory;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import java.io.IOException;

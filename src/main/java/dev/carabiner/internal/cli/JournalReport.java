@@ -1,8 +1,8 @@
 package dev.carabiner.internal.cli;
 
-import dev.carabiner.internal.consensus.Generation;
-import dev.carabiner.internal.consensus.JournalContent;
-import dev.carabiner.internal.consensus.VoterIds;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.storage.JournalContent;
+import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,5 +1,35 @@
 package dev.carabiner.internal.consensus;
 
+import dev.carabiner.internal.consensus.voters.VoterPlan;
+import dev.carabiner.internal.consensus.voters.OtherMembers;
+import dev.carabiner.internal.consensus.voters.Contacts;
+import dev.carabiner.internal.consensus.storage.Storage;
+import dev.carabiner.internal.consensus.storage.SeatState;
+import dev.carabiner.internal.consensus.storage.GenerationTracker;
+import dev.carabiner.internal.consensus.state.Registers;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.seat.SeatListener;
+import dev.carabiner.internal.consensus.seat.Seat;
+import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
+import dev.carabiner.internal.consensus.packets.PacketCodec;
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.Intent;
+import dev.carabiner.internal.consensus.group.StateTransfer;
+import dev.carabiner.internal.consensus.group.RivalCheck;
+import dev.carabiner.internal.consensus.group.RestartCheck;
+import dev.carabiner.internal.consensus.group.QuorumLossPolicy;
+import dev.carabiner.internal.consensus.group.LeaderDuties;
+import dev.carabiner.internal.consensus.group.Joining;
+import dev.carabiner.internal.consensus.group.ForwardedCalls;
+import dev.carabiner.internal.consensus.group.Departure;
+import dev.carabiner.internal.consensus.group.ConsensusStatus;
+import dev.carabiner.internal.consensus.calls.VersionedRegister;
+import dev.carabiner.internal.consensus.calls.Turns;
+import dev.carabiner.internal.consensus.calls.TokenFloor;
+import dev.carabiner.internal.consensus.calls.PendingOperations;
+import dev.carabiner.internal.consensus.calls.CounterSession;
 import dev.carabiner.internal.ports.MemberBus;
 import dev.carabiner.internal.ports.Register;
 import dev.carabiner.internal.ports.Timers;
@@ -53,7 +83,7 @@ public final class Consensus {
     private boolean closed;
 
     /**
-     * @param self the id of this life of the member, or {@link JournalHead#voter} if it has a journal
+     * @param self the id of this life of the member, or {@code JournalHead.voter} if it has a journal
      * @param bus carries packets to others; hand those that arrive to {@link #receive}
      * @param votes whether this member may vote
      */

@@ -1,6 +1,6 @@
 package dev.carabiner.internal.member;
 
-import dev.carabiner.internal.lock.holder.CallerScopes;
+import dev.carabiner.internal.lock.holder.scope.CallerScopes;
 import dev.carabiner.internal.lock.holder.LinkedLocks;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.Verticles;

@@ -11,7 +11,7 @@ import dev.carabiner.internal.hazelcast.ClusterMember;
 import dev.carabiner.internal.keyed.KeyedMessaging;
 import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.holder.LinkedLocks;
-import dev.carabiner.internal.lock.holder.OwnContext;
+import dev.carabiner.internal.lock.holder.lease.OwnContext;
 import dev.carabiner.internal.lock.service.LockVerticle;
 import dev.carabiner.internal.lock.shareddata.QueueingLockProvider;
 import dev.carabiner.internal.lock.shareddata.SharedDataLocks;

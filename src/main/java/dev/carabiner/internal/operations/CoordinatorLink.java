@@ -6,7 +6,7 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.base.trace.RequestIds;
 import dev.carabiner.internal.lock.coordinator.Watches;
-import dev.carabiner.internal.lock.holder.LockLink;
+import dev.carabiner.internal.lock.holder.lease.LockLink;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseKey;

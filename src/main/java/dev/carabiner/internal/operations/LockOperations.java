@@ -46,14 +46,14 @@ import java.util.function.Supplier;
  * Carries out the lock operations of the gateways, by asking the owners of the locks. Used on the
  * coordination context.
  */
-final class LockOperations {
+public final class LockOperations {
     /** The first format with minimum holds and downgrades. */
     private static final int KEEPING_FORMAT = 4;
 
     private final LockMember locks;
     private final SharedRing ring;
 
-    LockOperations(LockMember locks, SharedRing ring) {
+    public LockOperations(LockMember locks, SharedRing ring) {
         this.locks = locks;
         this.ring = ring;
     }
@@ -99,7 +99,7 @@ final class LockOperations {
         return released;
     }
 
-    Future<Downgraded> downgrade(LeaseArgs args, Principal principal) {
+    public Future<Downgraded> downgrade(LeaseArgs args, Principal principal) {
         requireFormat(Op.LOCK_DOWNGRADE.label());
         LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
         return ask(
@@ -148,7 +148,7 @@ final class LockOperations {
                 });
     }
 
-    Future<LockDocument> get(LockName lock, Principal reader) {
+    public Future<LockDocument> get(LockName lock, Principal reader) {
         return get(lock, LockCoordinator.ANSWER_TIMEOUT, reader);
     }
 
@@ -163,7 +163,7 @@ final class LockOperations {
                         reply.view(), Shards.owner(ring.view(), shard).map(Member::name), shard, reader));
     }
 
-    Future<Checked> check(CheckArgs args) {
+    public Future<Checked> check(CheckArgs args) {
         Optional<FencingToken> token = FencingToken.parse(args.token());
         return ask(
                         args.lock(),
@@ -188,7 +188,7 @@ final class LockOperations {
      * are read only once: the command is repeated until the owner has answered, and a repeat must
      * not break the leases of their successors.
      */
-    Future<Broken> breakLeases(BreakArgs args) {
+    public Future<Broken> breakLeases(BreakArgs args) {
         if (!args.tokens().isEmpty()) {
             return breakLeases(args, args.tokens(), LockCoordinator.ANSWER_TIMEOUT);
         }

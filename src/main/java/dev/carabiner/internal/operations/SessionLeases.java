@@ -23,7 +23,7 @@ import io.vertx.core.Future;
  * when the client closes the session, unless another caller may count on the lease by then. Used on
  * the coordination context.
  */
-final class SessionLeases {
+public final class SessionLeases {
     private final LockMember locks;
     private final LockOperations operations;
     private final LossSubscriptions.Holder held;
@@ -31,14 +31,14 @@ final class SessionLeases {
     // Owned by the coordination context.
     private boolean closed;
 
-    SessionLeases(LockMember locks, LockOperations operations, LossSubscriptions.LossListener listener) {
+    public SessionLeases(LockMember locks, LockOperations operations, LossSubscriptions.LossListener listener) {
         this.locks = locks;
         this.operations = operations;
         this.held = locks.subscriptions().open(listener);
     }
 
     /** @param closes whether the lease is to end when the client closes this session */
-    Future<Grant> acquire(LeaseRequest request, long waitMillis, boolean closes) {
+    public Future<Grant> acquire(LeaseRequest request, long waitMillis, boolean closes) {
         LeaseKey key = request.key();
         long asked = held.asks(key);
         return locks.coordinator()
@@ -47,7 +47,7 @@ final class SessionLeases {
                 .onFailure(failure -> refused(key, asked, failure));
     }
 
-    Future<Renewed> renew(RenewArgs args, Principal principal) {
+    public Future<Renewed> renew(RenewArgs args, Principal principal) {
         LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
         long asked = held.asks(key);
         return operations
@@ -66,11 +66,11 @@ final class SessionLeases {
         }
     }
 
-    Future<Released> release(ReleaseArgs args, Principal principal) {
+    public Future<Released> release(ReleaseArgs args, Principal principal) {
         return operations.release(args, principal).onSuccess(released -> ended(args.lease(), released.token()));
     }
 
-    Future<Cancelled> cancel(LeaseArgs args, Principal principal) {
+    public Future<Cancelled> cancel(LeaseArgs args, Principal principal) {
         return operations
                 .cancel(args, principal)
                 .onSuccess(cancelled -> cancelled.token().ifPresent(token -> ended(args, token)));
@@ -84,7 +84,7 @@ final class SessionLeases {
      * Ends the leases that are to end with the session, after the client has closed it. Call
      * {@link #close} afterwards.
      */
-    void closedByClient() {
+    public void closedByClient() {
         closed = true;
         held.leave().forEach((key, token) -> {
             // Not repeated for ever: if no owner answers, the lease ends with its time to live.
@@ -93,7 +93,7 @@ final class SessionLeases {
     }
 
     /** Forgets the leases of this session. It is told of no further loss. */
-    void close() {
+    public void close() {
         closed = true;
         held.close();
     }

@@ -3,7 +3,8 @@
  *
  * <p>May use {@code dev.carabiner}, {@code ring}, {@code lock.rules}, {@code protocol},
  * {@code access}, {@code base.trace}, {@code hotkeys}, {@code vertx}, {@code ports}, {@code lock},
- * {@code lock.coordinator}, {@code lock.service}, {@code lock.holder}, {@code keyed} and Vert.x.
+ * {@code lock.coordinator}, {@code lock.service}, {@code lock.holder.lease}, {@code keyed} and
+ * Vert.x.
  *
  * <p>Entry classes: {@link Operations} and {@link Session}, which gateways see.
  * {@link MemberOperations} is the table behind them. Holders in the member's own process need no

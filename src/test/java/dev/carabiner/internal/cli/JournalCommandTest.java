@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import dev.carabiner.internal.consensus.ConsensusEnvironment;
-import dev.carabiner.internal.consensus.JournalContent;
-import dev.carabiner.internal.consensus.JournalHead;
-import dev.carabiner.internal.consensus.JournalStorage;
-import dev.carabiner.internal.consensus.LogLimits;
+import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
+import dev.carabiner.internal.consensus.storage.JournalContent;
+import dev.carabiner.internal.consensus.storage.JournalHead;
+import dev.carabiner.internal.consensus.storage.JournalStorage;
+import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.journal.JournalListener;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimDisk;

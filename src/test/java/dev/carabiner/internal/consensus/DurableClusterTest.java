@@ -1,5 +1,11 @@
 package dev.carabiner.internal.consensus;
 
+import dev.carabiner.internal.consensus.voters.VoterPlan;
+import dev.carabiner.internal.consensus.storage.JournalStorage;
+import dev.carabiner.internal.consensus.storage.JournalContent;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.seat.LogLimits;
+import dev.carabiner.internal.consensus.group.RestartCheck;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;

@@ -1,5 +1,7 @@
 package dev.carabiner.internal.consensus;
 
+import dev.carabiner.internal.consensus.state.Operation;
+
 /** Lets tests in other packages bring a token floor into a group. */
 public final class ForeignFloor {
     private ForeignFloor() {}

@@ -1,5 +1,16 @@
 package dev.carabiner.internal.consensus;
 
+import dev.carabiner.internal.consensus.voters.OpenContacts;
+import dev.carabiner.internal.consensus.voters.Location;
+import dev.carabiner.internal.consensus.state.Tokens;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.seat.Seat;
+import dev.carabiner.internal.consensus.seat.LogLimits;
+import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
+import dev.carabiner.internal.consensus.packets.PacketCodec;
+import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.GroupSimulation.Setup;
 import dev.carabiner.internal.ports.MemberBus;
 import dev.carabiner.sim.SimContext;

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.consensus;
 
+import dev.carabiner.internal.consensus.voters.LivenessCheck;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;

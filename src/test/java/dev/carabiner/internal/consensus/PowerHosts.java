@@ -1,5 +1,14 @@
 package dev.carabiner.internal.consensus;
 
+import dev.carabiner.internal.consensus.voters.OpenContacts;
+import dev.carabiner.internal.consensus.voters.Location;
+import dev.carabiner.internal.consensus.storage.JournalStorage;
+import dev.carabiner.internal.consensus.storage.JournalHead;
+import dev.carabiner.internal.consensus.storage.JournalContent;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.seat.Seat;
+import dev.carabiner.internal.consensus.seat.LogLimits;
+import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.GroupSimulation.Setup;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.journal.JournalListener;

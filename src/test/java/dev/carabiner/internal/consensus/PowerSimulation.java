@@ -1,5 +1,7 @@
 package dev.carabiner.internal.consensus;
 
+import dev.carabiner.internal.consensus.voters.VoterPlan;
+import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.GroupSimulation.Outcome;
 import dev.carabiner.internal.consensus.GroupSimulation.Setup;
 import dev.carabiner.internal.consensus.PowerHistory.Moment;

@@ -3,7 +3,7 @@ package dev.carabiner.internal.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.consensus.GroupSimulation.Outcome;
-import dev.carabiner.internal.operations.SimulationRun;
+import dev.carabiner.sim.service.SimulationRun;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;

@@ -3,7 +3,7 @@ package dev.carabiner.sim.mutants;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-import dev.carabiner.internal.operations.SimulationRun;
+import dev.carabiner.sim.service.SimulationRun;
 import dev.carabiner.sim.SimThreads;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package dev.carabiner.internal.consensus.host;
 
-import dev.carabiner.internal.consensus.VoterIds;
+import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.mesh.Endpoint;
 import dev.carabiner.internal.mesh.Mesh;
 import java.time.Duration;

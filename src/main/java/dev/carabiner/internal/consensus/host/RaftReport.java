@@ -1,10 +1,10 @@
 package dev.carabiner.internal.consensus.host;
 
 import dev.carabiner.internal.base.text.ShellWords;
-import dev.carabiner.internal.consensus.ConsensusStatus;
-import dev.carabiner.internal.consensus.Generation;
-import dev.carabiner.internal.consensus.VoterIds;
-import dev.carabiner.internal.consensus.VoterPlan;
+import dev.carabiner.internal.consensus.group.ConsensusStatus;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.VoterIds;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.RaftStatus.State;
 import java.time.Instant;

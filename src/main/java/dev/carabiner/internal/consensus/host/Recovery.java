@@ -3,7 +3,7 @@ package dev.carabiner.internal.consensus.host;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.consensus.Consensus;
-import dev.carabiner.internal.consensus.Generation;
+import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.LockFailures;
 import io.vertx.core.Future;

@@ -1,6 +1,6 @@
 package dev.carabiner.internal.consensus.host;
 
-import dev.carabiner.internal.consensus.Tokens;
+import dev.carabiner.internal.consensus.state.Tokens;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
 import dev.carabiner.internal.lock.messages.StoredTokens;
 import dev.carabiner.internal.lock.rules.FencingToken;

@@ -2,19 +2,15 @@
  * The holder of leases, in a member or in a client: it acquires and renews leases, notices by its
  * own clock when it has lost one, and releases them.
  *
- * <p>May use {@code dev.carabiner}, whose interfaces it implements, {@code base.timing},
- * {@code lock.rules}, {@code protocol}, {@code vertx} and, for its timers, {@code ports}, and Vert.x.
+ * <p>May use {@code dev.carabiner}, whose interfaces it implements, {@code lock.holder.blocking},
+ * {@code lock.holder.recipes}, {@code lock.holder.scope}, {@code lock.holder.lease},
+ * {@code lock.rules}, {@code protocol} and Vert.x. The terms and invariants below hold for the
+ * packages of the holder together.
  *
- * <p>Entry class: {@link LinkedLocks}, which sends its requests over a {@link LockLink}. Each
+ * <p>Entry class: {@link LinkedLocks}, which sends its requests over a {@code LockLink}. Each
  * holder works on one context, in a member on the coordination context, and answers callers on
  * theirs. The application's own code never runs there, because it may block. The classes that
- * decide see Vert.x through {@link HolderContext} only, so that the simulation runs them.
- * {@link CallerScopes} ends what a verticle has begun when it is gone, and everything when the locks
- * close.
- * {@link SetAcquisition} takes several locks in one order, and {@link LinkedBlockingLocks} lets threads
- * wait for it.
- * {@link ShardLoops} runs the shards of one work on one member, each under a lease.
- * {@link RenewalLoop} and {@link RetriedRelease} also serve the locks of {@code getLock}.
+ * decide see Vert.x through {@code HolderContext} only, so that the simulation runs them.
  *
  * <p>Invariants:
  *

@@ -2,10 +2,10 @@ package dev.carabiner.internal.lock.shareddata;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.lock.holder.HolderContext;
-import dev.carabiner.internal.lock.holder.LockLink;
-import dev.carabiner.internal.lock.holder.RenewalLoop;
-import dev.carabiner.internal.lock.holder.RetriedRelease;
+import dev.carabiner.internal.lock.holder.lease.HolderContext;
+import dev.carabiner.internal.lock.holder.lease.LockLink;
+import dev.carabiner.internal.lock.holder.lease.RenewalLoop;
+import dev.carabiner.internal.lock.holder.lease.RetriedRelease;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseKey;

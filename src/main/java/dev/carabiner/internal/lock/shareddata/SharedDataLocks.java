@@ -2,9 +2,9 @@ package dev.carabiner.internal.lock.shareddata;
 
 import dev.carabiner.Lease;
 import dev.carabiner.internal.base.timing.Deadlines;
-import dev.carabiner.internal.lock.holder.HolderContext;
-import dev.carabiner.internal.lock.holder.LockLink;
-import dev.carabiner.internal.lock.holder.RetriedRelease;
+import dev.carabiner.internal.lock.holder.lease.HolderContext;
+import dev.carabiner.internal.lock.holder.lease.LockLink;
+import dev.carabiner.internal.lock.holder.lease.RetriedRelease;
 import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;

@@ -2,7 +2,7 @@
  * {@code vertx.sharedData().getLock}, served by the lock service.
  *
  * <p>May use {@code dev.carabiner}, {@code lock.rules}, {@code protocol}, {@code ports},
- * {@code base.timing}, {@code vertx}, {@code lock.holder} and Vert.x.
+ * {@code base.timing}, {@code vertx}, {@code lock.holder.lease} and Vert.x.
  *
  * <p>Entry classes: {@link QueueingLockProvider} keeps callers in line until the member has joined;
  * {@link SharedDataLocks} asks for their locks; {@link SharedDataLock} keeps each of them until it

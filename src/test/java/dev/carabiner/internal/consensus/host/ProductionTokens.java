@@ -1,6 +1,6 @@
 package dev.carabiner.internal.consensus.host;
 
-import dev.carabiner.internal.consensus.Tokens;
+import dev.carabiner.internal.consensus.state.Tokens;
 
 /** Gives {@link ShardTokens} to tests in other packages. */
 public final class ProductionTokens {

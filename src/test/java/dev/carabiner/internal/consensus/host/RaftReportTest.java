@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.Warnings;
 import dev.carabiner.config.CarabinerOptions;
-import dev.carabiner.internal.consensus.ConsensusStatus;
-import dev.carabiner.internal.consensus.Generation;
-import dev.carabiner.internal.consensus.VoterIds;
-import dev.carabiner.internal.consensus.VoterPlan;
+import dev.carabiner.internal.consensus.group.ConsensusStatus;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.VoterIds;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.ports.RaftStatus.State;
 import java.util.List;

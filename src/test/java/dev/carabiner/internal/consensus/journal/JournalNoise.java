@@ -1,6 +1,6 @@
 package dev.carabiner.internal.consensus.journal;
 
-import dev.carabiner.internal.consensus.JournalContent;
+import dev.carabiner.internal.consensus.storage.JournalContent;
 import dev.carabiner.internal.gateway.Chance;
 import io.vertx.core.buffer.Buffer;
 import java.io.IOException;

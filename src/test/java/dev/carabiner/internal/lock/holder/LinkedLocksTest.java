@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.holder;
 
+import dev.carabiner.internal.lock.holder.lease.LockLink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ErrorCode;

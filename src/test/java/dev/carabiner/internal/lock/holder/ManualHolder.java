@@ -10,14 +10,14 @@ import java.util.concurrent.RejectedExecutionException;
  * A holder's context and clock, moved by the test: everything runs in the test's thread, in a
  * repeatable order.
  */
-final class ManualHolder extends TestHolder {
+public final class ManualHolder extends TestHolder {
     /** The clock soon wraps past the end of a long, so only differences of times mean anything. */
     private static final long ORIGIN = Long.MAX_VALUE - 5_000_000_000L;
 
     private final ManualTasks tasks;
     private boolean threadsEnded;
 
-    ManualHolder() {
+    public ManualHolder() {
         this(new ManualTasks());
     }
 
@@ -53,29 +53,29 @@ final class ManualHolder extends TestHolder {
     }
 
     /** Makes all promises of this context impossible to complete from now on. */
-    void endThreads() {
+    public void endThreads() {
         threadsEnded = true;
     }
 
     /**
      * Runs all tasks that are due now, and those that they schedule for now, until none is left.
      */
-    void settle() {
+    public void settle() {
         passMillis(0);
     }
 
     /** Lets time pass; every task runs at its time. */
-    void passMillis(long millis) {
+    public void passMillis(long millis) {
         tasks.pass(Duration.ofMillis(millis));
     }
 
     /** Lets time pass without running any task, like a paused process. */
-    void pauseMillis(long millis) {
+    public void pauseMillis(long millis) {
         tasks.skip(Duration.ofMillis(millis));
     }
 
     /** The number of scheduled tasks. */
-    int pending() {
+    public int pending() {
         return (int) tasks.pendingNanos().count();
     }
 }

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.holder;
 
+import dev.carabiner.internal.lock.holder.lease.JsonLink;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
@@ -10,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A service that gives the answers that the test chooses, when the test says so. */
-final class ScriptedLink {
+public final class ScriptedLink {
     private final ManualHolder time;
     private final List<Asked> open = new ArrayList<>();
     private final List<Asked> all = new ArrayList<>();
@@ -18,19 +19,19 @@ final class ScriptedLink {
     private long newestToken;
     private int holdChecks;
 
-    ScriptedLink(ManualHolder time) {
+    public ScriptedLink(ManualHolder time) {
         this.time = time;
     }
 
     /** A request that has reached the service. */
-    record Asked(String op, JsonObject args, Promise<JsonObject> answer) {
-        String leaseId() {
+    public record Asked(String op, JsonObject args, Promise<JsonObject> answer) {
+        public String leaseId() {
             return args.getString("leaseId");
         }
     }
 
     /** Creates the locks of a holder with this name over this link. */
-    LinkedLocks locks(String holder) {
+    public LinkedLocks locks(String holder) {
         return new LinkedLocks(time, json, holder);
     }
 
@@ -55,7 +56,7 @@ final class ScriptedLink {
     }
 
     /** How often the holder has asked whether a minimum hold is allowed. */
-    int holdChecks() {
+    public int holdChecks() {
         return holdChecks;
     }
 
@@ -66,7 +67,7 @@ final class ScriptedLink {
 
     /** Takes the oldest unanswered request, which must be for this operation. */
     @CanIgnoreReturnValue
-    Asked take(String op) {
+    public Asked take(String op) {
         time.settle();
         if (open.isEmpty() || !open.get(0).op().equals(op)) {
             throw new AssertionError("open: " + open + " (expected: first of all " + op + ")");
@@ -74,29 +75,29 @@ final class ScriptedLink {
         return open.remove(0);
     }
 
-    boolean isQuiet() {
+    public boolean isQuiet() {
         time.settle();
         return open.isEmpty();
     }
 
     /** The number of all requests so far for this operation. */
-    long count(String op) {
+    public long count(String op) {
         time.settle();
         return all.stream().filter(asked -> asked.op().equals(op)).count();
     }
 
     /** The number of such requests about one lease, without letting the holder run. */
-    long sent(String op, String leaseId) {
+    public long sent(String op, String leaseId) {
         return all.stream()
                 .filter(asked -> asked.op().equals(op) && leaseId.equals(asked.leaseId()))
                 .count();
     }
 
-    void grant(Asked asked, long token) {
+    public void grant(Asked asked, long token) {
         grant(asked, token, 0);
     }
 
-    void grant(Asked asked, long token, long waitedMillis) {
+    public void grant(Asked asked, long token, long waitedMillis) {
         newestToken = token;
         answer(
                 asked,
@@ -108,7 +109,7 @@ final class ScriptedLink {
                         .put("waited", waitedMillis));
     }
 
-    void renew(Asked asked, long token, long ttlMillis) {
+    public void renew(Asked asked, long token, long ttlMillis) {
         answer(
                 asked,
                 new JsonObject()
@@ -117,22 +118,22 @@ final class ScriptedLink {
                         .put("ttl", ttlMillis));
     }
 
-    void answer(Asked asked, JsonObject result) {
+    public void answer(Asked asked, JsonObject result) {
         asked.answer().complete(result);
         time.settle();
     }
 
-    void fail(Asked asked, ErrorCode code) {
+    public void fail(Asked asked, ErrorCode code) {
         fail(asked, code, code.label());
     }
 
-    void fail(Asked asked, ErrorCode code, String message) {
+    public void fail(Asked asked, ErrorCode code, String message) {
         asked.answer().fail(new OperationFailure(code, message));
         time.settle();
     }
 
     /** Tells that the newest grant is lost. */
-    void lost(String leaseId, String reason) {
+    public void lost(String leaseId, String reason) {
         lost(leaseId, newestToken, reason);
     }
 
@@ -146,7 +147,7 @@ final class ScriptedLink {
                         .put("reason", reason));
     }
 
-    void tell(String event, JsonObject data) {
+    public void tell(String event, JsonObject data) {
         json.heard(event, data);
         time.settle();
     }

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.holder;
 
+import dev.carabiner.internal.lock.holder.lease.HolderContext;
 import dev.carabiner.internal.lock.rules.LeaseId;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Handler;

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.holder;
 
+import dev.carabiner.internal.lock.holder.lease.HolderContext;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class TestVerticle implements HolderContext.CallingVerticle {
                 .mapEmpty();
     }
 
-    int hooks() {
+    public int hooks() {
         return hooks.size();
     }
 

@@ -1,0 +1,62 @@
+package dev.carabiner.internal.consensus.calls;
+
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Counters;
+import dev.carabiner.internal.consensus.state.Answer;
+import io.vertx.core.Future;
+import java.util.OptionalLong;
+import java.util.TreeSet;
+
+/** Numbers the operations of this member on counters, so that each has its effect once. */
+public final class CounterSession {
+    private final String self;
+    private final PendingOperations operations;
+    /** The numbers of the operations whose result this member may still ask for. */
+    private final TreeSet<Long> open = new TreeSet<>();
+
+    private long lastNumber;
+    private boolean closed;
+
+    /** @param lastNumber above the numbers of all earlier processes that had this id */
+    public CounterSession(String self, PendingOperations operations, long lastNumber) {
+        this.lastNumber = lastNumber;
+        this.self = self;
+        this.operations = operations;
+    }
+
+    /** Whether no operation may be sent again. Until then, the group must remember the results. */
+    public boolean isIdle() {
+        return open.isEmpty();
+    }
+
+    /** Refuses all further operations, because this member goes. */
+    public void close() {
+        closed = true;
+    }
+
+    public Future<Long> count(String counter, OptionalLong expected, long value) {
+        if (closed) {
+            return Future.failedFuture(new IllegalStateException("counter " + counter
+                    + ": this member is leaving; nothing was changed (expected: a member that stays)"));
+        }
+        long number = ++lastNumber;
+        open.add(number);
+        return operations
+                .begin(new Operation.Count(counter, expected, value, self, number, open.first()))
+                .onComplete(done -> open.remove(number))
+                .map(answer -> result(counter, answer));
+    }
+
+    private static long result(String counter, Answer answer) {
+        if (answer instanceof Answer.Applied applied) {
+            return applied.value()
+                    .map(value -> value.getLong(0))
+                    .orElseThrow(() -> new IllegalStateException("counter " + counter + ": refused (expected: at most "
+                            + Counters.MAX + " counters in the cluster)"));
+        }
+        throw new IllegalStateException("counter " + counter
+                + (answer instanceof Answer.Unknown
+                        ? ": no response; the change may have been applied (expected: a response from a quorum)"
+                        : ": no leader; nothing was changed (expected: a leader elected by a quorum)"));
+    }
+}

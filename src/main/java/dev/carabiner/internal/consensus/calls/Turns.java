@@ -1,0 +1,112 @@
+package dev.carabiner.internal.consensus.calls;
+
+import dev.carabiner.internal.consensus.state.Version;
+import dev.carabiner.internal.consensus.state.OperationCodec;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.base.binary.BinaryWriter;
+import dev.carabiner.internal.ports.Timers;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.IntSupplier;
+
+/**
+ * Gathers what the registers of a member ask for in one turn of the event loop: the writes into one
+ * entry of the log, and the reads into another. An entry costs far more than a part of one. Reads go
+ * apart because they may be sent again when their outcome is unknown, and writes may not.
+ */
+public final class Turns {
+    /** The first format with {@link Operation.Turn}. */
+    static final int FIRST_FORMAT = 4;
+
+    /** A turn leaves early with so many bytes, so that it delays no other packet. */
+    static final int BYTES_LIMIT = 128 << 10;
+
+    private final Timers timers;
+    private final PendingOperations operations;
+    private final IntSupplier format;
+    private final Gathering writes = new Gathering();
+    private final Gathering reads = new Gathering();
+
+    /** @param format returns the newest format that all connected members know */
+    public Turns(Timers timers, PendingOperations operations, IntSupplier format) {
+        this.format = format;
+        this.timers = timers;
+        this.operations = operations;
+    }
+
+    /**
+     * As {@link PendingOperations#begin}, for a read or a write. A write that finds another version is
+     * not told which.
+     */
+    Future<Answer> begin(Operation operation) {
+        if (format.getAsInt() < FIRST_FORMAT) {
+            return operations.begin(operation); // A member that the ring has left behind can still be a voter.
+        }
+        return (operation instanceof Operation.Read ? reads : writes).add(operation);
+    }
+
+    private static Operation turnOf(List<Operation> parts) {
+        BinaryWriter out = new BinaryWriter(256);
+        for (Operation part : parts) {
+            OperationCodec.write(out, part);
+        }
+        return new Operation.Turn(parts.get(0) instanceof Operation.Read, out.toBuffer());
+    }
+
+    private final class Gathering {
+        private List<Operation> parts = new ArrayList<>();
+        private List<Promise<Answer>> callers = new ArrayList<>();
+        private int bytes;
+
+        Future<Answer> add(Operation operation) {
+            int more = OperationCodec.bytes(operation);
+            if (bytes + more > BYTES_LIMIT) {
+                send();
+            }
+            if (parts.isEmpty()) {
+                Timers.Timer unused = timers.after(Duration.ZERO, this::send);
+            }
+            Promise<Answer> caller = Promise.promise();
+            parts.add(operation);
+            callers.add(caller);
+            bytes += more;
+            return caller.future();
+        }
+
+        private void send() {
+            if (parts.isEmpty()) {
+                return;
+            }
+            List<Operation> sent = parts;
+            List<Promise<Answer>> waiting = callers;
+            parts = new ArrayList<>();
+            callers = new ArrayList<>();
+            bytes = 0;
+
+            operations.begin(sent.size() == 1 ? sent.get(0) : turnOf(sent)).onSuccess(answer -> {
+                for (int part = 0; part < sent.size(); part++) {
+                    if (sent.size() > 1 && answer instanceof Answer.Applied applied) {
+                        answer(sent.get(part), applied.at(), Operation.Turn.held(applied, part), waiting.get(part));
+                    } else {
+                        waiting.get(part).complete(answer);
+                    }
+                }
+            });
+        }
+
+        private void answer(Operation part, Version at, boolean held, Promise<Answer> caller) {
+            if (!(part instanceof Operation.Read read)) {
+                caller.complete(new Answer.Applied(at, held ? at : Version.NONE, Optional.empty()));
+            } else if (held) {
+                caller.complete(new Answer.Applied(at, read.known(), Optional.empty()));
+            } else {
+                operations.begin(read).onComplete(caller); // For the value.
+            }
+        }
+    }
+}

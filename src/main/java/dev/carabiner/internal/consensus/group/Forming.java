@@ -1,0 +1,217 @@
+package dev.carabiner.internal.consensus.group;
+
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.packets.Packet;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Forms a group among members that know of none. Each promises itself to the one with the lowest
+ * id. With enough promises, that member proposes the first generation. It begins only when as many
+ * members have taken the proposal, for a promise may have been taken back meanwhile.
+ *
+ * <p>A member has given itself to one other at most, and joins no group until it has itself back.
+ * So of two groups that form at the same time, only one can get enough members.
+ */
+final class Forming {
+    /** How long a proposal waits to be taken. */
+    static final Duration PROPOSAL_TIMEOUT = Duration.ofSeconds(2);
+    /** How long a member that has taken a proposal waits for its begin. */
+    static final Duration BEGIN_TIMEOUT = Duration.ofSeconds(5);
+
+    private final String self;
+    private final PacketSender sender;
+    /** The promises that this member holds, by member, with their numbers. */
+    private final Map<String, Long> held = new HashMap<>();
+
+    private Optional<Given> given = Optional.empty();
+    private Optional<Proposal> proposal = Optional.empty();
+    private long lastNumber;
+
+    /** The promise that this member has given, and the proposal that it has taken for it. */
+    private record Given(String to, long number, Optional<String> group, long sinceNanos) {}
+
+    private record Proposal(Generation generation, int needed, Set<String> taken, long sinceNanos) {}
+
+    Forming(String self, PacketSender sender) {
+        this.self = self;
+        this.sender = sender;
+    }
+
+    /** Whether this member belongs to itself, and may join a group. */
+    boolean isFree() {
+        return given.isEmpty() && proposal.isEmpty();
+    }
+
+    /** Whether this member has promised itself to that one. */
+    boolean isGivenTo(String id) {
+        return given.filter(mine -> mine.to().equals(id)).isPresent();
+    }
+
+    /**
+     * Does the next step.
+     *
+     * @param others all members that are here, know of no group, and may take part
+     * @param needed how many members it takes to form a group
+     * @param seats how many of them vote
+     * @param ready whether this member may propose a group now
+     */
+    void look(Collection<String> others, int needed, int seats, boolean ready, long nowNanos, long wallMillis) {
+        String lowest = Stream.concat(Stream.of(self), others.stream())
+                .min(String::compareTo)
+                .orElseThrow();
+        if (proposal.isPresent()) {
+            return;
+        }
+        if (given.isPresent()) {
+            if (!given.get().to().equals(lowest)) {
+                giveUp();
+            }
+        } else if (!lowest.equals(self)) {
+            returnAll();
+            promise(lowest, nowNanos);
+        } else if (ready && held.size() + 1 >= needed) {
+            propose(needed, seats, nowNanos, wallMillis);
+        }
+    }
+
+    /**
+     * Gives up what has taken too long. Call this before {@link #look}, and also while no
+     * group may form.
+     */
+    void expire(long nowNanos) {
+        given = given.filter(mine -> mine.group().isEmpty() || nowNanos - mine.sinceNanos() < BEGIN_TIMEOUT.toNanos());
+        if (proposal.filter(made -> nowNanos - made.sinceNanos() >= PROPOSAL_TIMEOUT.toNanos())
+                .isPresent()) {
+            proposal = Optional.empty();
+            returnAll();
+        }
+    }
+
+    private void promise(String to, long nowNanos) {
+        given = Optional.of(new Given(to, ++lastNumber, Optional.empty(), nowNanos));
+        sender.send(to, new Packet.Promise(lastNumber));
+    }
+
+    /** Asks for the promise back. A member that waits for the begin of a group does not. */
+    void giveUp() {
+        given.filter(mine -> mine.group().isEmpty())
+                .ifPresent(mine -> sender.send(mine.to(), new Packet.Recall(mine.number())));
+    }
+
+    private void returnAll() {
+        held.forEach((id, number) -> sender.send(id, new Packet.Returned(number)));
+        held.clear();
+    }
+
+    private void propose(int needed, int seats, long nowNanos, long wallMillis) {
+        List<String> voters = Stream.concat(Stream.of(self), new TreeSet<>(held.keySet()).stream())
+                .limit(seats)
+                .toList();
+        Generation first = Generation.first(wallMillis, self, voters);
+        proposal = Optional.of(new Proposal(first, needed, new HashSet<>(Set.of(self)), nowNanos));
+        held.forEach((id, number) -> sender.send(id, new Packet.Proposal(number, first.group())));
+    }
+
+    /** Another member has promised itself to this one. */
+    void promised(String from, long number) {
+        if (proposal.isPresent() || given.isPresent()) {
+            sender.send(from, new Packet.Returned(number));
+        } else {
+            held.put(from, number);
+        }
+    }
+
+    /** Another member wants its promise back. */
+    void recalled(String from, long number) {
+        if (proposal.isEmpty() && held.remove(from, number)) {
+            sender.send(from, new Packet.Returned(number));
+        } else if (!held.containsKey(from)) {
+            sender.send(from, new Packet.Returned(number));
+        }
+    }
+
+    /** This member has its promise back. */
+    void returned(String from, long number) {
+        given = given.filter(mine -> !mine.to().equals(from) || mine.number() != number);
+    }
+
+    /** The member to which this one is promised proposes a group. */
+    void proposed(String from, long number, String group, long nowNanos) {
+        given.filter(mine -> mine.to().equals(from)
+                        && mine.number() == number
+                        && mine.group().isEmpty())
+                .ifPresent(mine -> {
+                    given = Optional.of(new Given(from, number, Optional.of(group), nowNanos));
+                    sender.send(from, new Packet.Taken(group));
+                });
+    }
+
+    /**
+     * Another member has taken a proposal of this one.
+     *
+     * @return the generation that has to begin now; empty if it has to wait
+     */
+    Optional<Generation> taken(String from, String group) {
+        Optional<Proposal> made =
+                proposal.filter(mine -> mine.generation().group().equals(group) && held.containsKey(from));
+        made.ifPresent(mine -> mine.taken().add(from));
+        return begin(made);
+    }
+
+    /**
+     * Returns the generation that has to begin now, if a group needs no other member; else empty.
+     */
+    Optional<Generation> alone() {
+        return begin(proposal);
+    }
+
+    private Optional<Generation> begin(Optional<Proposal> made) {
+        Optional<Generation> begun =
+                made.filter(mine -> mine.taken().size() >= mine.needed()).map(Proposal::generation);
+        begun.ifPresent(generation -> {
+            held.forEach((id, number) -> {
+                if (!generation.voters().contains(id)) {
+                    sender.send(id, new Packet.Returned(number));
+                }
+            });
+            held.clear();
+            proposal = Optional.empty();
+        });
+        return begun;
+    }
+
+    /**
+     * Whether a first generation may begin here: this member has taken the proposal, and still
+     * waits for the begin.
+     */
+    boolean awaits(String from, String group) {
+        return given.filter(mine -> mine.to().equals(from))
+                .flatMap(Given::group)
+                .filter(group::equals)
+                .isPresent();
+    }
+
+    /** This member has joined a group. */
+    void joined() {
+        given = Optional.empty();
+        proposal = Optional.empty();
+        returnAll();
+    }
+
+    /** The connection to another member has ended, and with it all that was agreed on it. */
+    void closed(String peer) {
+        held.remove(peer);
+        proposal.ifPresent(mine -> mine.taken().remove(peer));
+        given = given.filter(mine -> !mine.to().equals(peer));
+    }
+}

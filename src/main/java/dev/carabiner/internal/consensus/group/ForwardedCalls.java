@@ -1,0 +1,40 @@
+package dev.carabiner.internal.consensus.group;
+
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.seat.Seat;
+import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.packets.Packet;
+import java.util.Optional;
+
+/** Proposes the operations that other members send to this one as their leader, and answers them. */
+public final class ForwardedCalls {
+    private final PacketSender sender;
+
+    public ForwardedCalls(PacketSender sender) {
+        this.sender = sender;
+    }
+
+    /**
+     * Takes a call.
+     *
+     * @param seat of this member in the generation that the call names; empty refuses the call
+     */
+    public void serve(String from, Packet.Call call, Optional<Seat> seat) {
+        seat.ifPresentOrElse(
+                here -> propose(here, from, call),
+                () -> sender.send(from, new Packet.Reply(call.id(), new Answer.Refused(Answer.Reason.NO_LEADER))));
+    }
+
+    private void propose(Seat here, String from, Packet.Call call) {
+        int place = here.generation().voters().indexOf(from);
+        Operation operation = place < 0 || call.operation().isInternal()
+                ? call.operation()
+                : new Operation.Requested(place, call.id(), call.operation());
+        here.propose(operation, answer -> {
+            if (!here.isKnownToRequester(operation, answer)) {
+                sender.send(from, new Packet.Reply(call.id(), answer));
+            }
+        });
+    }
+}

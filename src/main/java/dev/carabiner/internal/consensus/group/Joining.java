@@ -1,0 +1,208 @@
+package dev.carabiner.internal.consensus.group;
+
+import dev.carabiner.internal.consensus.voters.VoterPlan;
+import dev.carabiner.internal.consensus.voters.OtherMembers;
+import dev.carabiner.internal.consensus.voters.Contacts;
+import dev.carabiner.internal.consensus.storage.GenerationTracker;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.packets.PacketCodec;
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.Intent;
+import dev.carabiner.internal.ports.Ticker;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * How a member that knows of no group gets into one: it joins that of others, or forms one with
+ * those that know of none either.
+ */
+public final class Joining {
+    /** How many members one that knows of no group tells others of. */
+    private static final int INTRODUCTION_LIMIT = 100;
+    /**
+     * How long after news of a group a member forms no other one. It may take that long to join.
+     */
+    private static final Duration FORMING_DELAY = Duration.ofSeconds(2);
+
+    private final String self;
+    private final VoterPlan plan;
+    private final Contacts contacts;
+    private final OtherMembers others;
+    private final Ticker ticker;
+    private final PacketSender sender;
+    private final Consumer<Generation> founder;
+    private final Forming forming;
+
+    /** Whether an operator has told this member to form the first group without others. */
+    private boolean formsAlone;
+    /** The voter of a lost group from which the last news came. */
+    private Optional<String> lastVoter = Optional.empty();
+    /** The generation whose registers this member has asked for. */
+    private Optional<Generation> asked = Optional.empty();
+    /** When this member last heard of a group that it may join. */
+    private Optional<Long> newsNanos = Optional.empty();
+
+    /** @param founder lets the first generation of a new group begin */
+    public Joining(
+            String self,
+            VoterPlan plan,
+            Contacts contacts,
+            OtherMembers others,
+            Ticker ticker,
+            PacketSender sender,
+            Consumer<Generation> founder) {
+        this.self = self;
+        this.plan = plan;
+        this.contacts = contacts;
+        this.others = others;
+        this.ticker = ticker;
+        this.sender = sender;
+        this.founder = founder;
+        this.forming = new Forming(self, sender);
+    }
+
+    /** @param present the generation that this member takes part in, if it does already */
+    public void receive(String from, Packet packet, Optional<Generation> present) {
+        long now = ticker.nanoTime();
+        if (packet instanceof Packet.Fresh fresh) {
+            // A voter that knows of no group has lost its seat, and needs a new one.
+            boolean unseated =
+                    present.filter(known -> known.voters().contains(from)).isPresent();
+            // It has been given one, and another seal would only restart its download.
+            boolean loading = present.filter(known -> known.isAtLeast(fresh.left(), fresh.reached() + 1))
+                    .isPresent();
+            // Others may vote once they know of this group.
+            others.liveness().heard(from, unseated ? Intent.STAYS : Intent.WATCHES, !unseated || loading, now);
+            if (contacts.format() < PacketCodec.FIRST_WITH_PROOFS) {
+                others.heardLeft(from, new Packet.Left(fresh.left(), fresh.reached(), true));
+            }
+            fresh.others().stream().filter(id -> !id.equals(self)).forEach(contacts::meet);
+            others.isFresh(from, fresh.founds() && fresh.founders() == contacts.founders(), now);
+        } else if (packet instanceof Packet.Promise promise) {
+            forming.promised(from, promise.number());
+        } else if (packet instanceof Packet.Recall recall) {
+            forming.recalled(from, recall.number());
+        } else if (packet instanceof Packet.Returned returned) {
+            forming.returned(from, returned.number());
+        } else if (packet instanceof Packet.Proposal proposal && !hasNews()) {
+            forming.proposed(from, proposal.number(), proposal.group(), now);
+        } else if (packet instanceof Packet.Taken taken && !hasNews()) {
+            forming.taken(from, taken.group()).ifPresent(founder);
+        }
+    }
+
+    /** Takes note of a group of others. Returns whether this member can join it now. */
+    public boolean hears(String from, Packet.News news) {
+        Generation there = news.generation();
+        if (mayComeToNothing(news)) {
+            return false;
+        }
+        if (news.leader().isEmpty() && others.isLost(there)) {
+            // A new, empty group would end the last copy of the registers. That is for an operator to decide.
+            if (plan.strict() && there.voters().contains(from) && !news.unseated()) {
+                lastVoter = Optional.of(from);
+                newsNanos = Optional.of(ticker.nanoTime());
+                forming.giveUp();
+            }
+            return false;
+        }
+        lastVoter = Optional.empty();
+        newsNanos = Optional.of(ticker.nanoTime());
+        if (!forming.isFree()) {
+            forming.giveUp();
+            return false;
+        }
+        asked = Optional.of(there);
+        return true;
+    }
+
+    private static boolean mayComeToNothing(Packet.News news) {
+        return !news.committed() && news.generation().isFirst();
+    }
+
+    /** Whether these are news of a group that forms without this member, whatever it names. */
+    public boolean hasMissed(Packet.News news) {
+        return mayComeToNothing(news)
+                && !forming.isGivenTo(news.generation().voters().get(0));
+    }
+
+    /**
+     * Whether this member has just heard of a group that it should join rather than form
+     * another one.
+     */
+    private boolean hasNews() {
+        return newsNanos
+                .filter(at -> ticker.nanoTime() - at < FORMING_DELAY.toNanos())
+                .isPresent();
+    }
+
+    /** Whether this member, which has no group, may join the one that sends its registers. */
+    public boolean accepts(String from, String group) {
+        return forming.awaits(from, group)
+                || (forming.isFree()
+                        && asked.filter(known -> known.group().equals(group)).isPresent());
+    }
+
+    /** Forms a group with others that know of none, if this member may. */
+    public void look(Intent intent, GenerationTracker generations) {
+        forming.expire(ticker.nanoTime());
+        int founders = contacts.founders();
+        Predicate<String> isFounder = id -> founders == 0 || contacts.isFounder(id);
+        Collection<String> connected = contacts.connected();
+        boolean entitled = formsAlone || (contacts.mayForm() && isFounder.test(self));
+        boolean founds = intent == Intent.STAYS && entitled && !hasNews();
+        if (founds) {
+            form(founders, connected, isFounder);
+        }
+        Packet.Fresh fresh = new Packet.Fresh(
+                founds,
+                founders,
+                connected.stream().limit(INTRODUCTION_LIMIT).toList(),
+                generations.left(),
+                generations.reached(generations.left()));
+        connected.forEach(id -> sender.send(id, fresh));
+    }
+
+    private void form(int founders, Collection<String> connected, Predicate<String> isFounder) {
+        List<String> partners = others.partners().stream()
+                .filter(id -> connected.contains(id) && isFounder.test(id))
+                .toList();
+        // A member that begins alone must be sure that none of the others knows of a group.
+        boolean alone = formsAlone || !plan.strict();
+        boolean sure = contacts.hasSearched() && (!alone || others.fresh().containsAll(connected));
+        forming.look(
+                formsAlone ? List.of() : partners,
+                alone ? 1 : plan.founding(founders),
+                alone ? 1 : plan.seats(),
+                sure,
+                ticker.nanoTime(),
+                ticker.wallMillis());
+        forming.alone().ifPresent(founder);
+    }
+
+    /** Returns the voter of a lost group because of which this member forms no new one. */
+    public Optional<String> lastVoter() {
+        return lastVoter.filter(id -> hasNews());
+    }
+
+    /** Lets this member form a group without others, unless it joins one first. */
+    public void formAlone() {
+        formsAlone = true;
+    }
+
+    /** This member has joined a group. */
+    public void joined() {
+        formsAlone = false;
+        forming.joined();
+        asked = Optional.empty();
+    }
+
+    public void closed(String peer) {
+        forming.closed(peer);
+    }
+}

@@ -1,0 +1,126 @@
+package dev.carabiner.internal.consensus.group;
+
+import dev.carabiner.internal.consensus.voters.VoterSelection;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
+import dev.carabiner.internal.consensus.voters.OtherMembers;
+import dev.carabiner.internal.consensus.voters.LivenessCheck;
+import dev.carabiner.internal.consensus.voters.LeaderPlacement;
+import dev.carabiner.internal.consensus.state.VoterIds;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.seat.Seat;
+import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.Intent;
+import dev.carabiner.internal.consensus.calls.PendingOperations;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * What the leader does besides carrying out operations: it has a new generation begin if voters
+ * have to be replaced, another one should lead or a long log is quiet, and forgets the counters'
+ * callers that are gone.
+ */
+public final class LeaderDuties {
+    /** How long a leader keeps the results of counters for a member that is not here. */
+    private static final Duration SESSION_TIMEOUT = Duration.ofMinutes(1);
+
+    private static final int MAX_SESSIONS = 1_000;
+
+    private final String self;
+    private final VoterPlan plan;
+
+    private final OtherMembers others;
+    private final PendingOperations operations;
+    private final LivenessCheck livenessCheck;
+    private final LeaderPlacement placement = new LeaderPlacement();
+    private QuietLog quiet = new QuietLog(0);
+    private long forgotNanos;
+
+    public LeaderDuties(
+            String self,
+            VoterPlan plan,
+            OtherMembers others,
+            PendingOperations operations,
+            PacketSender sender) {
+        this.self = self;
+        this.plan = plan;
+
+        this.others = others;
+        this.operations = operations;
+        this.livenessCheck = new LivenessCheck(sender);
+    }
+
+    /** This member has become the leader. */
+    public void begin(long nowNanos) {
+        forgotNanos = nowNanos;
+        quiet = new QuietLog(nowNanos);
+        livenessCheck.end();
+    }
+
+    /** Looks at what there is to do, if this member leads. */
+    public void look(Optional<Seat> seat, long nowNanos) {
+        seat.filter(Seat::isLeader).ifPresent(leading -> lead(leading, nowNanos));
+    }
+
+    private void lead(Seat seat, long nowNanos) {
+        Generation present = seat.generation();
+        livenessCheck.expire(nowNanos).forEach(id -> others.liveness().missed(id, nowNanos));
+        Set<String> out = present.members()
+                .filter(id -> VoterIds.isDurable(id) && others.isOut(present, id))
+                .collect(Collectors.toSet());
+        VoterSelection.next(present, others.candidates(nowNanos), out, plan)
+                .filter(voters -> livenessCheck.isComplete(othersHere(voters), nowNanos))
+                .ifPresent(voters -> {
+                    var unused = operations.once(new Operation.Seal(voters, voters.contains(self) ? self : ""));
+                });
+        if (quiet.shouldEnd(seat.logBytes(), seat.now()::bytes, nowNanos)
+                && present.members().allMatch(this::isHere)) {
+            var unused = operations.once(new Operation.Seal(present.voters(), self));
+        }
+        if (nowNanos - forgotNanos >= SESSION_TIMEOUT.toNanos()) {
+            forgotNanos = nowNanos;
+            forget(seat.now().counting());
+        }
+    }
+
+    /** Takes news of another voter of the present generation. Call this while this member leads. */
+    public void hears(String voter, Packet.News news, long nowNanos) {
+        boolean follows = news.intent() == Intent.STAYS && !news.unseated();
+        if (placement.shouldLead(
+                voter, follows && news.hears() > others.liveness().countHere(), nowNanos)) {
+            var unused = operations.once(new Operation.Seal(news.generation().voters(), voter));
+        }
+    }
+
+    /** A member lives, as it says. A change of the voters may have waited for that. */
+    public void answered(String id, long call, Optional<Seat> seat, long nowNanos) {
+        if (livenessCheck.answered(id, call, nowNanos)) {
+            look(seat, nowNanos);
+        }
+    }
+
+    private boolean isHere(String voter) {
+        return voter.equals(self) || others.liveness().isHere(voter);
+    }
+
+    private Set<String> othersHere(List<String> voters) {
+        return voters.stream()
+                .filter(id -> !id.equals(self) && others.liveness().isHere(id))
+                .collect(Collectors.toSet());
+    }
+
+    private void forget(Collection<String> counting) {
+        // A member that was suspended may ask once more, unless there are too many like it.
+        counting.stream()
+                .filter(member -> !others.liveness().isKnown(member))
+                .filter(member -> counting.size() > MAX_SESSIONS || others.hasEnded(member))
+                .forEach(member -> {
+                    var unused = operations.once(new Operation.Forget(member));
+                });
+    }
+}

@@ -1,0 +1,175 @@
+package dev.carabiner.internal.consensus.group;
+
+import dev.carabiner.internal.consensus.voters.VoterPlan;
+import dev.carabiner.internal.consensus.voters.OtherMembers;
+import dev.carabiner.internal.consensus.state.VoterIds;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.seat.Seat;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * Decides whether the group of a member can go on, and what the member does if not. Does
+ * nothing itself.
+ */
+public final class QuorumLossPolicy {
+    /** How long a group may be without a leader before a member turns to another group. */
+    public static final Duration LEADERLESS_TIMEOUT = Duration.ofSeconds(2);
+    /** How long the first generation may take until it has committed an entry. */
+    private static final Duration FOUNDING_TIMEOUT = Duration.ofSeconds(5);
+    /**
+     * How long all others may be silent before a member counts them as dead, where that is allowed.
+     */
+    private static final Duration DEATH_TIMEOUT = Duration.ofSeconds(10);
+
+    private final String self;
+    private final VoterPlan plan;
+    private final OtherMembers others;
+
+    /** What a member does about its group. */
+    public enum Decision {
+        STAYS,
+        /** Leaves the group: it has never served, and never will. */
+        HAS_NOT_BEGUN,
+        /** Leaves the group: others alone can know what it has committed, and they have ended. */
+        HAS_ENDED,
+        /** Begins a new group with the registers of this one. */
+        GOES_ON_ALONE
+    }
+
+    /**
+     * How things stand for one member.
+     *
+     * @param holdsLatest see {@code GenerationTracker.holdsLatest}
+     * @param begunNanos when this member has taken part in the present generation first
+     * @param leaderNanos when it last knew of a leader
+     */
+    public record View(
+            Generation present,
+            boolean holdsLatest,
+            Optional<Seat> seat,
+            long begunNanos,
+            long leaderNanos,
+            long nowNanos) {
+        boolean isLeaderless(Duration timeout) {
+            return nowNanos - leaderNanos >= timeout.toNanos();
+        }
+    }
+
+    public QuorumLossPolicy(String self, VoterPlan plan, OtherMembers others) {
+        this.self = self;
+        this.plan = plan;
+        this.others = others;
+    }
+
+    public Decision decide(View view) {
+        Generation present = view.present();
+        long unseated = present.isFirst()
+                ? present.members().filter(id -> isUnseated(view, id)).count()
+                : 0;
+        // A single voter may have gone on alone with the registers, and only waits for its disk.
+        boolean unbegun = present.voters().size() > 1
+                && view.seat().filter(here -> !here.mayHaveServed()).isPresent()
+                && view.nowNanos() - view.begunNanos() >= FOUNDING_TIMEOUT.toNanos();
+        if (unbegun || unseated >= present.majority()) {
+            return Decision.HAS_NOT_BEGUN;
+        }
+        return view.isLeaderless(LEADERLESS_TIMEOUT.dividedBy(2)) ? withoutLeader(view) : Decision.STAYS;
+    }
+
+    private Decision withoutLeader(View view) {
+        Generation present = view.present();
+        boolean seated = view.seat().isPresent();
+        int rest = present.voters().size() - (seated ? 1 : 0);
+        Predicate<String> isDead = id -> hasAbandoned(view, id)
+                || (plan.strict() ? others.isReplaced(id) : others.hasEnded(id) || isSilent(id, view.nowNanos()));
+        if (others.count(present, isDead) == rest
+                && (seated ? !plan.strict() || hasEverything(view) : !plan.strict() && view.holdsLatest())) {
+            return Decision.GOES_ON_ALONE;
+        }
+        long gone = others.count(present, isDead.or(id -> others.isGone(present, id)));
+        boolean over = gone == rest || (gone >= present.majority() && view.isLeaderless(DEATH_TIMEOUT));
+        return !seated && over && !others.hearsVoter(view.nowNanos()) ? Decision.HAS_ENDED : Decision.STAYS;
+    }
+
+    /**
+     * Whether a voter has given up its seat, and has no other group. If it has one, this member should
+     * join that one, and not serve beside it.
+     */
+    private boolean hasAbandoned(View view, String id) {
+        boolean homeless = others.fresh().contains(id) || (!plan.strict() && view.isLeaderless(DEATH_TIMEOUT));
+        return homeless && (others.hasLeft(view.present(), id) || isUnseated(view, id));
+    }
+
+    /** Whether only an operator can help this voter: it keeps registers, and its generation can never commit again. */
+    public boolean needsOperator(View view) {
+        return plan.strict()
+                && view.seat().filter(Seat::mayHaveServed).isPresent()
+                && view.isLeaderless(LEADERLESS_TIMEOUT)
+                && isOver(view.present());
+    }
+
+    private boolean isOver(Generation present) {
+        // A refused connection is no proof here: behind a firewall, the others would go on too.
+        return others.count(present, id -> others.isOut(present, id)) >= present.majority();
+    }
+
+    /** Whether this member gives up its group for another one, provided that that one can commit. */
+    public boolean givesWayTo(Generation other, View view) {
+        Generation present = view.present();
+        boolean outlasted = other.outlasts(present);
+        if (view.seat().flatMap(Seat::leader).isPresent()) {
+            return outlasted && view.seat().filter(Seat::isLeader).isPresent();
+        }
+        return others.count(present, id -> others.isGone(present, id)) >= present.majority()
+                || (view.isLeaderless(LEADERLESS_TIMEOUT)
+                        && (outlasted || view.seat().isEmpty()));
+    }
+
+    /** Returns why an operator may not begin anew from the registers of this voter; empty if the operator may. */
+    public Optional<String> refusalToBeginAnew(ConsensusStatus status, String voter) {
+        if (status.leader().isPresent()) {
+            return Optional.of("the voters have a leader (expected: a cluster that has lost its quorum)");
+        }
+        if (!voter.equals(self) && status.survivors().contains(voter)) {
+            return Optional.empty();
+        }
+        if (status.generation().filter(this::isOver).isEmpty()) {
+            return Optional.of("the missing voters may still be running (expected: proof that a majority of the voters"
+                    + " is gone; start those members again, at their addresses or under their names in cluster.join)");
+        }
+        return status.present().contains(voter)
+                ? Optional.empty()
+                : Optional.of("that voter is not responding (expected: a voter that is still running)");
+    }
+
+    private boolean isUnseated(View view, String id) {
+        return others.isUnseated(view.present(), id, view.begunNanos());
+    }
+
+    /** A durable voter may have commits that this member lacks, and comes back with them. */
+    private boolean isSilent(String id, long nowNanos) {
+        return !VoterIds.isDurable(id)
+                && others.liveness().awayFor(id, nowNanos).compareTo(DEATH_TIMEOUT) >= 0;
+    }
+
+    /**
+     * Whether the seat of this member has all that was ever committed: nothing was without it, and
+     * no other voters may have gone on.
+     */
+    private boolean hasEverything(View view) {
+        Generation present = view.present();
+        return present.members().filter(id -> !isUnseated(view, id)).count() <= present.majority()
+                && view.seat().stream().flatMap(Seat::successors).allMatch(voters -> cameToNothing(present, voters));
+    }
+
+    /** That its other voters have ended is not enough: a majority of them may have found successors before. */
+    private boolean cameToNothing(Generation present, List<String> voters) {
+        List<String> rest = voters.stream()
+                .filter(id -> !id.equals(self) && !Generation.isVacant(id))
+                .toList();
+        return rest.size() <= voters.size() / 2 && rest.stream().allMatch(id -> others.isOut(present, id));
+    }
+}

@@ -1,0 +1,104 @@
+package dev.carabiner.internal.consensus.group;
+
+import dev.carabiner.internal.consensus.voters.OtherMembers;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.seat.Seat;
+import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.packets.Packet;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Makes one journal harmless that is an old copy, as after the restore of a backup. Its member has
+ * forgotten entries that it acknowledged, and could help a voter to lead that never had them.
+ *
+ * <p>So for ten seconds after a start, a durable member neither stands nor votes until it knows how far
+ * the logs of all other voters reach, and then only for the longest one, in a new term. That ends earlier if it has
+ * caught up with a leader.
+ */
+public final class RestartCheck {
+    public static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    private static final Comparator<Packet.LogEnd> PROGRESS = Comparator.comparingLong(Packet.LogEnd::generation)
+            .thenComparingInt(Packet.LogEnd::lastTerm)
+            .thenComparingLong(Packet.LogEnd::lastIndex);
+
+    private final String self;
+    private final OtherMembers others;
+    private final PacketSender sender;
+    private final long startedNanos;
+    private final Map<String, Packet.LogEnd> heard = new HashMap<>();
+
+    /** Whether this member has its state from its journal, and no leader has confirmed it yet. */
+    private boolean unconfirmed;
+
+    /** @param resumed whether this member has found a generation in its journal */
+    public RestartCheck(String self, OtherMembers others, PacketSender sender, boolean resumed, long nowNanos) {
+        this.self = self;
+        this.others = others;
+        this.sender = sender;
+        this.unconfirmed = resumed;
+        this.startedNanos = nowNanos;
+    }
+
+    /** Asks the other voters, for as long as their answers matter. */
+    public void look(Seat seat, long nowNanos) {
+        unconfirmed &= !seat.hasCaughtUp();
+        if (isWary(nowNanos)) {
+            seat.generation()
+                    .members()
+                    .filter(id -> !id.equals(self))
+                    .forEach(id -> sender.send(id, new Packet.Restarted()));
+        }
+    }
+
+    /** Tells a member that has restarted how far this one has come. */
+    public void asked(String from, Optional<Seat> seat, Optional<Generation> present) {
+        sender.send(
+                from,
+                seat.map(Seat::logEnd)
+                        .or(() -> present.map(known -> new Packet.LogEnd(known.group(), known.number(), 0, 0, 0)))
+                        .orElseGet(() -> new Packet.LogEnd("", 0, 0, 0, 0)));
+    }
+
+    public void heard(String from, Packet.LogEnd end, long nowNanos) {
+        if (isWary(nowNanos)) {
+            heard.put(from, end);
+        }
+    }
+
+    /** Whether this member may help a voter to lead, perhaps itself, whose log ends there. */
+    public boolean mayVoteFor(Generation present, String voter, Packet.LogEnd candidate, long nowNanos) {
+        return !isWary(nowNanos)
+                || present.members().filter(id -> !id.equals(self)).allMatch(id -> {
+                    Packet.LogEnd end = heard.get(id);
+                    return end == null
+                            ? others.isOut(present, id)
+                            : !end.group().equals(candidate.group())
+                                    || (PROGRESS.compare(end, candidate) <= 0
+                                            && (id.equals(voter) || isEarlier(end, candidate)));
+                });
+    }
+
+    /**
+     * Notes that this member leads. Returns whether it does so with nothing but journals behind it.
+     * If most of them are old copies, tokens were issued that none of them knows.
+     */
+    public boolean leadsUnconfirmed() {
+        boolean was = unconfirmed;
+        unconfirmed = false;
+        return was;
+    }
+
+    /** In a term that another voter has reached, this member may have voted, and forgotten it. */
+    private static boolean isEarlier(Packet.LogEnd other, Packet.LogEnd candidate) {
+        return other.generation() < candidate.generation() || other.term() < candidate.term();
+    }
+
+    private boolean isWary(long nowNanos) {
+        return unconfirmed && nowNanos - startedNanos < TIMEOUT.toNanos();
+    }
+}

@@ -1,0 +1,115 @@
+package dev.carabiner.internal.consensus.group;
+
+import dev.carabiner.internal.consensus.storage.GenerationTracker;
+import dev.carabiner.internal.consensus.state.Registers;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
+import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.ports.Ticker;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Hands over the registers with which a generation begins. Large ones travel in pieces, and the
+ * receiver asks for one after the other. So no turn of the event loop encodes them all, no queue
+ * holds them all, and the sender keeps nothing for a receiver.
+ */
+public final class StateTransfer {
+    /** How long one piece may take. After that, the next member that has the registers is asked for all. */
+    static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+    private final GenerationTracker generations;
+
+    private final Ticker ticker;
+    private final int pieceBytes;
+    private final PacketSender sender;
+
+    private Optional<Download> download = Optional.empty();
+
+    /** @param pieces how many have arrived, and make up {@code registers} */
+    private record Download(String source, Generation generation, Registers registers, int pieces, long askedNanos) {}
+
+    public StateTransfer(GenerationTracker generations, ConsensusEnvironment environment, PacketSender sender) {
+
+        this.generations = generations;
+
+        this.ticker = environment.ticker();
+        this.pieceBytes = environment.logLimits().piece();
+        this.sender = sender;
+    }
+
+    /** Asks a member for the registers of a generation, unless these or later ones are on their way. */
+    public void ask(String source, Generation generation) {
+        long now = ticker.nanoTime();
+        boolean underWay = download.filter(last -> last.generation().isAtLeast(generation.group(), generation.number())
+                        && now - last.askedNanos() < TIMEOUT.toNanos())
+                .isPresent();
+        if (!underWay) {
+            download = Optional.of(new Download(source, generation, new Registers(), 0, now));
+            sender.send(source, new Packet.Ask(generation.group(), generation.number()));
+        }
+    }
+
+    /** Sends the registers of that generation or a later one, or their first piece. */
+    public void asked(String from, Packet.Ask ask) {
+        generations
+                .start()
+                .filter(start -> start.generation().isAtLeast(ask.group(), ask.generation()))
+                .ifPresent(start -> send(from, start, 0));
+    }
+
+    public void asked(String from, Packet.More more) {
+        generations
+                .start()
+                .filter(start -> start.generation().equals(more.generation()))
+                .ifPresent(start -> send(from, start, more.index()));
+    }
+
+    private void send(String to, Packet.Start start, int index) {
+        List<Registers> pieces = start.registers().pieces(pieceBytes);
+        if (pieces.size() == 1) {
+            sender.send(to, start);
+        } else if (index < pieces.size()) {
+            Optional<Long> digest =
+                    index == pieces.size() - 1 ? Optional.of(start.registers().digest()) : Optional.empty();
+            sender.send(
+                    to,
+                    new Packet.Piece(
+                            new Packet.Start(start.generation(), start.first(), pieces.get(index)), index, digest));
+        }
+    }
+
+    /** Takes a piece. Returns all registers if it was the last one, and they have its digest. */
+    public Optional<Packet.Start> received(String from, Packet.Piece piece) {
+        Generation generation = piece.part().generation();
+        Optional<Download> continued = download.filter(last -> last.source().equals(from)
+                && last.pieces() == piece.index()
+                && (piece.index() == 0 || last.generation().equals(generation)));
+        if (continued.isEmpty()) {
+            return Optional.empty();
+        }
+        Registers registers = continued.get().registers();
+        registers.append(piece.part().registers());
+        if (piece.digest().isEmpty()) {
+            download = Optional.of(new Download(from, generation, registers, piece.index() + 1, ticker.nanoTime()));
+            sender.send(from, new Packet.More(generation, piece.index() + 1));
+            return Optional.empty();
+        }
+        download = Optional.empty();
+        return piece.digest()
+                .filter(digest -> digest == registers.digest())
+                .map(digest -> new Packet.Start(generation, piece.part().first(), registers));
+    }
+
+    /** This member has reached a generation, and needs no registers of it or an earlier one. */
+    public void reached(Generation present) {
+        download = download.filter(last ->
+                !present.isAtLeast(last.generation().group(), last.generation().number()));
+    }
+
+    public void closed(String peer) {
+        download = download.filter(last -> !last.source().equals(peer));
+    }
+}

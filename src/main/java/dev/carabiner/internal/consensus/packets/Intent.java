@@ -1,0 +1,35 @@
+package dev.carabiner.internal.consensus.packets;
+
+/** What a member has in mind, as it tells the others. */
+public enum Intent {
+    /** It stays, and may vote. */
+    STAYS(0),
+    /** It stays, and never votes. */
+    WATCHES(1),
+    /**
+     * It is about to leave, and still uses the registers. Another member should vote in its place.
+     */
+    LEAVES(2),
+    /** It needs the registers no more, and goes as soon as it has no seat. */
+    GOES(3);
+
+    private final int code;
+
+    Intent(int code) {
+        this.code = code;
+    }
+
+    /** Returns the number that stands for it in a message. */
+    int code() {
+        return code;
+    }
+
+    static Intent of(int code) {
+        for (Intent intent : values()) {
+            if (intent.code == code) {
+                return intent;
+            }
+        }
+        throw new IllegalArgumentException("intent: " + code + " (expected: 0 to 3)");
+    }
+}

@@ -1,0 +1,237 @@
+package dev.carabiner.internal.consensus.packets;
+
+import dev.carabiner.internal.consensus.state.Registers;
+import dev.carabiner.internal.consensus.state.OperationCodec;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.base.binary.BinaryReader;
+import dev.carabiner.internal.base.binary.BinaryWriter;
+import io.vertx.core.buffer.Buffer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Writes and reads packets. */
+public final class PacketCodec {
+    /** Since this format, there are the kinds from 19 on, and news carry names. */
+    public static final int FIRST_WITH_PROOFS = 4;
+
+    private static final int RAFT = 1;
+    private static final int SILENCE = 2;
+    private static final int NEWS = 3;
+    private static final int ASK = 4;
+    private static final int START = 5;
+    private static final int CALL = 6;
+    private static final int REPLY = 7;
+    private static final int FRESH = 8;
+    private static final int PROMISE = 9;
+    private static final int RECALL = 10;
+    private static final int RETURNED = 11;
+    private static final int PROPOSAL = 12;
+    private static final int TAKEN = 13;
+    private static final int PING = 14;
+    private static final int PONG = 15;
+    private static final int PIECE = 16;
+    private static final int MORE = 17;
+    private static final int BEGIN_ANEW = 18;
+    private static final int LEFT = 19;
+    private static final int LOST = 20;
+    private static final int RESTARTED = 21;
+    private static final int LOG_END = 22;
+
+    private static final int APPLIED = 1;
+    private static final int UNKNOWN = 2;
+    private static final int REFUSED = 3;
+
+    private PacketCodec() {}
+
+    public static Buffer encode(Packet packet, int format) {
+        BinaryWriter out = BinaryWriter.marked(format, 128);
+        if (packet instanceof Packet.Raft raft) {
+            out.tag(RAFT).text(raft.group()).number(raft.generation());
+            RaftMessages.write(out, raft.message());
+        } else if (packet instanceof Packet.Silence silence) {
+            out.tag(SILENCE).text(silence.group()).number(silence.generation());
+        } else if (packet instanceof Packet.News news) {
+            write(out.tag(NEWS), news);
+        } else if (packet instanceof Packet.Ask ask) {
+            out.tag(ASK).text(ask.group()).number(ask.generation());
+        } else if (packet instanceof Packet.Start start) {
+            write(out.tag(START), start);
+        } else if (packet instanceof Packet.Piece piece) {
+            write(out.tag(PIECE), piece.part());
+            out.number(piece.index()).optional(piece.digest(), BinaryWriter::number);
+        } else if (packet instanceof Packet.More more) {
+            write(out.tag(MORE), more.generation());
+            out.number(more.index());
+        } else if (packet instanceof Packet.Call call) {
+            out.tag(CALL).number(call.id()).text(call.group()).number(call.generation());
+            OperationCodec.write(out, call.operation());
+        } else if (packet instanceof Packet.Reply reply) {
+            write(out.tag(REPLY).number(reply.id()), reply.answer());
+        } else if (packet instanceof Packet.Ping ping) {
+            out.tag(PING).number(ping.number());
+        } else if (packet instanceof Packet.Pong pong) {
+            out.tag(PONG).number(pong.number());
+        } else {
+            writeForming(out, packet);
+        }
+        return out.toBuffer();
+    }
+
+    private static void writeForming(BinaryWriter out, Packet packet) {
+        if (packet instanceof Packet.Fresh fresh) {
+            out.tag(FRESH).flag(fresh.founds()).number(fresh.founders()).list(fresh.others(), BinaryWriter::text);
+            out.text(fresh.left()).number(fresh.reached());
+        } else if (packet instanceof Packet.Promise promise) {
+            out.tag(PROMISE).number(promise.number());
+        } else if (packet instanceof Packet.Recall recall) {
+            out.tag(RECALL).number(recall.number());
+        } else if (packet instanceof Packet.Returned returned) {
+            out.tag(RETURNED).number(returned.number());
+        } else if (packet instanceof Packet.Proposal proposal) {
+            out.tag(PROPOSAL).number(proposal.number()).text(proposal.group());
+        } else if (packet instanceof Packet.Taken taken) {
+            out.tag(TAKEN).text(taken.group());
+        } else if (packet instanceof Packet.BeginAnew anew) {
+            out.tag(BEGIN_ANEW).text(anew.group());
+        } else if (packet instanceof Packet.Left left) {
+            out.tag(LEFT).text(left.group()).number(left.reached()).flag(left.served());
+        } else if (packet instanceof Packet.Lost lost) {
+            out.tag(LOST).text(lost.group()).number(lost.generation());
+            out.number(lost.lastTerm()).number(lost.lastIndex());
+        } else if (packet instanceof Packet.Restarted) {
+            out.tag(RESTARTED);
+        } else if (packet instanceof Packet.LogEnd end) {
+            out.tag(LOG_END).text(end.group()).number(end.generation());
+            out.number(end.term()).number(end.lastTerm()).number(end.lastIndex());
+        } else {
+            throw new IllegalArgumentException("packet: " + packet + " (expected: one that has a kind)");
+        }
+    }
+
+    /**
+     * Reads a packet.
+     *
+     * @param from the member that sent it
+     * @throws IllegalArgumentException if it is none
+     */
+    public static Packet decode(String from, Buffer bytes) {
+        BinaryReader in = new BinaryReader(bytes);
+        in.readMark("packet");
+        int kind = in.tag();
+        Packet packet =
+                switch (kind) {
+                    case RAFT -> {
+                        String group = in.text();
+                        yield new Packet.Raft(group, in.number(), RaftMessages.read(in, group, new Voter(from)));
+                    }
+                    case SILENCE -> new Packet.Silence(in.text(), in.number());
+                    case NEWS -> news(in);
+                    case ASK -> new Packet.Ask(in.text(), in.number());
+                    case START -> start(in);
+                    case PIECE -> new Packet.Piece(start(in), in.smallNumber(), in.optional(BinaryReader::number));
+                    case MORE -> new Packet.More(generation(in), in.smallNumber());
+                    case BEGIN_ANEW -> new Packet.BeginAnew(in.text());
+                    case LEFT -> new Packet.Left(in.text(), in.number(), in.flag());
+                    case LOST -> new Packet.Lost(in.text(), in.number(), in.smallNumber(), in.number());
+                    case RESTARTED -> new Packet.Restarted();
+                    case LOG_END ->
+                        new Packet.LogEnd(in.text(), in.number(), in.smallNumber(), in.smallNumber(), in.number());
+                    case CALL -> new Packet.Call(in.number(), in.text(), in.number(), OperationCodec.read(in));
+                    case REPLY -> new Packet.Reply(in.number(), answer(in));
+                    case FRESH ->
+                        new Packet.Fresh(
+                                in.flag(), in.smallNumber(), in.list(BinaryReader::text), in.text(), in.number());
+                    case PROMISE -> new Packet.Promise(in.number());
+                    case RECALL -> new Packet.Recall(in.number());
+                    case RETURNED -> new Packet.Returned(in.number());
+                    case PROPOSAL -> new Packet.Proposal(in.number(), in.text());
+                    case TAKEN -> new Packet.Taken(in.text());
+                    case PING -> new Packet.Ping(in.number());
+                    case PONG -> new Packet.Pong(in.number());
+                    default -> throw new IllegalArgumentException("packet of kind " + kind + " (expected: 1 to 22)");
+                };
+        in.end();
+        return packet;
+    }
+
+    private static void write(BinaryWriter out, Packet.News news) {
+        write(out, news.generation());
+        out.flag(news.committed()).text(news.leader()).tag(news.intent().code());
+        out.flag(news.unseated()).flag(news.holds()).number(news.hears());
+        if (out.format() >= FIRST_WITH_PROOFS) {
+            news.generation().voters().forEach(id -> out.text(news.names().getOrDefault(id, "")));
+        }
+    }
+
+    private static Packet.News news(BinaryReader in) {
+        Generation generation = generation(in);
+        return new Packet.News(
+                generation,
+                in.flag(),
+                in.text(),
+                Intent.of(in.tag()),
+                in.flag(),
+                in.flag(),
+                in.smallNumber(),
+                in.format() >= FIRST_WITH_PROOFS ? names(in, generation.voters()) : Map.of());
+    }
+
+    /** Reads one text for each voter, which is empty if it has no known name. */
+    private static Map<String, String> names(BinaryReader in, List<String> voters) {
+        Map<String, String> names = new HashMap<>();
+        voters.forEach(id -> names.put(id, in.text()));
+        names.values().removeIf(String::isEmpty);
+        return names;
+    }
+
+    private static void write(BinaryWriter out, Packet.Start start) {
+        write(out, start.generation());
+        start.registers().write(out.text(start.first()));
+    }
+
+    private static Packet.Start start(BinaryReader in) {
+        return new Packet.Start(generation(in), in.text(), Registers.read(in));
+    }
+
+    public static void write(BinaryWriter out, Generation generation) {
+        out.text(generation.group()).number(generation.number()).list(generation.voters(), BinaryWriter::text);
+    }
+
+    public static Generation generation(BinaryReader in) {
+        return new Generation(in.text(), in.number(), in.list(BinaryReader::text));
+    }
+
+    private static void write(BinaryWriter out, Answer answer) {
+        if (answer instanceof Answer.Applied applied) {
+            OperationCodec.write(out.tag(APPLIED), applied.at());
+            OperationCodec.write(out, applied.version());
+            out.optional(applied.value(), BinaryWriter::bytes);
+        } else if (answer instanceof Answer.Refused refused) {
+            out.tag(REFUSED).tag(refused.reason().code());
+        } else {
+            out.tag(UNKNOWN);
+        }
+    }
+
+    private static Answer answer(BinaryReader in) {
+        int kind = in.tag();
+        return switch (kind) {
+            case APPLIED ->
+                new Answer.Applied(
+                        OperationCodec.version(in), OperationCodec.version(in), in.optional(BinaryReader::bytes));
+            case UNKNOWN -> new Answer.Unknown();
+            case REFUSED -> new Answer.Refused(reason(in.tag()));
+            default -> throw new IllegalArgumentException("answer of kind " + kind + " (expected: 1 to 3)");
+        };
+    }
+
+    private static Answer.Reason reason(int code) {
+        return Stream.of(Answer.Reason.values())
+                .filter(reason -> reason.code() == code)
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("reason: " + code + " (expected: 1 to 3)"));
+    }
+}

@@ -1,0 +1,90 @@
+package dev.carabiner.internal.consensus.packets;
+
+import dev.carabiner.internal.consensus.state.OperationCodec;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.base.binary.BinaryReader;
+import dev.carabiner.internal.base.binary.BinaryWriter;
+import io.microraft.model.log.LogEntry;
+import io.vertx.core.buffer.Buffer;
+
+/**
+ * An entry of the log, and its own builder. An entry stays until its generation ends, though only a
+ * follower that has fallen behind needs it again. So it can shrink from nine objects to two, which
+ * the garbage collector copies several times meanwhile.
+ */
+public final class SeatEntry implements LogEntry, LogEntry.LogEntryBuilder {
+    private static final long serialVersionUID = 1L;
+    private static final Operation NOTHING = new Operation.Begin();
+
+    /** Beside a larger value the objects do not matter, and a copy would. */
+    private static final int PACKED_BYTES_LIMIT = 4 << 10;
+
+    private long index;
+    private int term;
+
+    /** The operation, or its bytes. MicroRaft calls entries serializable, but never serializes one. */
+    private transient Object operation = NOTHING;
+
+    /** Returns about how much memory the operation of an entry takes, without unpacking it. */
+    public static int bytes(LogEntry entry) {
+        return entry instanceof SeatEntry own && own.operation instanceof byte[] packed
+                ? packed.length
+                : OperationCodec.bytes((Operation) entry.getOperation());
+    }
+
+    /** Keeps the operation as bytes from now on. A turn is little else already. */
+    public void pack() {
+        if (operation instanceof Operation whole
+                && !(whole.plain() instanceof Operation.Turn)
+                && OperationCodec.bytes(whole) <= PACKED_BYTES_LIMIT) {
+            operation = new BinaryWriter(OperationCodec.bytes(whole))
+                    .item(whole, OperationCodec::write)
+                    .toArray();
+        }
+    }
+
+    @Override
+    public Object getOperation() {
+        return operation instanceof byte[] packed
+                ? OperationCodec.read(new BinaryReader(Buffer.buffer(packed)))
+                : operation;
+    }
+
+    @Override
+    public long getIndex() {
+        return index;
+    }
+
+    @Override
+    public int getTerm() {
+        return term;
+    }
+
+    @Override
+    public SeatEntry setIndex(long next) {
+        index = next;
+        return this;
+    }
+
+    @Override
+    public SeatEntry setTerm(int next) {
+        term = next;
+        return this;
+    }
+
+    @Override
+    public SeatEntry setOperation(Object next) {
+        operation = next;
+        return this;
+    }
+
+    @Override
+    public SeatEntry build() {
+        return this;
+    }
+
+    @Override
+    public String toString() {
+        return "entry " + index + " of term " + term;
+    }
+}

@@ -1,0 +1,182 @@
+package dev.carabiner.internal.consensus.seat;
+
+import dev.carabiner.internal.consensus.state.Version;
+import dev.carabiner.internal.consensus.state.Tokens;
+import dev.carabiner.internal.consensus.state.Registers;
+import dev.carabiner.internal.consensus.state.OperationCodec;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Answer;
+import io.microraft.statemachine.StateMachine;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The registers in the course of one generation, until it is sealed. If it fails, it applies
+ * nothing more, and the seat ends: MicroRaft would log the failure and go on, on one member only.
+ */
+final class RegisterStateMachine implements StateMachine {
+    private final Generation generation;
+    private final Registers registers;
+    private final LogLimits logLimits;
+    private final Tokens tokens;
+    private final Consumer<Event> listener;
+    private final Log log;
+    private Optional<Operation.Seal> seal = Optional.empty();
+    private long lastApplied;
+    private long written;
+    private Optional<Throwable> failure = Optional.empty();
+
+    enum Event {
+        /** The first entry of the generation was applied. */
+        FIRST,
+        /** The log should end. */
+        FULL,
+        SEALED,
+        /** The registers may differ from those of the other voters. */
+        FAILED
+    }
+
+    RegisterStateMachine(
+            Generation generation,
+            Registers start,
+            LogLimits logLimits,
+            Tokens tokens,
+            Consumer<Event> listener,
+            Log log) {
+        this.generation = generation;
+        this.registers = start.copy();
+        this.logLimits = logLimits;
+        this.tokens = tokens;
+        this.listener = listener;
+        this.log = log;
+    }
+
+    /** Hears of each entry that is applied. */
+    @FunctionalInterface
+    interface Log {
+        void applied(Version at, Operation operation, Answer answer);
+    }
+
+    @Override
+    public Answer runOperation(long index, Object entry) {
+        Operation operation = ((Operation) entry).plain();
+        Version at = new Version(generation.number(), index);
+        if (failure.isPresent()) {
+            return new Answer.Unknown();
+        }
+        try {
+            Answer answer = answer(at, operation);
+            log.applied(at, (Operation) entry, answer);
+            return answer;
+        } catch (RuntimeException | Error thrown) { // Such as an OutOfMemoryError.
+            fail(thrown);
+            return new Answer.Unknown();
+        }
+    }
+
+    private Answer answer(Version at, Operation operation) {
+        long index = at.index();
+        lastApplied = index;
+        written += OperationCodec.bytes(operation);
+        if (index == 1) {
+            listener.accept(Event.FIRST);
+        }
+        if (seal.isPresent()) {
+            return new Answer.Refused(Answer.Reason.SEALED);
+        }
+        if (operation instanceof Operation.Seal first) {
+            close(first);
+        } else if (logLimits.isOver(index, written)) {
+            close(new Operation.Seal(generation.voters(), ""));
+            return new Answer.Refused(Answer.Reason.SEALED);
+        } else if (logLimits.isFull(index, written)) {
+            listener.accept(Event.FULL);
+        }
+        return apply(registers, at, operation);
+    }
+
+    private Answer apply(Registers target, Version at, Operation operation) {
+        if (operation instanceof Operation.Raise raise) {
+            target.raise(at, tokens, raise.floor(), false);
+        }
+        return target.apply(at, operation);
+    }
+
+    private void fail(Throwable cause) {
+        failure = Optional.of(cause);
+        listener.accept(Event.FAILED);
+    }
+
+    /** Returns why it has failed, once it has. */
+    Throwable failure() {
+        return failure.orElseThrow();
+    }
+
+    private void close(Operation.Seal last) {
+        seal = Optional.of(last);
+        listener.accept(Event.SEALED);
+    }
+
+    /** Returns the seal, once there is one. */
+    Operation.Seal seal() {
+        return seal.orElseThrow();
+    }
+
+    Registers now() {
+        return registers;
+    }
+
+    /**
+     * Returns registers in which these further entries are applied too, up to a seal.
+     *
+     * @param entries by their index
+     */
+    Registers with(NavigableMap<Long, Operation> entries) {
+        Registers all = registers.copy();
+        for (Map.Entry<Long, Operation> entry : entries.entrySet()) {
+            if (entry.getValue() instanceof Operation.Seal) {
+                return all;
+            }
+            Answer unused = apply(
+                    all,
+                    new Version(generation.number(), entry.getKey()),
+                    entry.getValue().plain());
+        }
+        return all;
+    }
+
+    /** Returns about how many bytes the applied entries take. */
+    long written() {
+        return written;
+    }
+
+    long lastApplied() {
+        return lastApplied;
+    }
+
+    @Override
+    public Object getNewTermOperation() {
+        return new Operation.Begin();
+    }
+
+    @Override
+    public void takeSnapshot(long index, Consumer<Object> chunks) {
+        throw refuseSnapshot(index);
+    }
+
+    @Override
+    public void installSnapshot(long index, List<Object> chunks) {
+        throw refuseSnapshot(index);
+    }
+
+    private IllegalStateException refuseSnapshot(long index) {
+        IllegalStateException refusal =
+                new IllegalStateException("snapshot at " + index + " (expected: a seal before)");
+        fail(refusal);
+        return refusal;
+    }
+}

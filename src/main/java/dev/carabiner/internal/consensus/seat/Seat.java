@@ -1,0 +1,557 @@
+package dev.carabiner.internal.consensus.seat;
+
+import dev.carabiner.internal.consensus.storage.SeatState;
+import dev.carabiner.internal.consensus.state.Registers;
+import dev.carabiner.internal.consensus.state.OperationCodec;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.packets.Voter;
+import dev.carabiner.internal.consensus.packets.RaftMessages;
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.ports.Timers;
+import io.microraft.RaftNode;
+import io.microraft.RaftRole;
+import io.microraft.exception.CannotReplicateException;
+import io.microraft.exception.NotLeaderException;
+import io.microraft.model.log.LogEntry;
+import io.microraft.model.message.AppendEntriesFailureResponse;
+import io.microraft.model.message.AppendEntriesRequest;
+import io.microraft.model.message.AppendEntriesSuccessResponse;
+import io.microraft.model.message.PreVoteRequest;
+import io.microraft.model.message.PreVoteResponse;
+import io.microraft.model.message.RaftMessage;
+import io.microraft.model.message.VoteRequest;
+import io.microraft.model.message.VoteResponse;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * One node of MicroRaft: the part of this member in one generation. All methods are
+ * called on the context of the member.
+ *
+ * <p>Four faults of MicroRaft 0.7 are mended here:
+ *
+ * <ul>
+ *   <li><b>term</b>: it counts answers of earlier terms, and could take an entry for replicated
+ *       that has been overwritten since. Such answers are dropped.
+ *   <li><b>commit</b>: an append that comes late can set its commit index back. It then comes
+ *       without one.
+ *   <li><b>silence</b>: a follower that once missed its leader, and heard it again, never starts
+ *       another election.
+ *   <li><b>term of a refusal</b>: a refused pre-vote does not teach a higher term, so two of three
+ *       members can wait for each other for ever.
+ * </ul>
+ *
+ * <p>The last two are mended by a vote request that no voter grants: MicroRaft goes to its term,
+ * and forgets what it waited for. A living leader loses its leadership by it, so it happens only if a
+ * majority of the voters hears no leader.
+ *
+ * <p>The appends of a leader leave at once. All else that leaves a seat waits until the
+ * {@code Storage} has what it implies.
+ */
+public final class Seat {
+    static final Duration HEARTBEAT = Duration.ofMillis(100);
+
+    /** On the {@link SeatClock}, which may run slowly. */
+    public static final Duration TIMEOUT = Duration.ofMillis(500);
+    /**
+     * How long a leader may be silent before this seat counts it as gone, even if
+     * MicroRaft does not.
+     */
+    private static final Duration LEADER_TIMEOUT = TIMEOUT.multipliedBy(2);
+
+    private static final Duration ELECTION_DELAY = Duration.ofMillis(150);
+    /** How many bytes of operations may be under way. */
+    private static final long MAX_PENDING_BYTES = 32 << 20;
+
+    /** By how many times an election may take longer, after those before it have failed. */
+    private static final int PATIENCE_LIMIT = 8;
+
+    private final Generation generation;
+    private final Voter self;
+    private final SeatClock clock;
+    private final SeatExecutor executor;
+    private final Timers timers;
+    private final boolean parked;
+    private final boolean durable;
+    private final SeatListener callbacks;
+    private final RaftNode node;
+    private final RegisterStateMachine stateMachine;
+    private final SeatLog log;
+    private final Replication replication;
+    private final Map<String, Long> silentNanos = new HashMap<>();
+
+    private long leaderHeardNanos;
+    private long leavesFirstUntilNanos;
+    private int heardTerm;
+    private long pendingBytes;
+    private boolean founder;
+    /**
+     * Whether this seat was the last to lead: it has led, and has helped no other one to
+     * lead since.
+     */
+    private boolean ledLast;
+    /** The term in which this seat led last. */
+    private int ledTerm;
+    /** The index of the first entry of that term. */
+    private long ledIndex;
+
+    private boolean teaching;
+    private boolean sealing;
+    private boolean ended;
+
+    /**
+     * @param parked whether the generation has too few voters to serve. It then takes only
+     *     internal operations
+     */
+    public Seat(SeatState state, String self, ConsensusEnvironment environment, boolean parked, SeatListener callbacks) {
+        LogLimits logLimits = environment.logLimits();
+        this.generation = state.generation();
+        this.durable = generation.hasDurableVoter();
+        this.heardTerm = state.term();
+        this.self = new Voter(self);
+        this.parked = parked;
+        this.callbacks = callbacks;
+        this.timers = environment.timers();
+        this.clock = new SeatClock(environment.ticker(), environment.timeout());
+        this.executor = new SeatExecutor(timers, clock);
+        int place = generation.voters().indexOf(self);
+        this.stateMachine = new RegisterStateMachine(
+                generation,
+                state.start().registers(),
+                logLimits,
+                environment.tokens(),
+                this::applied,
+                (at, entry, answer) -> {
+                    environment.listener().applied(self, at, entry.plain(), answer);
+                    if (entry instanceof Operation.Requested own && own.voter() == place) {
+                        afterStored(at.index(), () -> callbacks.answered(own.call(), answer));
+                    }
+                });
+        this.log = new SeatLog(state, environment.storage(), stateMachine::lastApplied);
+        this.replication = new Replication(generation, log, environment, callbacks::send);
+        this.node = RaftNodes.builder(state, this.self, logLimits, this::post)
+                .setExecutor(executor)
+                .setStateMachine(stateMachine)
+                .setStore(log)
+                .setRandom(SeatClock.wide(
+                        environment.random(),
+                        () -> durable ? Math.max(1, Math.min(state.term() - heardTerm, PATIENCE_LIMIT)) : 1))
+                .setClock(clock)
+                .setRaftNodeReportListener(report -> {
+                    int term = report.getTerm().getTerm();
+                    if (report.getRole() != RaftRole.LEADER) {
+                        replication.end();
+                    } else if (term != ledTerm) {
+                        ledTerm = term;
+                        ledLast = true;
+                        environment.listener().leads(self, generation, term);
+                        executor.afterwards(() -> {
+                            ledIndex = log.lastIndex();
+                            callbacks.leads();
+                        });
+                    }
+                })
+                .build();
+    }
+
+    public Generation generation() {
+        return generation;
+    }
+
+    /**
+     * Begins to take part.
+     *
+     * @param first the voter that should lead; empty if that is open. It need not ask the others,
+     *     and they leave it a moment for its election
+     */
+    public void start(String first) {
+        heard();
+        founder = first.equals(self.id());
+        leavesFirstUntilNanos = first.isEmpty() || founder ? 0 : 2 * HEARTBEAT.toNanos();
+        var unused = node.start();
+        if (founder && generation.voters().size() > 1) {
+            // The others agree: the seal that names this member was committed by a majority.
+            others().limit(generation.majority() - 1L)
+                    .forEach(voter -> node.handle(RaftMessages.preVoted(
+                            generation.toString(), voter, node.getTerm().getTerm() + 1, true)));
+        }
+        watch();
+    }
+
+    private Stream<Voter> others() {
+        return generation.voters().stream().map(Voter::new).filter(voter -> !voter.equals(self));
+    }
+
+    private void post(String to, RaftMessage message) {
+        if (message instanceof VoteRequest && isUntimelyVote(message)) {
+            // This candidate steps down, or it would raise its term unheard, beyond that of a better one.
+            executor.afterwards(() -> enterTerm(message.getTerm() + 1));
+        }
+        if (ended || teaching || Generation.isVacant(to) || isUntimelyVote(message)) {
+            return;
+        }
+        if (message instanceof PreVoteRequest && (leavesFoundingToFirst() || awaitsTurn(to, message))) {
+            return;
+        }
+        if (message instanceof VoteResponse vote && vote.isGranted()) {
+            ledLast = false;
+        }
+        if (message instanceof AppendEntriesRequest append) {
+            replication.offer(to, append);
+        } else {
+            log.afterStored(() -> callbacks.send(to, message));
+        }
+    }
+
+    private boolean isUntimelyVote(RaftMessage message) {
+        return RaftMessages.candidacy(generation, message)
+                .filter(end -> !callbacks.mayVoteFor(((Voter) message.getSender()).id(), end))
+                .isPresent();
+    }
+
+    /** Runs a task when an entry is stored, and MicroRaft has ended its turn. A single voter applies it before. */
+    private void afterStored(long index, Runnable task) {
+        log.afterStored(index, () -> executor.afterwards(task));
+    }
+
+    private boolean leavesFoundingToFirst() {
+        return generation.isFirst() && !founder && stateMachine.lastApplied() == 0 && !mayHaveServed();
+    }
+
+    /**
+     * Whether another voter may be elected first. If it is not, this seat sends its message later.
+     */
+    private boolean awaitsTurn(String to, RaftMessage message) {
+        Duration left = Duration.ofNanos(leavesFirstUntilNanos - clock.agedNanos());
+        if (left.isNegative() || left.isZero()) {
+            return false;
+        }
+        Timers.Timer unused = timers.after(left, () -> {
+            if (!ended && leader().isEmpty()) {
+                callbacks.send(to, message);
+            }
+        });
+        return true;
+    }
+
+    /** Takes a message of another seat of the same generation. */
+    public void receive(String from, RaftMessage message) {
+        if (message instanceof AppendEntriesSuccessResponse appended) {
+            // MicroRaft counts the leader among those that have an entry.
+            log.afterStored(appended.getLastLogIndex(), () -> handle(from, message));
+        } else if (!isUntimelyVote(message)) {
+            handle(from, message);
+        }
+    }
+
+    private void handle(String from, RaftMessage message) {
+        if (ended || !generation.voters().contains(from) || from.equals(self.id())) {
+            return;
+        }
+        int term = node.getTerm().getTerm();
+        if (isAnswer(message) && message.getTerm() < term) {
+            return; // term
+        }
+        if (message instanceof PreVoteResponse refusal && !refusal.isGranted() && refusal.getTerm() > term + 1) {
+            teach(refusal.getTerm()); // term of a refusal
+            return;
+        }
+        if (message instanceof AppendEntriesRequest append) {
+            if (append.getTerm() >= term) {
+                heard();
+            }
+            node.handle(RaftMessages.committing(append, committed(append)));
+        } else if (message instanceof AppendEntriesFailureResponse refusal) {
+            if (refusal.getTerm() == term && replication.hasForgotten(from, refusal)) {
+                enterTerm(term + 1); // Only a new leader looks before an entry that was acknowledged.
+            } else {
+                node.handle(replication.refused(from, refusal));
+            }
+        } else {
+            if (message instanceof AppendEntriesSuccessResponse appended) {
+                replication.matched(from, appended.getLastLogIndex());
+            }
+            node.handle(message);
+        }
+    }
+
+    /**
+     * Returns up to which entry the log is committed once this seat has accepted an append.
+     *
+     * <p>An entry of the present term is committed when a majority has it (Raft, section 5.4.2).
+     * Where two voters are a majority, those are the leader and this seat. So this seat need not
+     * wait until the leader has its answer and tells it so. Only the leader commits a seal: see
+     * {@link #successors}. Where voters have disks, the leader may not have stored the entry yet.
+     */
+    private long committed(AppendEntriesRequest append) {
+        List<LogEntry> entries = append.getLogEntries();
+        long last = append.getPreviousLogIndex() + entries.size();
+        if (last < stateMachine.lastApplied()) {
+            return 0; // commit
+        }
+        boolean isMajority = appliesEarly()
+                && last > Generation.OPENING
+                && !entries.isEmpty()
+                && entries.get(entries.size() - 1).getTerm() == append.getTerm();
+        return isMajority && !log.hasSeal() && !SeatLog.hasSeal(entries) ? last : append.getCommitIndex();
+    }
+
+    private boolean appliesEarly() {
+        return generation.majority() == 2 && !durable;
+    }
+
+    private static boolean isAnswer(RaftMessage message) {
+        return message instanceof AppendEntriesSuccessResponse
+                || message instanceof AppendEntriesFailureResponse
+                || message instanceof VoteResponse
+                || message instanceof PreVoteResponse;
+    }
+
+    private void heard() {
+        leaderHeardNanos = clock.agedNanos();
+        heardTerm = node.getTerm().getTerm();
+        silentNanos.clear();
+    }
+
+    /** Another voter hears no leader. */
+    public void heardSilence(String from) {
+        silentNanos.put(from, clock.agedNanos());
+    }
+
+    /**
+     * The connection to another voter has ended. If it leads, this seat need not wait for the
+     * time-out. The voters stand one after the other, so that they do not split their votes. If the
+     * leader lives, those that still hear it refuse.
+     */
+    public void lost(String peer) {
+        if (!ended && leader().filter(peer::equals).isPresent()) {
+            List<String> rest =
+                    generation.members().filter(id -> !id.equals(peer)).toList();
+            clock.skip(TIMEOUT);
+            leaderHeardNanos = clock.agedNanos() - LEADER_TIMEOUT.toNanos();
+            leavesFirstUntilNanos = clock.agedNanos()
+                    + ELECTION_DELAY.multipliedBy(rest.indexOf(self.id())).toNanos();
+        }
+    }
+
+    private void watch() {
+        if (ended) {
+            return;
+        }
+        Timers.Timer unused = timers.within(HEARTBEAT, this::watch);
+        executor.execute(() -> {});
+        long silent = clock.agedNanos() - leaderHeardNanos;
+        if (isLeader()) {
+            heard();
+        } else if (silent > TIMEOUT.toNanos()) {
+            others().map(Voter::id).filter(id -> !Generation.isVacant(id)).forEach(callbacks::tellSilence);
+            if (isLeaderSilent() && node.getTerm().getLeaderEndpoint() != null) {
+                teach(node.getTerm().getTerm() + 1); // silence
+            }
+        }
+    }
+
+    /** Takes MicroRaft to a later term, if a majority of the voters hears no leader. */
+    private void teach(int term) {
+        long now = clock.agedNanos();
+        long silent = silentNanos.values().stream()
+                .filter(at -> now - at < 3 * HEARTBEAT.toNanos())
+                .count();
+        boolean selfSilent = now - leaderHeardNanos > TIMEOUT.toNanos() && !isLeader();
+        if (selfSilent && silent + 1 >= generation.majority()) {
+            enterTerm(term);
+        }
+    }
+
+    private void enterTerm(int term) {
+        teaching = true;
+        // A last term of -1 is older than that of any log, also of an empty one.
+        node.handle(
+                RaftMessages.vote(generation.toString(), others().findFirst().orElseThrow(), term, -1, 0, false));
+        teaching = false;
+    }
+
+    /**
+     * Whether this seat has heard no leader for so long that there is none, or its connection
+     * has closed.
+     */
+    private boolean isLeaderSilent() {
+        return clock.agedNanos() - leaderHeardNanos >= LEADER_TIMEOUT.toNanos();
+    }
+
+    public boolean isLeader() {
+        return self.equals(node.getTerm().getLeaderEndpoint());
+    }
+
+    /**
+     * Whether this seat leads, and has committed an entry of its term, and so all that its log
+     * had before.
+     */
+    public boolean isConfirmed() {
+        return isLeader() && stateMachine.lastApplied() >= ledIndex;
+    }
+
+    /** Whether this seat has applied an entry of the present term, and so all that earlier leaders committed. */
+    public boolean hasCaughtUp() {
+        return log.lastApplied() > 0
+                && log.termAt(log.lastApplied()) == node.getTerm().getTerm();
+    }
+
+    /** Returns the leader of the generation, as far as this seat knows; empty if there is none. */
+    public Optional<String> leader() {
+        // MicroRaft forgets a leader late, or not at all.
+        if (!isLeader() && isLeaderSilent()) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(node.getTerm().getLeaderEndpoint()).map(endpoint -> ((Voter) endpoint).id());
+    }
+
+    /** Replicates an operation, if this seat leads, and answers once. */
+    public void propose(Operation operation, Consumer<Answer> done) {
+        if (ended || !isLeader() || !isOpen() || (parked && !operation.isInternal())) {
+            done.accept(new Answer.Refused(Answer.Reason.NO_LEADER));
+            return;
+        }
+        if (sealing) {
+            done.accept(new Answer.Refused(Answer.Reason.SEALED));
+            return;
+        }
+        int bytes = OperationCodec.bytes(operation);
+        if (pendingBytes > 0 && pendingBytes + bytes > MAX_PENDING_BYTES) {
+            done.accept(new Answer.Refused(Answer.Reason.BUSY));
+            return;
+        }
+        pendingBytes += bytes;
+        sealing = operation instanceof Operation.Seal;
+        replication.proposes(operation);
+        boolean[] returned = {false};
+        var unused = node.<Answer>replicate(operation).whenComplete((outcome, failure) -> {
+            pendingBytes -= bytes;
+            Answer answer = failure == null ? outcome.getResult() : answer(failure, returned[0]);
+            if (operation instanceof Operation.Seal && !(answer instanceof Answer.Applied)) {
+                sealing = false;
+            }
+            if (answer instanceof Answer.Applied applied) {
+                afterStored(applied.at().index(), () -> done.accept(answer));
+            } else {
+                executor.afterwards(() -> done.accept(answer));
+            }
+        });
+        returned[0] = true;
+    }
+
+    /**
+     * Whether the voter that asked for an operation has found this answer in its own log already:
+     * see {@link #committed}.
+     */
+    public boolean isKnownToRequester(Operation operation, Answer answer) {
+        return appliesEarly()
+                && !sealing
+                && answer instanceof Answer.Applied applied
+                && replication.requesterHas(operation, applied.at().index());
+    }
+
+    /** Whether the group has begun to serve. */
+    boolean isOpen() {
+        return stateMachine.lastApplied() >= Generation.OPENING || !generation.isFirst();
+    }
+
+    /** Whether the group may have begun to serve with the help of this seat. */
+    public boolean mayHaveServed() {
+        return !generation.isFirst() || log.lastIndex() >= Generation.OPENING;
+    }
+
+    public Packet.LogEnd logEnd() {
+        long last = log.lastIndex();
+        return new Packet.LogEnd(
+                generation.group(), generation.number(), node.getTerm().getTerm(), log.termAt(last), last);
+    }
+
+    /** Returns the registers with all entries that may be committed. */
+    public Registers withTail() {
+        return stateMachine.with(log.unapplied());
+    }
+
+    /**
+     * Returns the voters of each generation that may have begun after this one without this
+     * seat's knowledge.
+     */
+    public Stream<List<String>> successors() {
+        // If this seat was the last to lead, it alone can have committed a seal.
+        return log.unapplied().values().stream()
+                .filter(entry -> entry instanceof Operation.Seal && !ledLast)
+                .map(seal -> ((Operation.Seal) seal).voters());
+    }
+
+    public long logBytes() {
+        return stateMachine.written();
+    }
+
+    public Registers now() {
+        return stateMachine.now();
+    }
+
+    /**
+     * @param appended whether the operation got into the log. Then it may be applied even if
+     *     MicroRaft says that this node does not lead: another node may have the entry, and
+     *     lead later
+     */
+    private static Answer answer(Throwable failure, boolean appended) {
+        if (appended) {
+            return new Answer.Unknown();
+        }
+        return failure instanceof CannotReplicateException
+                ? new Answer.Refused(Answer.Reason.BUSY)
+                : failure instanceof NotLeaderException
+                        ? new Answer.Refused(Answer.Reason.NO_LEADER)
+                        : new Answer.Unknown();
+    }
+
+    private void applied(RegisterStateMachine.Event event) {
+        afterStored(stateMachine.lastApplied(), () -> {
+            if (ended) {
+                return;
+            }
+            switch (event) {
+                case FIRST -> {
+                    callbacks.committed();
+                    if (generation.isFirst() && isLeader()) {
+                        var unused = node.replicate(new Operation.Begin());
+                    }
+                }
+                case FULL -> {
+                    if (isLeader() && !sealing) {
+                        callbacks.full();
+                    }
+                }
+                case FAILED -> callbacks.failed(stateMachine.failure());
+                case SEALED -> {
+                    replication.finish();
+                    callbacks.sealed(stateMachine.seal(), stateMachine.now());
+                }
+            }
+        });
+    }
+
+    /** Ends this seat for good. Operations under way are answered as unknown. */
+    public void end() {
+        if (!ended) {
+            var unused = node.terminate();
+            ended = true;
+            replication.end();
+            executor.end();
+        }
+    }
+
+    @Override
+    public String toString() {
+        return self.id() + " in " + generation + ", term " + node.getTerm().getTerm() + ", leader " + leader();
+    }
+}

@@ -1,0 +1,83 @@
+package dev.carabiner.internal.consensus.seat;
+
+import dev.carabiner.internal.ports.Timers;
+import io.microraft.executor.RaftNodeExecutor;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Runs the tasks of a seat on its event loop: at once, or after the task that runs now. So when a
+ * message has been handed to MicroRaft, it has been handled.
+ */
+final class SeatExecutor implements RaftNodeExecutor {
+    private final Timers timers;
+    private final SeatClock clock;
+    private final Deque<Runnable> waiting = new ArrayDeque<>();
+    private final Deque<Runnable> afterwards = new ArrayDeque<>();
+    private boolean running;
+    private boolean ended;
+
+    SeatExecutor(Timers timers, SeatClock clock) {
+        this.timers = timers;
+        this.clock = clock;
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        waiting.add(task);
+        if (running) {
+            return;
+        }
+        running = true;
+        clock.turn();
+        try {
+            for (Runnable next = waiting.poll(); next != null; next = waiting.poll()) {
+                next.run();
+            }
+        } finally {
+            running = false;
+        }
+        for (Runnable next = afterwards.poll(); next != null; next = afterwards.poll()) {
+            next.run();
+        }
+    }
+
+    /**
+     * Runs a task when MicroRaft has nothing more to do in this turn: all that it had to tell
+     * others is on its way then, and the task may use the seat, or end it.
+     */
+    void afterwards(Runnable task) {
+        if (running) {
+            afterwards.add(task);
+        } else {
+            task.run();
+        }
+    }
+
+    @Override
+    public void submit(Runnable task) {
+        execute(task);
+    }
+
+    @Override
+    public void schedule(Runnable task, long delay, TimeUnit unit) {
+        if (!ended) {
+            Duration real = SeatClock.real(Duration.ofNanos(unit.toNanos(delay)));
+            Runnable unlessEnded = () -> {
+                if (!ended) {
+                    execute(task);
+                }
+            };
+            // The time-outs of elections are longer, and must keep their random lengths.
+            Timers.Timer unused =
+                    real.equals(Seat.HEARTBEAT) ? timers.within(real, unlessEnded) : timers.after(real, unlessEnded);
+        }
+    }
+
+    /** Ends all timers. */
+    void end() {
+        ended = true;
+    }
+}

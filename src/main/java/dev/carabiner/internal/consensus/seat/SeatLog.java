@@ -1,0 +1,128 @@
+package dev.carabiner.internal.consensus.seat;
+
+import dev.carabiner.internal.consensus.storage.Storage;
+import dev.carabiner.internal.consensus.storage.SeatState;
+import dev.carabiner.internal.consensus.storage.JournalRecords;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.packets.Voter;
+import dev.carabiner.internal.consensus.packets.SeatEntry;
+import io.microraft.model.log.LogEntry;
+import io.microraft.model.persistence.RaftTermPersistentState;
+import io.microraft.persistence.NopRaftStore;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+
+/**
+ * Shows the log of a seat, and hands its changes to the storage. MicroRaft tells its entries to its
+ * store, and to nothing else. A log begins at index 1 and is never compacted, because its generation
+ * ends instead.
+ *
+ * <p>MicroRaft takes this store for one without a disk. Its own flush would block the event loop, and
+ * it acknowledges entries after a flush has failed. The seat waits here instead, before it lets
+ * anything leave.
+ */
+public final class SeatLog extends NopRaftStore {
+    /** How many of the last entries are not packed, because they may still be sent or applied. */
+    static final int RECENT_LIMIT = 128;
+
+    private final LongSupplier lastApplied;
+    private final SeatState state;
+    private final Storage storage;
+    private final List<LogEntry> entries;
+
+    /** @param lastApplied returns the index of the last entry that was applied */
+    public SeatLog(SeatState state, Storage storage, LongSupplier lastApplied) {
+        this.state = state;
+        this.storage = storage;
+        this.entries = state.entries();
+        this.lastApplied = lastApplied;
+    }
+
+    @Override
+    public void persistAndFlushTerm(RaftTermPersistentState term) {
+        state.voted(term.getTerm(), term.getVotedFor() instanceof Voter voter ? voter.id() : "");
+        storage.append(state, out -> JournalRecords.term(out, state.term(), state.vote()));
+    }
+
+    @Override
+    public void persistLogEntries(List<LogEntry> added) {
+        for (LogEntry entry : added) {
+            if (entry.getIndex() != lastIndex() + 1) {
+                throw new IllegalStateException(
+                        "entry: " + entry.getIndex() + " (expected: " + (lastIndex() + 1) + ")");
+            }
+            entries.add(entry);
+            storage.append(state, out -> JournalRecords.entry(out, entry));
+            if (entries.size() > RECENT_LIMIT
+                    && entries.get(entries.size() - RECENT_LIMIT - 1) instanceof SeatEntry old) {
+                old.pack();
+            }
+        }
+    }
+
+    @Override
+    public void truncateLogEntriesFrom(long index) {
+        after(index - 1).clear();
+        storage.append(state, out -> JournalRecords.cut(out, index));
+    }
+
+    /** Begins to store all entries. A leader does so while its followers do. */
+    void store() {
+        storage.flush();
+    }
+
+    /** Runs a task when term, vote and all entries are stored. */
+    void afterStored(Runnable task) {
+        storage.afterAllBut(0, task);
+    }
+
+    /** Runs a task when the entries up to an index are stored. */
+    void afterStored(long index, Runnable task) {
+        // Each entry behind it is a later change.
+        storage.afterAllBut(Math.max(0, lastIndex() - index), task);
+    }
+
+    /** Whether an entry that is not applied ends the generation. */
+    boolean hasSeal() {
+        return hasSeal(after(lastApplied()));
+    }
+
+    static boolean hasSeal(List<LogEntry> entries) {
+        for (LogEntry entry : entries) {
+            if (entry.getOperation() instanceof Operation.Seal) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    long lastIndex() {
+        return entries.size();
+    }
+
+    long lastApplied() {
+        return lastApplied.getAsLong();
+    }
+
+    /** Returns the term of an entry; 0 for index 0, which stands before the first entry. */
+    int termAt(long index) {
+        return index == 0 ? 0 : entries.get((int) index - 1).getTerm();
+    }
+
+    /** Returns the entries behind an index, as a view that is valid until the log changes. */
+    List<LogEntry> after(long index) {
+        return entries.subList((int) index, entries.size());
+    }
+
+    /**
+     * Returns the entries that are not applied, by their index. A majority may have committed them
+     * without the knowledge of this seat.
+     */
+    NavigableMap<Long, Operation> unapplied() {
+        NavigableMap<Long, Operation> unapplied = new TreeMap<>();
+        after(lastApplied()).forEach(entry -> unapplied.put(entry.getIndex(), (Operation) entry.getOperation()));
+        return unapplied;
+    }
+}

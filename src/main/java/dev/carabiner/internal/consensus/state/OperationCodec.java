@@ -1,0 +1,133 @@
+package dev.carabiner.internal.consensus.state;
+
+import dev.carabiner.internal.base.binary.BinaryReader;
+import dev.carabiner.internal.base.binary.BinaryWriter;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+
+/** Writes and reads operations. */
+public final class OperationCodec {
+    private static final int BEGIN = 0;
+    private static final int WRITE = 1;
+    private static final int READ = 2;
+    private static final int SEAL = 3;
+    private static final int COUNT = 4;
+    private static final int FORGET = 5;
+    private static final int REQUESTED = 6;
+    private static final int EXTEND = 7;
+    private static final int READ_IF_CHANGED = 8;
+    private static final int RAISE = 9;
+    private static final int TURN = 10;
+
+    private OperationCodec() {}
+
+    public static void write(BinaryWriter out, Operation operation) {
+        if (operation instanceof Operation.Write write) {
+            write(out.tag(WRITE).text(write.register()), write.expected());
+            out.bytes(write.next());
+        } else if (operation instanceof Operation.Extend extend) {
+            write(out.tag(EXTEND).text(extend.register()), extend.expected());
+            out.bytes(extend.more());
+        } else if (operation instanceof Operation.Read read) {
+            write(out, read);
+        } else if (operation instanceof Operation.Turn turn) {
+            out.tag(TURN).flag(turn.onlyReads()).bytes(turn.parts());
+        } else if (operation instanceof Operation.Seal seal) {
+            out.tag(SEAL).list(seal.voters(), BinaryWriter::text).text(seal.first());
+        } else if (operation instanceof Operation.Count count) {
+            out.tag(COUNT).text(count.counter()).flag(count.expected().isPresent());
+            out.number(count.expected().orElse(0)).number(count.value());
+            out.text(count.member()).number(count.number()).number(count.open());
+        } else if (operation instanceof Operation.Forget forget) {
+            out.tag(FORGET).text(forget.member());
+        } else if (operation instanceof Operation.Raise raise) {
+            out.tag(RAISE).number(raise.floor());
+        } else if (operation instanceof Operation.Requested requested) {
+            out.tag(REQUESTED).tag(requested.voter()).number(requested.call());
+            write(out, requested.operation());
+        } else {
+            out.tag(BEGIN);
+        }
+    }
+
+    private static void write(BinaryWriter out, Operation.Read read) {
+        if (!read.known().equals(Version.NONE)) {
+            write(out.tag(READ_IF_CHANGED).text(read.register()), read.known());
+        } else {
+            out.tag(READ).text(read.register());
+        }
+    }
+
+    public static Operation read(BinaryReader in) {
+        int kind = in.tag();
+        return kind == REQUESTED ? new Operation.Requested(in.tag(), in.number(), read(in, in.tag())) : read(in, kind);
+    }
+
+    private static Operation read(BinaryReader in, int kind) {
+        return switch (kind) {
+            case BEGIN -> new Operation.Begin();
+            case WRITE, READ, EXTEND, READ_IF_CHANGED -> part(in, kind);
+            case TURN -> new Operation.Turn(in.flag(), in.bytes());
+            case SEAL -> new Operation.Seal(in.list(BinaryReader::text), in.text());
+            case COUNT -> count(in);
+            case RAISE -> new Operation.Raise(in.number());
+            case FORGET -> new Operation.Forget(in.text());
+            default -> throw new IllegalArgumentException("operation of kind " + kind + " (expected: 0 to 10)");
+        };
+    }
+
+    static List<Operation> parts(Buffer encoded) {
+        List<Operation> parts = new ArrayList<>();
+        for (BinaryReader in = new BinaryReader(encoded); !in.isAtEnd(); ) {
+            int kind = in.tag();
+            // A register copies what it is extended by, and keeps what it is set to.
+            parts.add(kind == EXTEND ? new Operation.Extend(in.text(), version(in), in.slice()) : part(in, kind));
+        }
+        return parts;
+    }
+
+    private static Operation part(BinaryReader in, int kind) {
+        return switch (kind) {
+            case WRITE -> new Operation.Write(in.text(), version(in), in.bytes());
+            case READ -> new Operation.Read(in.text());
+            case EXTEND -> new Operation.Extend(in.text(), version(in), in.bytes());
+            case READ_IF_CHANGED -> new Operation.Read(in.text(), version(in));
+            default -> throw new IllegalArgumentException("part of kind " + kind + " (expected: 1, 2, 7 or 8)");
+        };
+    }
+
+    private static Operation count(BinaryReader in) {
+        String counter = in.text();
+        boolean compares = in.flag();
+        long expected = in.number();
+        return new Operation.Count(
+                counter,
+                compares ? OptionalLong.of(expected) : OptionalLong.empty(),
+                in.number(),
+                in.text(),
+                in.number(),
+                in.number());
+    }
+
+    public static void write(BinaryWriter out, Version version) {
+        out.number(version.generation()).number(version.index());
+    }
+
+    public static Version version(BinaryReader in) {
+        return new Version(in.number(), in.number());
+    }
+
+    /** Returns how much memory an operation takes, more or less. */
+    public static int bytes(Operation operation) {
+        Operation plain = operation.plain();
+        if (plain instanceof Operation.Turn turn) {
+            return 64 + turn.parts().length();
+        }
+        int value = plain instanceof Operation.Write write
+                ? write.next().length()
+                : plain instanceof Operation.Extend extend ? extend.more().length() : 0;
+        return 64 + value;
+    }
+}

@@ -1,0 +1,236 @@
+package dev.carabiner.internal.consensus.state;
+
+import dev.carabiner.internal.base.binary.BinaryReader;
+import dev.carabiner.internal.base.binary.BinaryWriter;
+import dev.carabiner.internal.base.binary.GrowingBytes;
+import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.zip.CRC32C;
+import org.jspecify.annotations.Nullable;
+
+/** The values of all registers, at one place of the history. */
+public final class Registers {
+    private static final Entry NOTHING = new Entry(Version.NONE, GrowingBytes.of(Buffer.buffer()));
+
+    private final Map<String, Entry> entries = new HashMap<>();
+    private Counters counters = new Counters();
+
+    private record Entry(Version version, GrowingBytes value) {}
+
+    /** Carries out an operation. Depends on nothing but the registers and its arguments. */
+    public Answer apply(Version at, Operation operation) {
+        if (operation instanceof Operation.Read read) {
+            Entry present = entries.get(read.register());
+            return found(at, present, present != null && !present.version().equals(read.known()));
+        }
+        if (operation instanceof Operation.Turn turn) {
+            List<Operation> parts = turn.decoded();
+            byte[] held = new byte[parts.size()];
+            for (int part = 0; part < held.length; part++) {
+                held[part] = (byte) (holds(at, parts.get(part)) ? 1 : 0);
+            }
+            return new Answer.Applied(at, Version.NONE, Optional.of(Buffer.buffer(held)));
+        }
+        if (operation instanceof Operation.Write write) {
+            return written(at, write.register(), operation);
+        }
+        if (operation instanceof Operation.Extend extend) {
+            return written(at, extend.register(), operation);
+        }
+        if (operation instanceof Operation.Count count) {
+            return new Answer.Applied(at, Version.NONE, counted(counters.count(count)));
+        }
+        if (operation instanceof Operation.Forget forget) {
+            counters.forget(forget.member());
+        }
+        return found(at, null, false);
+    }
+
+    private Answer written(Version at, String register, Operation write) {
+        boolean unused = holds(at, write); // The version tells the same.
+        return found(at, entries.get(register), false);
+    }
+
+    /** Whether the register has the version that an operation names. If so, a write is carried out. */
+    private boolean holds(Version at, Operation operation) {
+        if (operation instanceof Operation.Extend extend) {
+            Entry present = entries.getOrDefault(extend.register(), NOTHING);
+            return replace(extend.register(), present, extend.expected(), at, () -> present.value()
+                    .plus(extend.more()));
+        }
+        if (operation instanceof Operation.Write write) {
+            Entry present = entries.getOrDefault(write.register(), NOTHING);
+            return replace(write.register(), present, write.expected(), at, () -> GrowingBytes.of(write.next()));
+        }
+        Operation.Read read = (Operation.Read) operation;
+        return entries.getOrDefault(read.register(), NOTHING).version().equals(read.known());
+    }
+
+    private boolean replace(String register, Entry present, Version expected, Version at, Supplier<GrowingBytes> next) {
+        boolean holds = present.version().equals(expected);
+        if (holds) {
+            entries.put(register, new Entry(at, next.get()));
+        }
+        return holds;
+    }
+
+    /** Returns the length of all values. */
+    public long bytes() {
+        return entries.values().stream()
+                .mapToLong(entry -> entry.value().length())
+                .sum();
+    }
+
+    private static Optional<Buffer> counted(OptionalLong result) {
+        return result.isPresent() ? Optional.of(Buffer.buffer().appendLong(result.getAsLong())) : Optional.empty();
+    }
+
+    /** Returns the members that have counted, and not been forgotten. */
+    public Collection<String> counting() {
+        return counters.members();
+    }
+
+    private static Answer found(Version at, @Nullable Entry entry, boolean withValue) {
+        return entry == null
+                ? new Answer.Applied(at, Version.NONE, Optional.empty())
+                : new Answer.Applied(
+                        at,
+                        entry.version(),
+                        withValue ? Optional.of(entry.value().toBuffer()) : Optional.empty());
+    }
+
+    /** Returns registers that change apart from these. */
+    public Registers copy() {
+        Registers copy = new Registers();
+        copy.entries.putAll(entries);
+        copy.counters = counters.copy();
+        return copy;
+    }
+
+    /**
+     * Returns a copy in which all values have new versions, which no other value ever had: they
+     * belong to this generation, and stand before its log.
+     */
+    public Registers renewed(Generation generation) {
+        Registers copy = copy();
+        long[] index = {0};
+        inOrder()
+                .forEach((name, entry) ->
+                        copy.entries.put(name, new Entry(new Version(generation.number(), index[0]--), entry.value())));
+        return copy;
+    }
+
+    /** Returns a floor above all tokens that these registers can have issued. */
+    public long floorAbove(Tokens tokens, long wallMillis) {
+        Map<String, Buffer> values = new HashMap<>();
+        entries.forEach((name, entry) -> values.put(name, entry.value().toBuffer()));
+        return tokens.floorAbove(values, wallMillis);
+    }
+
+    /** Writes each register that could issue a token at or below the floor. */
+    public void raise(Version at, Tokens tokens, long floor, boolean incomplete) {
+        Entry last = entries.get(Tokens.FLOOR);
+        if (!incomplete && last != null && last.value().toBuffer().getLong(0) >= floor) {
+            return; // Each member of a group that has ended asks, and reading all values takes long.
+        }
+        entries.put(Tokens.FLOOR, new Entry(at, GrowingBytes.of(Buffer.buffer().appendLong(floor))));
+        entries.replaceAll((name, entry) -> tokens.raise(name, entry.value().toBuffer(), floor, incomplete)
+                .map(value -> new Entry(at, GrowingBytes.of(value)))
+                .orElse(entry));
+    }
+
+    /** Cuts the values into pieces of this size, without a copy. The last piece has the counters. */
+    public List<Registers> pieces(int bytes) {
+        List<Registers> pieces = new ArrayList<>();
+        Registers piece = new Registers();
+        int room = bytes;
+        for (Map.Entry<String, Entry> entry : inOrder().entrySet()) {
+            Buffer value = entry.getValue().value().toBuffer();
+            int from = 0;
+            do {
+                if (room == 0) {
+                    pieces.add(piece);
+                    piece = new Registers();
+                    room = bytes;
+                }
+                int length = Math.min(room, value.length() - from);
+                piece.entries.put(
+                        entry.getKey(),
+                        new Entry(entry.getValue().version(), GrowingBytes.of(value.slice(from, from + length))));
+                from += length;
+                room -= length;
+            } while (from < value.length());
+        }
+        piece.counters = counters;
+        pieces.add(piece);
+        return pieces;
+    }
+
+    /** Adds the next one of {@link #pieces}. */
+    public void append(Registers piece) {
+        piece.entries.forEach((name, more) -> entries.merge(
+                name,
+                more,
+                (before, rest) -> new Entry(
+                        rest.version(), before.value().plus(rest.value().toBuffer()))));
+        counters = piece.counters;
+    }
+
+    /** Returns a checksum of all names, versions, values and counters. */
+    public long digest() {
+        CRC32C sum = new CRC32C();
+        BinaryWriter rest = new BinaryWriter(1 << 10);
+        inOrder().forEach((name, entry) -> {
+            entry.value().addTo(sum);
+            OperationCodec.write(rest.text(name).number(entry.value().length()), entry.version());
+        });
+        counters.write(rest);
+        sum.update(rest.toArray());
+        return sum.getValue();
+    }
+
+    private Map<String, Entry> inOrder() {
+        return new TreeMap<>(entries);
+    }
+
+    public void write(BinaryWriter out) {
+        out.list(inOrder().entrySet(), (to, entry) -> {
+            OperationCodec.write(to.text(entry.getKey()), entry.getValue().version());
+            to.bytes(entry.getValue().value().toBuffer());
+        });
+        counters.write(out);
+    }
+
+    public static Registers read(BinaryReader in) {
+        Registers registers = new Registers();
+        for (Map.Entry<String, Entry> entry : in.list(from ->
+                Map.entry(from.text(), new Entry(OperationCodec.version(from), GrowingBytes.of(from.bytes()))))) {
+            registers.entries.put(entry.getKey(), entry.getValue());
+        }
+        registers.counters = Counters.read(in);
+        return registers;
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Registers that && entries.equals(that.entries) && counters.equals(that.counters);
+    }
+
+    @Override
+    public int hashCode() {
+        return entries.hashCode() + counters.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return inOrder() + " " + counters;
+    }
+}

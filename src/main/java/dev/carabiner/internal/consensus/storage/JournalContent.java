@@ -1,0 +1,196 @@
+package dev.carabiner.internal.consensus.storage;
+
+import dev.carabiner.internal.consensus.state.Registers;
+import dev.carabiner.internal.consensus.state.OperationCodec;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.packets.RaftMessages;
+import dev.carabiner.internal.consensus.packets.PacketCodec;
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.base.binary.BinaryReader;
+import dev.carabiner.internal.consensus.journal.JournalFile;
+import io.microraft.model.log.LogEntry;
+import io.vertx.core.buffer.Buffer;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.random.RandomGenerator;
+
+/** What a member finds in its journal when it starts. */
+public final class JournalContent {
+    /** How many numbers one process has for sure, if the wall clock goes back. */
+    private static final long NUMBERS_OF_A_PROCESS = 1L << 32;
+
+    /** How many numbers there are for each millisecond of the wall clock, as a power of two. */
+    private static final int NUMBER_BITS = 20;
+
+    private final JournalFile file;
+    private Optional<JournalHead> head = Optional.empty();
+    private LeftGroups left = LeftGroups.NONE;
+    private Optional<SeatState> seat = Optional.empty();
+    private Optional<Generation> follows = Optional.empty();
+    private boolean whole;
+
+    private JournalContent(JournalFile file) {
+        this.file = file;
+    }
+
+    /** Returns the content of a directory without a journal. */
+    public static JournalContent none() {
+        JournalContent none = new JournalContent(new JournalFile(0, List.of(), 0, Optional.empty()));
+        none.whole = true;
+        return none;
+    }
+
+    /**
+     * Reads a journal. That takes as long as the file is large, so do it off the event loop.
+     *
+     * @throws IllegalArgumentException if it is intact, but not of a form that this release knows
+     */
+    public static JournalContent read(Buffer bytes) {
+        JournalContent content = new JournalContent(JournalFile.read(bytes));
+        for (Buffer frame : content.file.frames()) {
+            BinaryReader in = new BinaryReader(frame);
+            while (!in.isAtEnd()) {
+                content.take(in);
+            }
+        }
+        return content;
+    }
+
+    private void take(BinaryReader in) {
+        int kind = in.tag();
+        if (head.isPresent() == (kind == JournalRecords.HEAD)) {
+            throw new IllegalArgumentException("record of kind " + kind + " (expected: one head, at the beginning)");
+        }
+        switch (kind) {
+            case JournalRecords.HEAD ->
+                head = Optional.of(new JournalHead(in.text(), in.text(), map(in, BinaryReader::text), in.number()));
+            case JournalRecords.LEFT ->
+                left = new LeftGroups(
+                        map(in, BinaryReader::number), new HashSet<>(in.list(BinaryReader::text)), in.text());
+            case JournalRecords.FOLLOWS -> follows = Optional.of(PacketCodec.generation(in));
+            case JournalRecords.SEAT ->
+                seat = Optional.of(new SeatState(new Packet.Start(PacketCodec.generation(in), "", new Registers())));
+            case JournalRecords.REGISTERS -> seated().start().registers().append(Registers.read(in));
+            case JournalRecords.TERM -> seated().voted(in.smallNumber(), in.text());
+            case JournalRecords.ENTRY -> {
+                List<LogEntry> log = seated().entries();
+                log.add(RaftMessages.entry(in.smallNumber(), log.size() + 1L, OperationCodec.read(in)));
+            }
+            case JournalRecords.CUT -> cut(seated().entries(), in.smallNumber());
+            case JournalRecords.END_OF_CHECKPOINT -> whole = true;
+            default ->
+                throw new IllegalArgumentException("record of kind " + kind
+                        + " (expected: 1 to 9; start the release that wrote it, or a later one)");
+        }
+    }
+
+    private static <T> Map<String, T> map(BinaryReader in, Function<BinaryReader, T> value) {
+        Map<String, T> map = new HashMap<>();
+        in.list(from -> Map.entry(from.text(), value.apply(from)))
+                .forEach(each -> map.put(each.getKey(), each.getValue()));
+        return map;
+    }
+
+    private SeatState seated() {
+        return seat.orElseThrow(
+                () -> new IllegalArgumentException("a record of a seat (expected: the seat before it)"));
+    }
+
+    private static void cut(List<LogEntry> log, int index) {
+        if (index < 1 || index > log.size()) {
+            throw new IllegalArgumentException("cut at entry " + index + " (expected: 1 to " + log.size() + ")");
+        }
+        log.subList(index - 1, log.size()).clear();
+    }
+
+    /** Returns the frames, and what was found behind them. */
+    public JournalFile file() {
+        return file;
+    }
+
+    /** Returns whose journal it is; empty if there is none, or its beginning is damaged. */
+    public Optional<JournalHead> head() {
+        return head;
+    }
+
+    /** Returns why the content cannot be trusted. A file gets its name only when its checkpoint is whole. */
+    public Optional<String> damage() {
+        return file.damage().or(() -> whole ? Optional.empty() : Optional.of("it ends within its checkpoint"));
+    }
+
+    /** Returns the generation in which the member votes, or else the last one that it knows of. */
+    public Optional<Generation> generation() {
+        return seat.map(SeatState::generation).or(() -> follows);
+    }
+
+    /** Whether it holds the registers, and not only says who does. */
+    public boolean hasSeat() {
+        return seat.isPresent();
+    }
+
+    /** Returns the number of entries in the log of the seat. */
+    public int entries() {
+        return seat.map(state -> state.entries().size()).orElse(0);
+    }
+
+    /** Returns the Raft term of the seat. */
+    public int term() {
+        return seat.map(SeatState::term).orElse(0);
+    }
+
+    /**
+     * Returns why a member must not open this journal; empty if it may.
+     *
+     * @param name of the member; empty if it takes that of the journal
+     */
+    public Optional<String> refusal(Optional<String> name, Map<String, String> settings) {
+        // A start that the cluster has refused leaves a head, and must not bind the next one.
+        return head.filter(found -> generation().isPresent() || damage().isPresent())
+                .flatMap(found -> new TreeMap<>(settings)
+                        .entrySet().stream()
+                                .flatMap(own -> mismatch(
+                                        own.getKey(),
+                                        found.settings().getOrDefault(own.getKey(), own.getValue()),
+                                        own.getValue())
+                                        .stream())
+                                .findFirst()
+                                .or(() -> mismatch("name", found.name(), name.orElse(found.name()))));
+    }
+
+    private static Optional<String> mismatch(String key, String found, String own) {
+        return found.equals(own)
+                ? Optional.empty()
+                : Optional.of("was written with " + key + " " + found + ", but this member has " + own
+                        + " (expected: the same " + key + ", or another directory)");
+    }
+
+    /** Returns the id to go on with. A voter that may have forgotten something must not come back. */
+    public String nextId(RandomGenerator random) {
+        return head.filter(found -> damage().isEmpty()).map(JournalHead::id).orElseGet(() -> HexFormat.of()
+                .toHexDigits(random.nextLong()));
+    }
+
+    /** Returns the next {@link JournalHead#firstNumber}. The clock covers a journal that is an old copy. */
+    public long nextNumber(long wallMillis) {
+        return Math.max(
+                head.map(JournalHead::firstNumber).orElse(0L) + NUMBERS_OF_A_PROCESS, wallMillis << NUMBER_BITS);
+    }
+
+    public LeftGroups left() {
+        return left;
+    }
+
+    public Optional<SeatState> seat() {
+        return seat;
+    }
+
+    Optional<Generation> follows() {
+        return follows;
+    }
+}

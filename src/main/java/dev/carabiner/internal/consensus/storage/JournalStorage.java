@@ -1,0 +1,236 @@
+package dev.carabiner.internal.consensus.storage;
+
+import dev.carabiner.internal.consensus.state.Generation;
+import java.util.random.RandomGenerator;
+import dev.carabiner.internal.ports.Ticker;
+import dev.carabiner.internal.base.binary.BinaryWriter;
+import dev.carabiner.internal.consensus.journal.Disk;
+import dev.carabiner.internal.consensus.journal.Journal;
+import dev.carabiner.internal.consensus.journal.JournalFile;
+import dev.carabiner.internal.consensus.journal.JournalListener;
+import dev.carabiner.internal.ports.Timers;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Keeps the state of a durable member in its journal: a seat, or else the generation that it knows
+ * of, and the groups that it has left.
+ *
+ * <p>Memory always has all that the file has, and perhaps more. So after a failure nothing is read
+ * back: the member writes a new file from its memory, every five seconds until that succeeds.
+ */
+public final class JournalStorage extends Storage {
+    public static final Duration RETRY_DELAY = Duration.ofSeconds(5);
+
+    /** Terms and cuts can grow a file without an entry being committed, and so without a seal. */
+    private static final int LOGS_IN_A_FILE_LIMIT = 3;
+
+    private final JournalHead head;
+    private final Timers timers;
+    private final long appendedBytesLimit;
+    private final JournalListener listener;
+    private final Journal journal;
+    private final Promise<JournalStorage> opened = Promise.promise();
+    private final Promise<Void> closed = Promise.promise();
+
+    // Owned by the coordination context.
+    private LeftGroups left;
+    private Optional<SeatState> seat;
+    private Optional<Generation> follows;
+
+    /** Whether these three differ from what the journal was given. */
+    private boolean changed;
+
+    /** The position of the last checkpoint. */
+    private long checkpoint;
+
+    private boolean sound = true;
+    private boolean awaitsRetry;
+    private boolean closing;
+    private Runnable failed = () -> {};
+
+    /**
+     * What a journal needs from its member.
+     *
+     * @param timers of the coordination context
+     * @param logBytesLimit the size of a log at which its generation is sealed
+     */
+    public record Environment(Timers timers, Ticker ticker, RandomGenerator random, long logBytesLimit) {}
+
+    private JournalStorage(
+            Disk disk,
+            JournalHead head,
+            JournalContent content,
+            Environment environment,
+            JournalListener listener) {
+        this.head = head;
+        this.timers = environment.timers();
+        this.appendedBytesLimit = LOGS_IN_A_FILE_LIMIT * environment.logBytesLimit();
+        this.listener = listener;
+        this.left = content.left();
+        this.seat = content.seat();
+        this.follows = content.follows();
+        this.journal = new Journal(disk, timers, environment.ticker(), environment.random(), new JournalListener() {
+            @Override
+            public void synced(long nanos, long fileBytes) {
+                listener.synced(nanos, fileBytes);
+            }
+
+            @Override
+            public void failed(Throwable cause) {
+                fail(cause);
+            }
+        });
+    }
+
+    /**
+     * Writes what was found into a new file, before the member says anything. After {@code kill -9},
+     * it may have read bytes that were only in the cache of the operating system. A damaged journal is
+     * moved aside, and none of it is used.
+     *
+     * @param head with the {@linkplain JournalContent#nextId id} and {@linkplain JournalContent#nextNumber
+     *     number} that {@code found} gives
+     * @return fails if the disk does; the old file is still there then
+     */
+    public static Future<JournalStorage> open(
+            Disk disk,
+            JournalHead head,
+            JournalContent found,
+            Environment environment,
+            JournalListener listener) {
+        boolean damaged = found.damage().isPresent();
+        Future<Void> aside =
+                damaged ? disk.rename(JournalFile.NAME, JournalFile.DAMAGED_NAME) : Future.succeededFuture();
+        return aside.compose(moved -> {
+            JournalStorage storage =
+                    new JournalStorage(disk, head, damaged ? JournalContent.none() : found, environment, listener);
+            storage.rewrite();
+            storage.afterAllBut(0, () -> storage.opened.tryComplete(storage));
+            return storage.opened.future();
+        });
+    }
+
+    /** Writes what waits, and then nothing more. Completes when that is done or has failed. */
+    public Future<Void> close() {
+        if (!closing) {
+            closing = true;
+            journal.close(closed::tryComplete);
+        }
+        return closed.future();
+    }
+
+    @Override
+    public long firstNumber() {
+        return head.firstNumber();
+    }
+
+    @Override
+    public void restore(GenerationTracker generations, Runnable onFailure) {
+        failed = onFailure;
+        generations.restore(left, seat, follows);
+    }
+
+    @Override
+    public Optional<SeatState> seat() {
+        return seat;
+    }
+
+    @Override
+    public boolean isSound() {
+        return sound;
+    }
+
+    @Override
+    public boolean survives(Throwable cause) {
+        fail(cause);
+        return true;
+    }
+
+    @Override
+    public void begin(SeatState next, LeftGroups leftNow) {
+        seat = Optional.of(next);
+        follows = Optional.empty();
+        left = leftNow;
+        rewrite();
+    }
+
+    @Override
+    public void append(SeatState of, Consumer<BinaryWriter> record) {
+        if (seat.filter(of::equals).isPresent()) {
+            journal.append(record);
+        }
+    }
+
+    @Override
+    public void flush() {
+        journal.flush();
+    }
+
+    /** Writes nothing yet: a member that goes on alone must never have a file without its registers. */
+    @Override
+    public void leave() {
+        seat = Optional.empty();
+        follows = Optional.empty();
+        changed = true;
+    }
+
+    @Override
+    public boolean save(GenerationTracker generations) {
+        // Until the next generation has committed, its voters may not have stored the registers.
+        Optional<Generation> next = generations
+                .present()
+                .filter(present -> !generations.isVoter() && (seat.isEmpty() || generations.hasCommitted()));
+        if (next.isPresent() && !next.equals(follows)) {
+            leave();
+            follows = next;
+        }
+        LeftGroups leftNow = generations.leftGroups();
+        if (changed || !leftNow.equals(left) || journal.appendedBytes() > appendedBytesLimit) {
+            left = leftNow;
+            rewrite();
+        }
+        return !changed && journal.isSynced(checkpoint);
+    }
+
+    @Override
+    public void afterAllBut(long changes, Runnable task) {
+        journal.afterSync(Math.max(checkpoint, journal.position() - changes), task);
+    }
+
+    private void rewrite() {
+        changed = awaitsRetry || closing;
+        if (!changed) {
+            journal.replace(JournalRecords.checkpoint(head, left, seat, follows));
+            checkpoint = journal.position();
+        }
+    }
+
+    private void fail(Throwable cause) {
+        if (opened.tryFail(cause) || closing) {
+            var unused = close();
+            closed.tryComplete();
+            return;
+        }
+        sound = false;
+        if (!awaitsRetry) {
+            awaitsRetry = true;
+            Timers.Timer unused = timers.after(RETRY_DELAY, this::retry);
+        }
+        failed.run();
+        listener.failed(cause);
+    }
+
+    private void retry() {
+        awaitsRetry = false;
+        rewrite();
+        afterAllBut(0, () -> {
+            sound = !awaitsRetry && !closing;
+            if (sound) {
+                listener.recovered();
+            }
+        });
+    }
+}

@@ -1,0 +1,20 @@
+package dev.carabiner.internal.consensus.storage;
+
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The seats that a member has given up for good. Others rely on that, so it must outlast a restart.
+ *
+ * @param reached for each group, the latest generation in which the member can take no seat any more
+ * @param served the groups that may have served with its help
+ * @param last the group that it left last; empty if there is none
+ */
+public record LeftGroups(Map<String, Long> reached, Set<String> served, String last) {
+    static final LeftGroups NONE = new LeftGroups(Map.of(), Set.of(), "");
+
+    public LeftGroups {
+        reached = Map.copyOf(reached);
+        served = Set.copyOf(served);
+    }
+}

@@ -1,0 +1,48 @@
+package dev.carabiner.internal.consensus.voters;
+
+import dev.carabiner.internal.consensus.state.VoterIds;
+import dev.carabiner.internal.consensus.state.Generation;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Keeps a quorum of durable voters, once there is one. If all members stop gracefully, those with data
+ * directories would otherwise hand their seats to those without, and the last of these would take the
+ * registers with it. A durable voter comes back with its seat, so it can keep it while it is away.
+ */
+final class DurableQuorum {
+    private DurableQuorum() {}
+
+    /**
+     * Returns the next voters, with as many of the present durable ones as a quorum takes.
+     *
+     * @param out voters that will never take part again
+     */
+    static List<String> keptIn(List<String> next, Generation present, Set<String> out) {
+        List<String> durable = present.members()
+                .filter(id -> VoterIds.isDurable(id) && !out.contains(id))
+                .toList();
+        if (durable.size() < present.majority() || next.isEmpty() || has(next)) {
+            return next;
+        }
+        if (next.size() < present.voters().size()) {
+            return present.voters();
+        }
+        List<String> voters = new ArrayList<>(next);
+        Iterator<String> spare =
+                durable.stream().filter(id -> !next.contains(id)).iterator();
+        // Vacant seats stand last, and new voters before them.
+        for (int seat = voters.size() - 1; seat >= 0 && spare.hasNext() && !has(voters); seat--) {
+            if (!VoterIds.isDurable(voters.get(seat))) {
+                voters.set(seat, spare.next());
+            }
+        }
+        return voters;
+    }
+
+    private static boolean has(List<String> voters) {
+        return voters.stream().filter(VoterIds::isDurable).count() > voters.size() / 2;
+    }
+}

@@ -1,0 +1,227 @@
+package dev.carabiner.internal.consensus.voters;
+
+import dev.carabiner.internal.consensus.storage.GenerationTracker;
+import dev.carabiner.internal.consensus.state.VoterIds;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.packets.PacketCodec;
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.Intent;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * What one member knows of the others: who is here, who has no group, who has another one, and who
+ * has ended.
+ */
+public final class OtherMembers {
+    /** How long a voter of the first generation may take until it knows that. */
+    private static final Duration SEATING_TIMEOUT = Duration.ofSeconds(1);
+
+    private final String self;
+    private final Contacts contacts;
+    private final MemberLiveness liveness = new MemberLiveness();
+    /** The members that know of no group. */
+    private final Map<String, Fresh> fresh = new HashMap<>();
+    /**
+     * Members that were heard to belong to another group than this one, and so have no seat here.
+     */
+    private final Set<String> elsewhere = new HashSet<>();
+
+    /** What voters have said of the seats that they will never have again. */
+    private final Map<String, Packet.Left> left = new HashMap<>();
+
+    private final Namesakes namesakes;
+    private final Survivors survivors;
+    private OptionalLong voterNanos = OptionalLong.empty();
+
+    /** @param partner whether it may form a group with this member */
+    private record Fresh(boolean partner, long heardNanos) {}
+
+    public OtherMembers(String self, Contacts contacts, PacketSender sender) {
+        this.self = self;
+        this.contacts = contacts;
+        this.namesakes = new Namesakes(self, contacts, sender);
+        this.survivors = new Survivors(self, contacts, sender);
+    }
+
+    public Namesakes namesakes() {
+        return namesakes;
+    }
+
+    public Survivors survivors() {
+        return survivors;
+    }
+
+    public MemberLiveness liveness() {
+        return liveness;
+    }
+
+    /**
+     * A member has said that it knows of no group.
+     *
+     * @param partner whether it may form one with this member
+     */
+    public void isFresh(String id, boolean partner, long nowNanos) {
+        fresh.put(id, new Fresh(partner, nowNanos));
+    }
+
+    /**
+     * A member has said which group it has.
+     *
+     * @param own what this member has reached
+     */
+    public void hears(String id, Packet.News news, GenerationTracker own, long nowNanos) {
+        boolean foreign = own.isForeign(news.generation());
+        fresh.remove(id);
+        boolean unused = foreign ? elsewhere.add(id) : elsewhere.remove(id);
+        // A member of another group does not vote in this one.
+        Intent intent = foreign ? Intent.WATCHES : news.intent();
+        liveness.heard(id, intent, !(news.unseated() && own.isPresent(news.generation())), nowNanos);
+        namesakes.hears(news, nowNanos);
+        if (own.isPresent(news.generation()) && news.generation().voters().contains(id)) {
+            voterNanos = OptionalLong.of(nowNanos);
+        }
+        if (!news.leader().isEmpty()) {
+            survivors.forget(id);
+        }
+    }
+
+    /** Whether another voter has just said that it is in the present generation. */
+    public boolean hearsVoter(long nowNanos) {
+        return voterNanos.isPresent() && nowNanos - voterNanos.getAsLong() < MemberLiveness.SILENCE_TIMEOUT.toNanos();
+    }
+
+    /** The connection to a member has closed. */
+    public void closed(String id, long nowNanos) {
+        fresh.remove(id);
+        survivors.forget(id);
+        liveness.closed(id, nowNanos);
+    }
+
+    /** Returns the members that know of no group. */
+    public Collection<String> fresh() {
+        return fresh.keySet();
+    }
+
+    /** Returns those of them that may form one with this member. */
+    public List<String> partners() {
+        return fresh.entrySet().stream()
+                .filter(each -> each.getValue().partner())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** A member has said that it has given up its seats in a group. */
+    public void heardLeft(String id, Packet.Left said) {
+        left.put(id, said);
+    }
+
+    /** Whether a voter has said that it will never have a seat in this generation again. */
+    public boolean hasLeft(Generation generation, String id) {
+        Packet.Left said = left.get(id);
+        return said != null && said.group().equals(generation.group()) && said.reached() >= generation.number();
+    }
+
+    /** Forgets what was about the group that this member leaves. */
+    public void leaveGroup() {
+        elsewhere.clear();
+        survivors.forget(self);
+        liveness.clear();
+    }
+
+    /** Returns all members that the leader can choose voters from, and all present voters. */
+    public List<VoterSelection.Candidate> candidates(long nowNanos) {
+        boolean open = contacts.founders() == 0;
+        return liveness.candidates(nowNanos, id -> open || contacts.isFounder(id));
+    }
+
+    /**
+     * Takes note of how the others stand now.
+     *
+     * @param voters of the present generation
+     * @return for how long this member has stood still; 0 if it has not
+     */
+    public long look(List<String> voters, long nowNanos) {
+        long stalledNanos = liveness.look(voters, nowNanos);
+        liveness.locate(contacts);
+        namesakes.look(voters, nowNanos);
+        survivors.look(nowNanos);
+        left.keySet().retainAll(voters);
+        long silence = MemberLiveness.SILENCE_TIMEOUT.toNanos();
+        fresh.values().removeIf(each -> nowNanos - each.heardNanos() >= silence);
+        return stalledNanos;
+    }
+
+    /** Whether a voter of a first generation has not helped it to serve, and never will. */
+    public boolean isUnseated(Generation present, String id, long begunNanos) {
+        if (!present.isFirst()) {
+            return false;
+        }
+        if (contacts.format() >= PacketCodec.FIRST_WITH_PROOFS) {
+            return hasLeft(present, id) && !Objects.requireNonNull(left.get(id)).served();
+        }
+        // Members of format 3 do not say whether they have served. Nearly always they have not.
+        Fresh said = fresh.get(id);
+        return said != null && said.heardNanos() - begunNanos >= SEATING_TIMEOUT.toNanos();
+    }
+
+    /**
+     * Whether another life has taken the place of this one, at its address or under its name. A durable
+     * member may come back anywhere and at any time, so only its name counts.
+     */
+    public boolean isReplaced(String id) {
+        return namesakes.isReplaced(id) || (!VoterIds.isDurable(id) && contacts.isReplaced(id));
+    }
+
+    /** Whether a packet for this member is sent, or waits for a connection. None waits for a durable member. */
+    public boolean takesPackets(String id) {
+        return !VoterIds.isDurable(id) || contacts.isHere(id);
+    }
+
+    public boolean hasEnded(String id) {
+        return namesakes.isReplaced(id) || (!VoterIds.isDurable(id) && contacts.hasEnded(id));
+    }
+
+    /** Whether it is proven that a voter will never take part in this generation again. */
+    public boolean isOut(Generation generation, String id) {
+        return hasLeft(generation, id) || isReplaced(id);
+    }
+
+    /** Whether a voter takes no part in this generation any more, as far as this member knows. */
+    public boolean isGone(Generation generation, String id) {
+        return hasLeft(generation, id) || hasEnded(id) || elsewhere.contains(id);
+    }
+
+    /**
+     * Returns the members that may still need the registers: all that have not said that they
+     * leave, also those that are silent, and those that have only just connected.
+     */
+    public Stream<String> staying() {
+        return Stream.concat(liveness.staying(), contacts.connected().stream().filter(id -> !liveness.isKnown(id)));
+    }
+
+    /**
+     * Counts the seats of a generation, without that of this member, that are vacant or whose
+     * voter is so.
+     */
+    public long count(Generation generation, Predicate<String> isSo) {
+        return generation.voters().stream()
+                .filter(id -> !id.equals(self) && (Generation.isVacant(id) || isSo.test(id)))
+                .count();
+    }
+
+    /** Whether so many voters have ended or left that the others can never commit anything again. */
+    public boolean isLost(Generation generation) {
+        return count(generation, id -> hasLeft(generation, id) || hasEnded(id)) >= generation.majority();
+    }
+}

@@ -1,0 +1,72 @@
+package dev.carabiner.internal.consensus.voters;
+
+import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.packets.PacketCodec;
+import dev.carabiner.internal.consensus.packets.Packet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The voters that wait for an operator, because their generation can never commit again. Each says
+ * so to all members, so that all name the same one, also those that have only just started.
+ */
+public final class Survivors {
+    /** The voter with the longest history has lost the fewest commits. */
+    private static final Comparator<Packet.Lost> PROGRESS = Comparator.comparingLong(Packet.Lost::generation)
+            .thenComparingInt(Packet.Lost::lastTerm)
+            .thenComparingLong(Packet.Lost::lastIndex);
+
+    private final String self;
+    private final Contacts contacts;
+    private final PacketSender sender;
+    private final Map<String, Heard> survivors = new HashMap<>();
+
+    private record Heard(Packet.Lost lost, long nanos) {}
+
+    Survivors(String self, Contacts contacts, PacketSender sender) {
+        this.self = self;
+        this.contacts = contacts;
+        this.sender = sender;
+    }
+
+    /** Tells all members that this one is a survivor. Call this for as long as it is. */
+    public void announce(Packet.Lost lost, long nowNanos) {
+        heard(self, lost, nowNanos);
+        if (contacts.format() >= PacketCodec.FIRST_WITH_PROOFS) {
+            contacts.connected().forEach(id -> sender.send(id, lost));
+        }
+    }
+
+    public void heard(String id, Packet.Lost lost, long nowNanos) {
+        survivors.put(id, new Heard(lost, nowNanos));
+    }
+
+    /** Forgets those that have stopped saying so. */
+    void look(long nowNanos) {
+        survivors.values().removeIf(heard -> nowNanos - heard.nanos() >= MemberLiveness.SILENCE_TIMEOUT.toNanos());
+    }
+
+    void forget(String id) {
+        survivors.remove(id);
+    }
+
+    /** Returns their ids, first that of the one to begin anew with. */
+    public List<String> ids() {
+        return survivors.entrySet().stream()
+                .sorted(Comparator.comparing(
+                                (Map.Entry<String, Heard> each) ->
+                                        each.getValue().lost(),
+                                PROGRESS.reversed())
+                        .thenComparing(Map.Entry::getKey))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns the group of a survivor. */
+    public Optional<String> groupOf(String id) {
+        return Optional.ofNullable(survivors.get(id)).map(heard -> heard.lost().group());
+    }
+}

@@ -1,0 +1,32 @@
+package dev.carabiner.internal.consensus.voters;
+
+import dev.carabiner.internal.consensus.state.Generation;
+
+/**
+ * How many members are to keep the registers.
+ *
+ * @param seats how many voters a generation has: 3, 5 or 7
+ * @param strict whether nothing is served with fewer seats. Otherwise one member may begin alone,
+ *     and go on alone when the others have ended
+ */
+public record VoterPlan(int seats, boolean strict) {
+    public int majority() {
+        return seats / 2 + 1;
+    }
+
+    /**
+     * Returns how many new members it takes to form a group. If the members know the addresses
+     * of all that may take part, it takes so many that no majority of an older group can be
+     * among the rest.
+     *
+     * @param founders the number of those addresses; 0 if they are not known
+     */
+    public int founding(int founders) {
+        return !strict ? 1 : Math.max(seats, founders - majority() + 1);
+    }
+
+    /** Whether a generation has too few voters to serve. */
+    public boolean parks(Generation generation) {
+        return strict && generation.voters().size() < seats;
+    }
+}

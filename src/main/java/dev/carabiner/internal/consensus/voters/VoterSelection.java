@@ -1,0 +1,207 @@
+package dev.carabiner.internal.consensus.voters;
+
+import dev.carabiner.internal.consensus.state.VoterIds;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.packets.Intent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Decides who should vote in the next generation. */
+public final class VoterSelection {
+    /** How long a voter may be away before another member takes its place. */
+    static final Duration REPLACEMENT_DELAY = Duration.ofSeconds(3);
+    /** How long a member must be here before it becomes a voter. */
+    private static final Duration VOTE_DELAY = Duration.ofSeconds(1);
+    /** How long a founder or a durable member must be here before it takes the place of a voter that is well. */
+    private static final Duration DISPLACEMENT_DELAY = Duration.ofSeconds(30);
+    /** How long a voter may be here without its seat before a new generation gives it one. */
+    private static final Duration UNSEATED_TIMEOUT = Duration.ofSeconds(1);
+
+    /** Founders first, for they keep a second group from forming. Then members with a data directory. */
+    private static final Comparator<Candidate> RANK =
+            Comparator.comparing((Candidate member) -> !member.founder()).thenComparing(member -> !member.isDurable());
+
+    private VoterSelection() {}
+
+    /**
+     * A member, as the leader sees it.
+     *
+     * @param founder whether it may form a group. Only if such members vote, it is sure that no
+     *     second group can form while the first one lives
+     * @param here whether it is connected
+     * @param since how long it has been so, or not
+     * @param unseated how long it has been here without a seat that it should have
+     */
+    public record Candidate(
+            String id,
+            boolean founder,
+            boolean here,
+            Duration since,
+            Intent intent,
+            Duration unseated,
+            Location location) {
+        static Candidate unknown(String id) {
+            return new Candidate(id, true, false, Duration.ZERO, Intent.STAYS, Duration.ZERO, Location.UNKNOWN);
+        }
+
+        boolean isDurable() {
+            return VoterIds.isDurable(id);
+        }
+
+        boolean isGone() {
+            return !here && since.compareTo(REPLACEMENT_DELAY) >= 0;
+        }
+
+        boolean lacksSeat() {
+            return here && intent != Intent.WATCHES && unseated.compareTo(UNSEATED_TIMEOUT) >= 0;
+        }
+
+        boolean mayBegin() {
+            return here && intent == Intent.STAYS && since.compareTo(VOTE_DELAY) >= 0;
+        }
+    }
+
+    /**
+     * Returns the voters of the next generation, if one should begin.
+     *
+     * <p>Members that stay vote before those that leave, and present voters before new ones, unless
+     * only the new one is a founder, or else durable, and nothing else is wrong. If there are too few, seats stay
+     * with voters that are gone, or vacant, as long as a majority is here. With fewer members than
+     * that, the generation becomes as small as they are few.
+     *
+     * @param members all that the leader knows, itself included
+     * @param out the durable voters that will never take part again
+     */
+    public static Optional<List<String>> next(
+            Generation present, Collection<Candidate> members, Set<String> out, VoterPlan plan) {
+        if (isSettled(present, members, plan)) {
+            return Optional.empty();
+        }
+        Map<String, Candidate> known =
+                members.stream().collect(Collectors.toMap(Candidate::id, Function.identity(), (one, other) -> one));
+        List<Candidate> voters = present.members()
+                .map(id -> known.getOrDefault(id, Candidate.unknown(id)))
+                .toList();
+        long holders = voters.stream().filter(Candidate::here).count();
+        if (holders < present.majority()) {
+            return Optional.empty();
+        }
+        List<String> next = DurableQuorum.keptIn(
+                choose(present, voters, newcomers(present, voters, members, plan), plan), present, out);
+        boolean begins = next.stream()
+                        .filter(id -> known.containsKey(id) && known.get(id).here())
+                        .count()
+                > next.size() / 2;
+        boolean unseated = voters.stream().anyMatch(Candidate::lacksSeat);
+        boolean same = new HashSet<>(next).equals(new HashSet<>(present.voters()));
+        return !begins || (same && !unseated) ? Optional.empty() : Optional.of(next);
+    }
+
+    private static List<Candidate> newcomers(
+            Generation present, List<Candidate> voters, Collection<Candidate> members, VoterPlan plan) {
+        // Most voters of the next generation should have the registers already. A single voter has
+        // to hand them over in any case.
+        int most =
+                present.voters().size() == 1 ? plan.seats() : present.voters().size() - present.majority();
+        List<Candidate> rest = new ArrayList<>(members);
+        rest.removeIf(member -> !member.mayBegin() || present.voters().contains(member.id()));
+        List<Candidate> seated = new ArrayList<>(voters);
+        seated.removeIf(voter -> !stays(voter));
+        List<Candidate> chosen = new ArrayList<>();
+        while (chosen.size() < most && !rest.isEmpty()) {
+            Candidate best = Collections.min(rest, preference(voters, seated));
+            rest.remove(best);
+            seated.add(best);
+            chosen.add(best);
+        }
+        return chosen;
+    }
+
+    /** By rank, then a new life of a voter, a host without a voter, a zone without one, and the oldest. */
+    private static Comparator<Candidate> preference(List<Candidate> voters, List<Candidate> seated) {
+        return RANK.thenComparing((Candidate member) -> !shares(member, voters, Location::name))
+                .thenComparing(member -> shares(member, seated, Location::host))
+                .thenComparing(member -> shares(member, seated, Location::zone))
+                .thenComparing(Candidate::since, Comparator.reverseOrder())
+                .thenComparing(Candidate::id);
+    }
+
+    private static boolean shares(Candidate member, List<Candidate> others, Function<Location, String> part) {
+        String own = part.apply(member.location());
+        return !own.isEmpty() && others.stream().anyMatch(other -> own.equals(part.apply(other.location())));
+    }
+
+    /** Whether each seat has a voter that no other member would replace. That is nearly always so. */
+    private static boolean isSettled(Generation present, Collection<Candidate> members, VoterPlan plan) {
+        int well = 0;
+        boolean volatileVoter = false;
+        boolean durableSpare = false;
+        for (Candidate member : members) {
+            boolean votes = present.voters().contains(member.id());
+            if (member.founder() && stays(member) && !member.lacksSeat() && votes) {
+                well++;
+            }
+            volatileVoter |= votes && !member.isDurable();
+            durableSpare |= !votes && member.isDurable();
+        }
+        return well == plan.seats() && !(volatileVoter && durableSpare);
+    }
+
+    private static List<String> choose(
+            Generation present, List<Candidate> voters, List<Candidate> newcomers, VoterPlan plan) {
+        boolean whole = voters.stream().allMatch(Candidate::here);
+        Stream<Candidate> ranked = Stream.concat(
+                        voters.stream().filter(VoterSelection::stays),
+                        newcomers.stream().filter(newcomer -> whole && mayDisplace(newcomer)))
+                .sorted(RANK);
+        List<String> here = Stream.of(
+                        ranked.map(Candidate::id),
+                        ids(newcomers, newcomer -> !whole || !mayDisplace(newcomer)),
+                        ids(voters, voter -> !voter.isGone() && voter.intent() == Intent.LEAVES))
+                .flatMap(Function.identity())
+                .toList();
+        int seats = !plan.strict() && here.size() == 1 ? 1 : plan.seats();
+        if (here.size() <= seats / 2) {
+            return here.subList(0, here.isEmpty() ? 0 : (here.size() - 1) / 2 * 2 + 1);
+        }
+        List<String> next = new ArrayList<>(here.subList(0, Math.min(seats, here.size())));
+        if (seats > 1) {
+            ids(voters, voter -> voter.isGone() && voter.intent() != Intent.GOES)
+                    .limit(seats - next.size())
+                    .forEach(next::add);
+        }
+        return Generation.withVacant(inPresentOrder(present, next), seats);
+    }
+
+    private static boolean mayDisplace(Candidate newcomer) {
+        return (newcomer.founder() || newcomer.isDurable()) && newcomer.since().compareTo(DISPLACEMENT_DELAY) >= 0;
+    }
+
+    private static boolean stays(Candidate voter) {
+        return !voter.isGone() && voter.intent() == Intent.STAYS;
+    }
+
+    private static Stream<String> ids(List<Candidate> voters, Predicate<Candidate> filter) {
+        return voters.stream().filter(filter).map(Candidate::id);
+    }
+
+    /** Leaves voters at their places, so that generations are easy to compare. */
+    private static List<String> inPresentOrder(Generation present, List<String> next) {
+        return Stream.concat(
+                        present.voters().stream().filter(next::contains),
+                        next.stream().filter(id -> !present.voters().contains(id)))
+                .toList();
+    }
+}

@@ -1,0 +1,170 @@
+package dev.carabiner.internal.lock.holder.lease;
+
+import dev.carabiner.ErrorCode;
+import dev.carabiner.Leader;
+import dev.carabiner.Lease;
+import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.Grant;
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.lock.rules.LockMode;
+import dev.carabiner.internal.protocol.LockBounds;
+import dev.carabiner.internal.protocol.LockEvents;
+import dev.carabiner.internal.protocol.Op;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The link of a client: it speaks the public protocol. */
+public final class JsonLink implements LockLink {
+    private static final Pattern TTL_BOUNDS = Pattern.compile("ttl: .* to (\\d{1,18})\\)");
+
+    private final BiFunction<String, JsonObject, Future<JsonObject>> calls;
+    private volatile long acceptedHoldMillis;
+    private volatile Listener listener = (leaseId, token, how, reason) -> {};
+
+    /** @param calls sends an operation with its arguments to a member */
+    public JsonLink(BiFunction<String, JsonObject, Future<JsonObject>> calls) {
+        this.calls = calls;
+    }
+
+    @Override
+    public String subject() {
+        return "";
+    }
+
+    @Override
+    public Future<Grant> acquire(LeaseRequest request, long waitMillis) {
+        JsonObject args = lease(request.key())
+                .put("ttl", request.ttlMillis())
+                .put("wait", waitMillis)
+                .put("mode", request.mode().label())
+                .put("holder", request.holder());
+        if (request.mode() == LockMode.PERMIT) {
+            args.put("permits", request.permits()).put("limit", request.limit());
+        }
+        return call(Op.LOCK_ACQUIRE, args)
+                .map(json -> new Grant(
+                        request, new FencingToken(json.getLong("token")), json.getLong("ttl"), json.getLong("waited")));
+    }
+
+    @Override
+    public Future<Long> renew(LeaseKey key, FencingToken token) {
+        return call(Op.LOCK_RENEW, lease(key).put("token", token.value())).map(json -> json.getLong("ttl"));
+    }
+
+    @Override
+    public Future<Void> release(LeaseKey key, FencingToken token) {
+        return call(Op.LOCK_RELEASE, lease(key).put("token", token.value())).mapEmpty();
+    }
+
+    @Override
+    public Future<Long> renewFor(LeaseKey key, FencingToken token, long ttlMillis) {
+        return call(Op.LOCK_RENEW, lease(key).put("token", token.value()).put("ttl", ttlMillis))
+                .map(json -> json.getLong("ttl"));
+    }
+
+    @Override
+    public Future<Void> releaseAfter(LeaseKey key, FencingToken token, long afterMillis) {
+        return call(Op.LOCK_RELEASE, lease(key).put("token", token.value()).put("after", afterMillis))
+                .mapEmpty();
+    }
+
+    /** A time to live has the same limit, in all releases. So this asks to renew a lease that does not exist. */
+    @Override
+    public Future<Void> checkHold(LeaseKey unused, long millis) {
+        if (millis <= acceptedHoldMillis) {
+            return Future.succeededFuture();
+        }
+        return call(Op.LOCK_RENEW, lease(unused).put("ttl", millis))
+                .<Void>mapEmpty()
+                .recover(failure -> {
+                    Matcher bounds = TTL_BOUNDS.matcher(String.valueOf(failure.getMessage()));
+                    if (bounds.matches() && Long.parseLong(bounds.group(1)) < millis) {
+                        return Future.failedFuture(LockBounds.holdTooLong(millis, Long.parseLong(bounds.group(1))));
+                    }
+                    if (ServiceErrors.code(failure) == ErrorCode.LOST) {
+                        acceptedHoldMillis = millis;
+                    }
+                    return Future.succeededFuture();
+                });
+    }
+
+    @Override
+    public Future<Void> downgrade(LeaseKey key, FencingToken token) {
+        return call(Op.LOCK_DOWNGRADE, lease(key).put("token", token.value())).mapEmpty();
+    }
+
+    @Override
+    public Future<Void> cancel(LeaseKey key) {
+        return call(Op.LOCK_CANCEL, lease(key)).mapEmpty();
+    }
+
+    @Override
+    public Future<Optional<Leader>> leader(String lock) {
+        return call(Op.LOCK_GET, JsonObject.of("lock", lock)).map(JsonLink::leaderIn);
+    }
+
+    @Override
+    public Future<Optional<Leader>> watch(String lock) {
+        return call(Op.WATCH_START, topic(lock))
+                .map(json -> leaderIn(json.getJsonObject("state").getJsonObject("lock:" + lock)));
+    }
+
+    @Override
+    public void unwatch(String lock) {
+        Future<JsonObject> unused = call(Op.WATCH_STOP, topic(lock));
+    }
+
+    @Override
+    public void listen(Listener only) {
+        listener = only;
+    }
+
+    /** Takes an event of the member, on the holder's context. */
+    public void heard(String event, JsonObject data) {
+        if (event.equals(LockEvents.LOST)) {
+            listener.lost(data.getString("leaseId"), data.getLong("token"), loss(data.getString("reason")), "");
+        } else if (event.equals(LockEvents.CHANGED)) {
+            listener.changed(data.getString("lock"));
+        }
+    }
+
+    /** Notes, on the holder's context, that calls go over another socket now. */
+    public void reconnected() {
+        listener.reconnected();
+    }
+
+    private Future<JsonObject> call(Op op, JsonObject args) {
+        return calls.apply(op.label(), args);
+    }
+
+    private static JsonObject lease(LeaseKey key) {
+        return JsonObject.of(
+                "lock", key.lock().value(), "leaseId", key.leaseId().value());
+    }
+
+    private static JsonObject topic(String lock) {
+        return JsonObject.of("topics", JsonArray.of("lock:" + lock));
+    }
+
+    private static Optional<Leader> leaderIn(JsonObject document) {
+        return document.getJsonArray("holders").stream()
+                .map(JsonObject.class::cast)
+                .filter(holder -> !holder.getBoolean("kept", false))
+                .findFirst()
+                .map(holder -> new Leader(holder.getString("holder"), holder.getLong("token")));
+    }
+
+    private static Lease.Loss loss(String reason) {
+        return switch (reason) {
+            case "broken" -> Lease.Loss.BROKEN;
+            case "expired" -> Lease.Loss.EXPIRED;
+            default -> Lease.Loss.GONE;
+        };
+    }
+}

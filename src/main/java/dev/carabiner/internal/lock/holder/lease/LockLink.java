@@ -1,0 +1,81 @@
+package dev.carabiner.internal.lock.holder.lease;
+
+import dev.carabiner.Leader;
+import dev.carabiner.Lease;
+import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.Grant;
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LeaseRequest;
+import io.vertx.core.Future;
+import java.util.Optional;
+
+/**
+ * The link from a holder to a coordinator: in this process, or at the other end of a socket. Used
+ * on the holder's context.
+ *
+ * <p>Each call completes, on any thread, within its own wait and some seconds more. It fails with
+ * an {@link dev.carabiner.OperationFailure}. {@code unavailable} means that the outcome is unknown,
+ * and that the holder may retry with the same lease id.
+ */
+public interface LockLink {
+    /**
+     * The field in the details of a failure that says that the link had sent the request before. The
+     * earlier one may have been carried out.
+     */
+    String REPEATED = "repeated";
+
+    /** The subject to put into requests; empty where the member finds it out by itself. */
+    String subject();
+
+    Future<Grant> acquire(LeaseRequest request, long waitMillis);
+
+    /** Returns the time to live, in milliseconds. */
+    Future<Long> renew(LeaseKey key, FencingToken token);
+
+    /** Renews a lease with another time to live, which later renewals keep. Returns that time. */
+    Future<Long> renewFor(LeaseKey key, FencingToken token, long ttlMillis);
+
+    Future<Void> release(LeaseKey key, FencingToken token);
+
+    /** Releases a lease, whose lock stays taken for so much longer. Members of format 3 refuse this. */
+    Future<Void> releaseAfter(LeaseKey key, FencingToken token, long afterMillis);
+
+    /**
+     * Asks whether the service would keep a lock for so long, and changes nothing.
+     *
+     * @param unused a lock that the caller may take, with a lease id that it never uses
+     * @return fails with {@code bad_request} if it is known that it would not
+     */
+    Future<Void> checkHold(LeaseKey unused, long millis);
+
+    /** Makes an exclusive lease a shared one. */
+    Future<Void> downgrade(LeaseKey key, FencingToken token);
+
+    /** Ends the wait or the lease with this key, whichever there is. */
+    Future<Void> cancel(LeaseKey key);
+
+    /** Reads the first holder of a lock. */
+    Future<Optional<Leader>> leader(String lock);
+
+    /** The same, and subscribes to the changes of the lock. */
+    Future<Optional<Leader>> watch(String lock);
+
+    void unwatch(String lock);
+
+    /** Sets the only listener. Called once, before any other method. */
+    void listen(Listener listener);
+
+    /** Hears what the service says without being asked, on the holder's context. */
+    interface Listener {
+        /** A lease has ended. {@code reason} is that of the operator who broke it, or empty. */
+        void lost(String leaseId, long token, Lease.Loss how, String reason);
+
+        default void changed(String lock) {}
+
+        /**
+         * Requests go over another connection now. The service reports a lost lease only over the
+         * connection that acquired or renewed it last.
+         */
+        default void reconnected() {}
+    }
+}

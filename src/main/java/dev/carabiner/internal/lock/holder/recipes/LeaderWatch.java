@@ -1,0 +1,111 @@
+package dev.carabiner.internal.lock.holder.recipes;
+
+import dev.carabiner.internal.lock.holder.lease.LockLink;
+import dev.carabiner.internal.lock.holder.lease.HolderContext;
+import dev.carabiner.Leader;
+import dev.carabiner.internal.ports.Timers;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Reads who leads an election, and tells its observer about changes. Events only tell it when to
+ * read: they may be lost, doubled or late, and a new connection does not know what the old one
+ * watched. So whenever it reads without having received an event, it also subscribes anew. It reads
+ * once at a time, so that an older answer never follows a newer one.
+ */
+final class LeaderWatch {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+
+    private final HolderContext context;
+    private final LockLink link;
+    private final String lock;
+    private final Consumer<Optional<Leader>> observer;
+    private final Promise<Void> ended = Promise.promise();
+
+    // Owned by the holder's context.
+    private Optional<Timers.Timer> timer = Optional.empty();
+    private Optional<Optional<Leader>> told = Optional.empty();
+    private boolean looking;
+    private boolean hinted;
+    private boolean over;
+
+    LeaderWatch(HolderContext context, LockLink link, String lock, Consumer<Optional<Leader>> observer) {
+        this.context = context;
+        this.link = link;
+        this.lock = lock;
+        this.observer = observer;
+    }
+
+    String lock() {
+        return lock;
+    }
+
+    /** Returns a future that completes when this watch has ended. */
+    Future<Void> begin() {
+        if (!over) {
+            subscribe();
+        }
+        return ended.future();
+    }
+
+    private void subscribe() {
+        look(() -> link.watch(lock));
+    }
+
+    /** An event reports that the lock has changed. */
+    void hint() {
+        if (looking) {
+            hinted = true; // The answer under way may be older than this change.
+        } else if (!over) {
+            look(this::get);
+        }
+    }
+
+    private Future<Optional<Leader>> get() {
+        return link.leader(lock);
+    }
+
+    private void look(Supplier<Future<Optional<Leader>>> read) {
+        timer.ifPresent(Timers.Timer::cancel);
+        looking = true;
+        hinted = false;
+        read.get()
+                // A client that may not watch, or has too many topics already, can still read.
+                .recover(unwatched -> get())
+                .onComplete(leader -> context.run(() -> {
+                    looking = false;
+                    if (over) {
+                        return;
+                    }
+                    if (leader.succeeded()) {
+                        tell(leader.result());
+                    }
+                    if (hinted) {
+                        look(this::get);
+                    } else {
+                        timer = Optional.of(
+                                context.after(leader.succeeded() ? POLL_INTERVAL : RETRY_DELAY, this::subscribe));
+                    }
+                }));
+    }
+
+    private void tell(Optional<Leader> leader) {
+        if (!told.equals(Optional.of(leader))) {
+            told = Optional.of(leader);
+            observer.accept(leader);
+        }
+    }
+
+    void end() {
+        if (!over) {
+            over = true;
+            timer.ifPresent(Timers.Timer::cancel);
+            ended.complete();
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package dev.carabiner.internal.lock.holder.scope;
+
+import dev.carabiner.internal.lock.holder.lease.Acquisition;
+import dev.carabiner.LockOptions;
+import dev.carabiner.internal.lock.holder.scope.CallerScope.Use;
+import dev.carabiner.internal.lock.holder.lease.HolderContext.CallingVerticle;
+import java.util.List;
+import java.util.Optional;
+
+/** Acquires locks in the scope of a caller. Elections, singletons and blocking locks are built on it. */
+public interface ScopedLocks {
+    /** Begins to acquire one lock. May be used from any context. */
+    Acquisition request(String name, LockOptions options, Use use, Optional<CallingVerticle> caller);
+
+    /** Begins to acquire several locks, all or none. Used on the holder's context. */
+    SetAcquisition beginAll(List<String> names, LockOptions options, Use use, Optional<CallingVerticle> caller);
+
+    /** Whether these locks are about to close. Used on the holder's context. */
+    boolean isEnding();
+}

@@ -1,0 +1,71 @@
+package dev.carabiner.internal.consensus.group;
+
+import dev.carabiner.internal.consensus.voters.VoterPlan;
+import dev.carabiner.internal.consensus.voters.OtherMembers;
+import dev.carabiner.internal.consensus.voters.OpenContacts;
+import dev.carabiner.internal.consensus.storage.GenerationTracker;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.Intent;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.internal.ports.ManualTime;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class JoiningTest {
+    private final ManualTime time = new ManualTime();
+    private final List<String> met = new ArrayList<>();
+    private final List<Generation> formed = new ArrayList<>();
+    private final OpenContacts contacts = new OpenContacts() {
+        @Override
+        public Collection<String> connected() {
+            return List.of("b");
+        }
+
+        @Override
+        public void meet(String id) {
+            met.add(id);
+        }
+    };
+
+    private Joining joining(VoterPlan plan) {
+        return new Joining(
+                "a",
+                plan,
+                contacts,
+                new OtherMembers("a", contacts, (to, packet) -> {}),
+                time,
+                (to, packet) -> {},
+                formed::add);
+    }
+
+    @Test
+    void member_besideOneThatSaysNothing_waits() {
+        joining(new VoterPlan(3, false)).look(Intent.STAYS, new GenerationTracker("a"));
+
+        assertThat(formed).isEmpty();
+    }
+
+    @Test
+    void member_besideOneThatNeverVotes_beginsAlone() {
+        Joining joining = joining(new VoterPlan(3, false));
+        joining.receive("b", new Packet.Fresh(false, 0, List.of(), "", 0), Optional.empty());
+        joining.look(Intent.STAYS, new GenerationTracker("a"));
+
+        assertThat(formed).singleElement().satisfies(first -> assertThat(first.voters())
+                .containsExactly("a"));
+    }
+
+    /** Members that all know one address only would not find each other. */
+    @Test
+    void member_thatHearsOfOthers_connectsToThem() {
+        joining(new VoterPlan(3, true))
+                .receive("b", new Packet.Fresh(true, 0, List.of("a", "c"), "", 0), Optional.empty());
+
+        assertThat(met).containsExactly("c");
+    }
+}

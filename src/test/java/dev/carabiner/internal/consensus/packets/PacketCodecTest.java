@@ -1,0 +1,153 @@
+package dev.carabiner.internal.consensus.packets;
+
+import dev.carabiner.internal.consensus.state.Version;
+import dev.carabiner.internal.consensus.state.Registers;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Answer;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import dev.carabiner.internal.base.binary.Format;
+import dev.carabiner.internal.base.binary.Garbled;
+import io.microraft.model.message.AppendEntriesRequest;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class PacketCodecTest {
+    private static final Generation GENERATION = new Generation("0/g", 300, List.of("a", "b", "c"));
+    private static final Version VERSION = new Version(300, 12_345);
+    private static final Operation WRITE = new Operation.Write("r", VERSION, Buffer.buffer("value"));
+
+    private static Registers registers() {
+        Registers registers = new Registers();
+        Answer unused = registers.apply(VERSION, new Operation.Write("r", Version.NONE, Buffer.buffer("x")));
+        return registers;
+    }
+
+    private static final List<Packet> PACKETS = List.of(
+            new Packet.Silence("g", 1),
+            new Packet.News(GENERATION, true, "b", Intent.LEAVES, true, false, 0, Map.of()),
+            new Packet.Piece(new Packet.Start(GENERATION, "a", registers()), 2, Optional.of(77L)),
+            new Packet.More(GENERATION, 3),
+            new Packet.BeginAnew("1/a"),
+            new Packet.Left("1/a", 7, true),
+            new Packet.Lost("1/a", 7, 3, 900),
+            new Packet.Restarted(),
+            new Packet.LogEnd("1/a", 7, 4, 3, 900),
+            new Packet.Ping(-5),
+            new Packet.Call(-1, "g", 3, new Operation.Forget("")),
+            new Packet.Call(9, "g", 3, new Operation.Raise(1L << 50)),
+            new Packet.Ask("g", 2),
+            new Packet.Fresh(true, 5, List.of("b", "c"), "1/a", 7),
+            new Packet.Promise(1),
+            new Packet.Recall(2),
+            new Packet.Returned(3),
+            new Packet.Proposal(4, "1/a"),
+            new Packet.Taken("1/a"),
+            new Packet.Ping(5),
+            new Packet.Pong(5),
+            new Packet.Call(9, "g", 3, new Operation.Forget("m")),
+            new Packet.Call(9, "g", 3, new Operation.Count("c", OptionalLong.of(3), -1, "m", 7, 6)),
+            new Packet.Call(9, "g", 3, new Operation.Count("c", OptionalLong.empty(), 1, "m", 7, 6)),
+            new Packet.Start(GENERATION, "a", registers()),
+            new Packet.Call(9, "g", 3, WRITE),
+            new Packet.Call(9, "g", 3, new Operation.Read("r")),
+            new Packet.Call(9, "g", 3, new Operation.Seal(GENERATION.voters(), "")),
+            new Packet.Reply(7, new Answer.Applied(VERSION, Version.NONE, Optional.of(Buffer.buffer("v")))),
+            new Packet.Reply(7, new Answer.Unknown()),
+            new Packet.Reply(7, new Answer.Refused(Answer.Reason.BUSY)));
+
+    private static Packet.Raft append(int entries) {
+        return new Packet.Raft(
+                "g",
+                3,
+                RaftMessages.MODEL
+                        .createAppendEntriesRequestBuilder()
+                        .setGroupId("g")
+                        .setSender(new Voter("a"))
+                        .setTerm(4)
+                        .setPreviousLogTerm(2)
+                        .setPreviousLogIndex(10)
+                        .setCommitIndex(9)
+                        .setQuerySequenceNumber(0)
+                        .setFlowControlSequenceNumber(5)
+                        .setLogEntries(IntStream.range(0, entries)
+                                .mapToObj(i -> RaftMessages.MODEL
+                                        .createLogEntryBuilder()
+                                        .setTerm(4)
+                                        .setIndex(11 + i)
+                                        .setOperation(new Operation.Requested(2, 300 + i, WRITE))
+                                        .build())
+                                .toList())
+                        .build());
+    }
+
+    @Test
+    void packets_ofAllKinds_comeBack() {
+        for (Packet packet : PACKETS) {
+            for (int format = Format.OLDEST; format <= Format.NEWEST; format++) {
+                assertThat(PacketCodec.decode("a", PacketCodec.encode(packet, format)))
+                        .isEqualTo(packet);
+            }
+        }
+    }
+
+    @Test
+    void news_haveTheNamesOfTheVoters_exceptForOlderMembers() {
+        Packet.News news = new Packet.News(GENERATION, true, "b", Intent.STAYS, false, true, 3, Map.of("b", "n1"));
+
+        assertThat(PacketCodec.decode("a", PacketCodec.encode(news, 4))).isEqualTo(news);
+        assertThat(((Packet.News) PacketCodec.decode("a", PacketCodec.encode(news, 3))).names())
+                .isEmpty();
+    }
+
+    @Test
+    void packet_ofAFormatThatIsTooNew_isRefusedByItsNumber() {
+        Buffer next = PacketCodec.encode(PACKETS.get(0), Format.NEWEST + 1);
+
+        assertThatThrownBy(() -> PacketCodec.decode("a", next))
+                .hasMessage("packet format: " + (Format.NEWEST + 1) + " (expected: " + Format.range() + ")");
+    }
+
+    @Test
+    void append_thatWasSent_comesBackWithItsEntries() {
+        Packet.Raft sent = append(3);
+
+        Packet.Raft read = (Packet.Raft) PacketCodec.decode("a", PacketCodec.encode(sent, Format.NEWEST));
+
+        assertThat(read.message()).hasToString(sent.message().toString());
+        assertThat(((AppendEntriesRequest) read.message()).getLogEntries()).hasSize(3);
+    }
+
+    @Test
+    void append_thatIsTooLong_isCutToWhatFits() {
+        AppendEntriesRequest all = (AppendEntriesRequest) append(100).message();
+
+        assertThat(RaftMessages.cut(all, 1_000).getLogEntries()).hasSizeBetween(10, 20);
+        assertThat(RaftMessages.cut(all, 1).getLogEntries()).hasSize(1);
+        assertThat(RaftMessages.cut(all, 1 << 20)).usingRecursiveComparison().isEqualTo(all);
+    }
+
+    @Test
+    void bytes_thatAreDamaged_areReadOrRefusedAndNothingElse() {
+        Random random = new Random(1);
+        for (int i = 0; i < 20_000; i++) {
+            Packet packet = i % 3 == 0 ? append(2) : PACKETS.get(i % PACKETS.size());
+            Buffer damaged = Garbled.of(random, PacketCodec.encode(packet, Format.NEWEST));
+            Throwable failure = catchThrowable(() -> {
+                Packet unused = PacketCodec.decode("a", damaged);
+            });
+            if (failure != null) {
+                assertThat(failure).isInstanceOf(IllegalArgumentException.class);
+            }
+        }
+    }
+}

@@ -1,0 +1,217 @@
+package dev.carabiner.sim.service;
+
+import dev.carabiner.internal.member.GracefulShutdown;
+import dev.carabiner.Member;
+import dev.carabiner.internal.lock.LockPorts;
+import dev.carabiner.internal.lock.LockSettings;
+import dev.carabiner.internal.lock.Shards;
+import dev.carabiner.internal.lock.messages.ShardStateCodec;
+import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.LeaseId;
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LockLimits;
+import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.lock.service.LockMember;
+import dev.carabiner.sim.service.SimulationProfile.Fault;
+import dev.carabiner.sim.SimBus;
+import dev.carabiner.sim.SimContext;
+import dev.carabiner.sim.SimDirectories;
+import dev.carabiner.sim.SimGroup;
+import dev.carabiner.sim.SimMembers;
+import dev.carabiner.sim.SimMembers.SimMember;
+import dev.carabiner.sim.SimRegister;
+import dev.carabiner.sim.SimScheduler;
+import dev.carabiner.sim.locks.LockHistory;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** A whole cluster that serves locks, on simulated clocks, timers, bus and registers. */
+final class SimulationCluster {
+    static final int SHARDS = 4;
+    private static final Shards TABLE = new Shards(SHARDS);
+
+    private final SimMembers members;
+    private final SimBus bus;
+    private final LockHistory history;
+    private final SimulationProfile profile;
+    private final LockLimits limits;
+    private final SimulationApplications applications;
+    private final List<SimRegister> registers = new ArrayList<>();
+    private final Optional<SimDirectories> directories;
+
+    // Owned by the simulation, which has one thread.
+    private final List<SimulationNode> running = new ArrayList<>();
+    private final List<SimulationNode> started = new ArrayList<>();
+
+    /** @param seed of all that happens */
+    SimulationCluster(long seed, SimulationProfile profile) {
+        // Members of the release before keep no lock and downgrade none, so few runs have them.
+        this.members = new SimMembers(seed, Duration.ofSeconds(seed % 9 == 0 ? seed % 40 : 0));
+        this.bus = profile.connections()
+                ? SimBus.onConnections(members.network())
+                : SimBus.ofSingleMessages(members.network());
+        this.profile = profile;
+        // With this limit, a few waits already make a handover or a reclaim take several messages,
+        // some of which are lost.
+        LockLimits bounds =
+                profile.has(Fault.SHORT_MEMORY) ? LockLimits.DEFAULT.withTombstoneBytes(1_000) : LockLimits.DEFAULT;
+        this.limits = seed % 2 == 0 ? bounds : bounds.withBulk(1);
+        this.history = new LockHistory(members.scheduler(), SimulationCluster::shardOf, profile.drift());
+        this.applications = new SimulationApplications(this, profile);
+        members.drift(profile.drift() / 2);
+        bus.tap(history);
+        for (int shard = 0; shard < SHARDS; shard++) {
+            registers.add(new SimRegister(members.scheduler(), members.network(), Shards.key(shard)));
+        }
+        if (profile.consensus()) {
+            history.reached("registers that members keep");
+            SimGroup group = members.keepRegisters(profile.members(), history);
+            if (profile.has(Fault.FLOOR)) {
+                group.raiseAtFirst(anyFloor());
+            }
+            registers.forEach(register -> register.keptBy(group));
+        }
+        this.directories =
+                profile.hasDirectories() ? Optional.of(new SimDirectories(members, history)) : Optional.empty();
+    }
+
+    /** Draws the token floor of another group, whose clock was up to an hour ahead. */
+    long anyFloor() {
+        Duration ahead = scheduler().between(Duration.ZERO, Duration.ofHours(1));
+        return FencingToken.baseAt(scheduler().world().wallMillis() + ahead.toMillis())
+                .value();
+    }
+
+    static int shardOf(LeaseKey key) {
+        return TABLE.of(key.lock());
+    }
+
+    SimScheduler scheduler() {
+        return members.scheduler();
+    }
+
+    SimMembers members() {
+        return members;
+    }
+
+    LockHistory history() {
+        return history;
+    }
+
+    SimulationApplications applications() {
+        return applications;
+    }
+
+    /** The data directories of the hosts, if the profile has them. */
+    Optional<SimDirectories> directories() {
+        return directories;
+    }
+
+    /** The registers of all shards. */
+    List<SimRegister> registers() {
+        return registers;
+    }
+
+    /** A lease of this lock in the register, if there is one. */
+    Optional<LeaseId> anyLease(LockName lock) {
+        Buffer value = registers.get(TABLE.of(lock)).value();
+        if (value == null) {
+            return Optional.empty();
+        }
+        return ShardStateCodec.decode(value).leases().getOrDefault(lock, List.of()).stream()
+                .map(lease -> lease.key().leaseId())
+                .findFirst();
+    }
+
+    /** The members that have not been killed; some may be paused. */
+    List<SimulationNode> running() {
+        return List.copyOf(running);
+    }
+
+    /** All lives that were ever started. */
+    List<SimulationNode> started() {
+        return List.copyOf(started);
+    }
+
+    Optional<SimulationNode> anyRunning() {
+        return running.isEmpty()
+                ? Optional.empty()
+                : Optional.of(running.get(scheduler().random().nextInt(running.size())));
+    }
+
+    /** Starts a new life under this name. With a data directory, it runs only when it has opened that. */
+    void start(String name) {
+        directories.ifPresentOrElse(all -> all.start(name, this::serve), () -> serve(members.start(name)));
+    }
+
+    private void serve(SimMember member) {
+        SimContext context = member.context();
+        LockPorts ports = new LockPorts(member.id(), context, context, bus.port(member.id()), shard -> registers
+                .get(shard)
+                .port(member.id(), context));
+        LockSettings settings = new LockSettings(
+                SHARDS,
+                profile.isStrict(),
+                directories.isPresent(),
+                profile.coldStartGrace(),
+                limits,
+                limits.waitersPerLock(),
+                Long.MAX_VALUE);
+        LockMember locks = new LockMember(ports, member.membership(), settings);
+        bus.listen(member.id(), locks::onMessage);
+        ports.bus().onClosed(peer -> history.reached("a closed connection"));
+        watchForTheGone(member);
+        context.enter(locks::start);
+        SimulationNode node = new SimulationNode(member, locks, history, profile);
+        running.add(node);
+        started.add(node);
+        member.joined().onSuccess(joined -> context.run(() -> applications.joined(node)));
+    }
+
+    private void watchForTheGone(SimMember member) {
+        Set<String> seen = new HashSet<>();
+        member.membership().onChange(view -> {
+            Set<String> now = new HashSet<>();
+            for (Member other : view.members()) {
+                now.add(other.id());
+            }
+            seen.stream().filter(id -> !now.contains(id)).forEach(history::gone);
+            seen.addAll(now);
+        });
+    }
+
+    void kill(SimulationNode node) {
+        running.remove(node);
+        history.gone(node.id());
+        members.kill(node.member());
+    }
+
+    /** Makes a member leave as on SIGTERM. */
+    void drain(SimulationNode node, Runnable ended) {
+        scheduler().note("drain " + node.id());
+        running.remove(node);
+        SimulationShutdown steps = new SimulationShutdown(this, node);
+        node.context().run(() -> GracefulShutdown.run(steps).onSuccess(closed -> {
+            members.kill(node.member());
+            ended.run();
+        }));
+    }
+
+    /** Ends all members at once; their registers are lost too unless they are {@code kept}. */
+    void stopAll(boolean kept) {
+        // Include members that are just leaving.
+        started().stream().filter(node -> !node.context().isKilled()).forEach(this::kill);
+        if (!kept) {
+            history.lost();
+            members.register().lose();
+            registers.forEach(SimRegister::lose);
+        }
+    }
+}
