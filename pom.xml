@@ -37,6 +37,7 @@
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <skipTests>false</skipTests>
+    <maven.test.skip>false</maven.test.skip>
     <invoker.skip>${skipTests}</invoker.skip>
     <classes.directory>${project.build.directory}/classes</classes.directory>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
@@ -74,6 +75,8 @@
          processors. -Dtest.jvm= runs them with the JVM's defaults. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m</test.jvm>
     <it.archive>${project.build.directory}/carabiner.jsa</it.archive>
+    <!-- The failures and times of the tests of this build: see RunReport. -->
+    <test.run>${project.build.directory}/test-run</test.run>
   </properties>
 
   <dependencyManagement>
@@ -277,6 +280,11 @@
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Reads the contract as its users do, and holds our answers against it. Too slow for the requests. -->
     <dependency>
       <groupId>io.vertx</groupId>
@@ -368,6 +376,23 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-clean-plugin</artifactId>
         <version>3.5.0</version>
+        <executions>
+          <execution>
+            <id>last-test-run</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>clean</goal>
+            </goals>
+            <configuration>
+              <excludeDefaultDirectories>true</excludeDefaultDirectories>
+              <filesets>
+                <fileset>
+                  <directory>${test.run}</directory>
+                </fileset>
+              </filesets>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -516,6 +541,21 @@
               </successCodes>
             </configuration>
           </execution>
+          <execution>
+            <id>run-report</id>
+            <phase>verify</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <skip>${maven.test.skip}</skip>
+              <mainClass>dev.carabiner.build.RunReport</mainClass>
+              <classpathScope>test</classpathScope>
+              <arguments>
+                <argument>${test.run}</argument>
+              </arguments>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -527,6 +567,9 @@
           <forkCount>2</forkCount>
           <excludedGroups>simulate</excludedGroups>
           <trimStackTrace>false</trimStackTrace>
+          <systemPropertyVariables>
+            <carabiner.run>${test.run}</carabiner.run>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>
@@ -638,6 +681,7 @@
           <!-- Members log much. It is in target/failsafe-reports. -->
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
+            <carabiner.run>${test.run}</carabiner.run>
             <carabiner.archive>${it.archive}</carabiner.archive>
             <!-- For UncheckedBuildIT. -->
             <maven.home>${maven.home}</maven.home>
@@ -655,7 +699,7 @@
               <forkCount>6</forkCount>
               <!-- Starts with the root package. Its tests mostly wait, which leaves room for RollingUpgradeIT. -->
               <runOrder>alphabetical</runOrder>
-              <!-- They compete for the processors. One that fails is run again, and reported as a flake if it then passes. -->
+              <!-- They compete for ports and processors. RunReport fails the build for a retry with any other cause. -->
               <rerunFailingTestsCount>1</rerunFailingTestsCount>
             </configuration>
           </execution>
@@ -713,7 +757,7 @@
         <version>3.12.0</version>
         <executions>
           <execution>
-            <phase>verify</phase>
+            <phase>post-integration-test</phase>
             <goals>
               <goal>jar</goal>
             </goals>
@@ -734,7 +778,7 @@
         <version>2.9.3</version>
         <executions>
           <execution>
-            <phase>verify</phase>
+            <phase>post-integration-test</phase>
             <goals>
               <goal>makeBom</goal>
             </goals>

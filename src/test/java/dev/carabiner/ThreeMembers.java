@@ -1,5 +1,6 @@
 package dev.carabiner;
 
+import dev.carabiner.build.StartTimeout;
 import com.hazelcast.core.HazelcastInstance;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.config.CarabinerOptions;
@@ -64,7 +65,7 @@ public final class ThreeMembers implements AutoCloseable {
             starting.add(started.join(i, ports.get(i)));
         }
         for (Future<Carabiner> member : starting) {
-            started.members.add(member.await(60, TimeUnit.SECONDS));
+            started.members.add(StartTimeout.bound(member, TestCluster.TIMEOUT).await(60, TimeUnit.SECONDS));
         }
         started.awaitRing(count);
         return started;

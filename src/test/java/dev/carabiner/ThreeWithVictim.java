@@ -43,7 +43,7 @@ public final class ThreeWithVictim implements AutoCloseable {
             Map<String, String> settings =
                     Map.of("cluster.name", name, "cluster.join", "127.0.0.1:" + port, "http.origins", origins);
             ThreeMembers others = ThreeMembers.start(2, 3, settings);
-            victim.awaitLine(line -> line.startsWith("carabiner ready "), START_TIMEOUT);
+            victim.awaitStart(START_TIMEOUT);
             return new ThreeWithVictim(victim, others);
         } catch (Exception | Error failure) {
             victim.close();

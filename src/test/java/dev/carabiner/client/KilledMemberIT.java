@@ -54,7 +54,7 @@ final class KilledMemberIT {
             victim.awaitError("waiting for 3 members, 1 here", START_TIMEOUT);
             Map<String, String> settings = Map.of("cluster.name", cluster, "cluster.join", "127.0.0.1:" + port);
             try (ThreeMembers others = ThreeMembers.start(2, 3, settings)) {
-                victim.awaitLine(line -> line.startsWith("carabiner ready "), START_TIMEOUT);
+                victim.awaitStart(START_TIMEOUT);
                 URI gateway = URI.create(victim.out().get(0).replaceAll(".* http=(\\S+) .*", "$1"));
                 killed(vertx, victim, gateway, others);
             }

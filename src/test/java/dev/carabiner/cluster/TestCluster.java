@@ -1,5 +1,6 @@
 package dev.carabiner.cluster;
 
+import dev.carabiner.build.StartTimeout;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.hazelcast.ClusterMember;
@@ -111,7 +112,7 @@ public final class TestCluster implements AutoCloseable {
                 starting.add(cluster.begin(Map.of()));
             }
             for (Future<Node> node : starting) {
-                cluster.nodes.add(await(node));
+                cluster.nodes.add(await(StartTimeout.bound(node, TIMEOUT)));
             }
             return cluster;
         } catch (RuntimeException | AssertionError failed) {

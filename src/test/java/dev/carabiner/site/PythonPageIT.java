@@ -53,7 +53,7 @@ final class PythonPageIT {
                 "--cluster-port",
                 "0");
         assumeTrue(hasPython(), "needs python3");
-        member.awaitLine(line -> line.startsWith("carabiner ready "), Duration.ofMinutes(2));
+        member.awaitStart(Duration.ofMinutes(2));
         url = member.out().get(0).replaceAll(".* http=(\\S+) .*", "$1");
     }
 

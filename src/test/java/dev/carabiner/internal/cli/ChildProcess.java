@@ -1,5 +1,9 @@
 package dev.carabiner.internal.cli;
 
+import java.util.function.Function;
+import java.util.Optional;
+import java.net.BindException;
+import dev.carabiner.build.StartTimeout;
 import dev.carabiner.ConsumerProcess;
 import dev.carabiner.TestJvm;
 import dev.carabiner.internal.cli.process.ExactCommand;
@@ -28,6 +32,8 @@ public final class ChildProcess implements AutoCloseable {
     private static final Pattern OF_A_BUSY_MACHINE = Pattern.compile(
             "\\S+ WARN  (BlockedThreadChecker: |ClusterHeartbeatManager: |MigrationManagerImpl: .* Migration failed: "
                     + "|.* startup is (not )?completed).*");
+
+    private static final Pattern TAKEN_PORT = Pattern.compile("carabiner: .* \\(expected: a free port.*");
 
     private final Process process;
     private final Path out;
@@ -126,17 +132,25 @@ public final class ChildProcess implements AutoCloseable {
                 .toList();
     }
 
+    /**
+     * Waits until a member is ready, as part of the set-up of a test. Where its start is what is tested,
+     * use {@link #awaitLine}, whose failure no retry excuses.
+     */
+    public void awaitStart(Duration bound) throws InterruptedException {
+        await(out, line -> line.startsWith("carabiner ready "), bound, StartTimeout::new);
+    }
+
     /** Waits for a line of standard output. */
     public void awaitLine(Predicate<String> wanted, Duration bound) throws InterruptedException {
-        await(out, wanted, bound);
+        await(out, wanted, bound, AssertionError::new);
     }
 
     /** Waits for a text on standard error. */
     public void awaitError(String words, Duration bound) throws InterruptedException {
-        await(err, line -> line.contains(words), bound);
+        await(err, line -> line.contains(words), bound, AssertionError::new);
     }
 
-    private void await(Path file, Predicate<String> wanted, Duration bound) throws InterruptedException {
+    private void await(Path file, Predicate<String> wanted, Duration bound, Function<String, AssertionError> late) throws InterruptedException {
         long deadline = System.nanoTime() + bound.toNanos();
         boolean over;
         do {
@@ -146,7 +160,12 @@ public final class ChildProcess implements AutoCloseable {
             }
             Thread.sleep(50); // No event tells when another process writes.
         } while (!over);
-        throw new AssertionError("no such line within " + bound + "; out: " + out() + "; err: " + err());
+        Optional<String> taken = err().stream().filter(TAKEN_PORT.asMatchPredicate()).findFirst();
+        if (taken.isPresent()) {
+            throw new UncheckedIOException(new BindException(taken.get()));
+        }
+        assertRuns();
+        throw late.apply("no such line within " + bound + "; out: " + out() + "; err: " + err());
     }
 
     /** Waits until the process has started so many others, and returns them. */

@@ -135,7 +135,7 @@ class CommandsIT {
                 "0",
                 "--mesh-port",
                 Integer.toString(TestCluster.freePorts(1).iterator().next()))) {
-            node.awaitLine(line -> line.startsWith("carabiner ready "), BOUND);
+            node.awaitStart(BOUND);
             String http = node.out().get(0).replaceAll(".* http=(\\S+) .*", "$1");
             try (ChildProcess lock = ChildProcess.start(
                     directory,

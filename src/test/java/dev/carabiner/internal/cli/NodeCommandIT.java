@@ -56,7 +56,7 @@ class NodeCommandIT {
     void node_drainedThroughAnother_leavesAndExitsWithZero() throws Exception {
         try (ChildProcess first = node("--name", "first");
                 ChildProcess second = nodeAfter(first, "members=1", "--name", "second")) {
-            second.awaitLine(line -> line.startsWith("carabiner ready "), START_TIMEOUT);
+            second.awaitStart(START_TIMEOUT);
             String http = first.out().get(0).replaceAll(".* http=(\\S+) .*", "$1");
 
             String drain = http + "/v1/members/second/drain";

@@ -52,7 +52,7 @@ class SleepingLeaderIT {
     void leader_thatWakes_joinsTheOtherMember_whoseLeaseStands(int run) throws Exception {
         List.of(0, 1).forEach(this::start);
         for (ChildProcess member : members) {
-            member.awaitLine(line -> line.startsWith("carabiner ready "), TIMEOUT);
+            member.awaitStart(TIMEOUT);
         }
         awaitBothVote();
         int sleeper = "n0".equals(raft(0).getString("leader")) ? 0 : 1;
