@@ -1,6 +1,5 @@
 package dev.carabiner;
 
-import dev.carabiner.internal.member.GracefulShutdown;
 import dev.carabiner.cluster.CarabinerClusterManager;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.config.InvalidOptionException;
@@ -19,6 +18,7 @@ import dev.carabiner.internal.gateway.server.MemberLibraries;
 import dev.carabiner.internal.lock.holder.LinkedLocks;
 import dev.carabiner.internal.lock.holder.recipes.VertxDeployer;
 import dev.carabiner.internal.member.CloseFutures;
+import dev.carabiner.internal.member.GracefulShutdown;
 import dev.carabiner.internal.member.MemberService;
 import dev.carabiner.internal.observe.Observation;
 import dev.carabiner.internal.vertx.Contexts;
@@ -416,7 +416,8 @@ public final class Carabiner {
                 service.left().onComplete(closed); // The member leaves by itself.
             } else {
                 // Not on the caller's context, which ends with its verticle.
-                Contexts.create(vertx).runOnContext(now -> GracefulShutdown.run(new ShutdownSteps()).onComplete(closed));
+                Contexts.create(vertx).runOnContext(now -> GracefulShutdown.run(new ShutdownSteps())
+                        .onComplete(closed));
             }
         }
         return CloseFutures.forCaller(vertx, locks, closed.future());

@@ -1,6 +1,5 @@
 package dev.carabiner;
 
-import dev.carabiner.internal.member.GracefulShutdown;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
@@ -9,7 +8,6 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPac
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleName;
-import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -38,6 +36,7 @@ import dev.carabiner.internal.lock.holder.recipes.ShardLoops;
 import dev.carabiner.internal.lock.holder.recipes.VertxDeployer;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.lock.shareddata.QueueingLockProvider;
+import dev.carabiner.internal.member.GracefulShutdown;
 import dev.carabiner.internal.operations.CoordinatorLink;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,7 @@
 package dev.carabiner;
 
-import dev.carabiner.build.StartTimeout;
 import com.hazelcast.core.HazelcastInstance;
+import dev.carabiner.build.StartTimeout;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.config.CarabinerOptions;
 import io.vertx.core.Future;

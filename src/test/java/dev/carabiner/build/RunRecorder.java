@@ -69,9 +69,14 @@ public final class RunRecorder implements TestExecutionListener {
     private void write(JsonObject line) {
         directory.ifPresent(all -> {
             try {
-                Path own = Files.createDirectories(all).resolve(ProcessHandle.current().pid() + ".jsonl");
+                Path own = Files.createDirectories(all)
+                        .resolve(ProcessHandle.current().pid() + ".jsonl");
                 // Unlike writeString, this does not fail for a message with half a surrogate pair.
-                Files.write(own, (line.encode() + "\n").getBytes(UTF_8), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                Files.write(
+                        own,
+                        (line.encode() + "\n").getBytes(UTF_8),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.APPEND);
             } catch (IOException failure) {
                 throw new UncheckedIOException(failure);
             }

@@ -38,7 +38,7 @@ public final class RunReport {
         }
     }
 
-    /** @param args the directory of the run */
+    /** Takes the directory of the run as its argument. */
     public static void main(String[] args) throws IOException {
         RunReport report = new RunReport(Path.of(args[0]));
         report.lines().forEach(System.out::println);
@@ -60,7 +60,8 @@ public final class RunReport {
         classNanos.entrySet().stream()
                 .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
                 .limit(CLASS_LIMIT)
-                .forEach(type -> lines.add(String.format(Locale.ROOT, "%7.1f s  %s", type.getValue() / 1e9, type.getKey())));
+                .forEach(type ->
+                        lines.add(String.format(Locale.ROOT, "%7.1f s  %s", type.getValue() / 1e9, type.getKey())));
         lines.add("Retried or failed tests:" + (failures.isEmpty() ? " none" : ""));
         failures.forEach(failure -> lines.add(failure.line()));
         return lines;

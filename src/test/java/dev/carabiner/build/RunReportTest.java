@@ -75,7 +75,8 @@ final class RunReportTest {
     @ParameterizedTest(name = "{index}")
     @MethodSource("faults")
     void check_afterAFaultAndARetryThatPasses_fails(Throwable fault) throws IOException {
-        assertThatThrownBy(retried("test", fault)::check).hasMessageStartingWith("failed at least once: Flaky#test() (");
+        assertThatThrownBy(retried("test", fault)::check)
+                .hasMessageStartingWith("failed at least once: Flaky#test() (");
     }
 
     @ParameterizedTest
@@ -106,14 +107,17 @@ final class RunReportTest {
     void bound_ofAStart_excusesOnlyItsOwnTimeout() {
         assertThatThrownBy(() -> StartTimeout.bound(Promise.promise().future(), Duration.ZERO))
                 .isInstanceOf(StartTimeout.class);
-        assertThat(StartTimeout.bound(Future.failedFuture(new TimeoutException()), Duration.ZERO).cause())
+        assertThat(StartTimeout.bound(Future.failedFuture(new TimeoutException()), Duration.ZERO)
+                        .cause())
                 .isInstanceOf(TimeoutException.class);
     }
 
     @Test
     void lines_ofSeveralProcesses_nameTheTenSlowestClasses() throws IOException {
         String line = "{\"class\": \"C%d\", \"nanos\": %d000000000}";
-        Files.write(run.resolve("1"), IntStream.rangeClosed(1, 12).mapToObj(i -> line.formatted(i, i)).toList());
+        Files.write(
+                run.resolve("1"),
+                IntStream.rangeClosed(1, 12).mapToObj(i -> line.formatted(i, i)).toList());
         Files.writeString(run.resolve("2"), line.formatted(1, 20));
 
         assertThat(new RunReport(run).lines())
@@ -135,7 +139,9 @@ final class RunReportTest {
                 .build();
         for (int attempt = 0; attempt < 2; attempt++) {
             LauncherFactory.create(apart)
-                    .execute(LauncherDiscoveryRequestBuilder.request().selectors(selectClass(Flaky.class)).build());
+                    .execute(LauncherDiscoveryRequestBuilder.request()
+                            .selectors(selectClass(Flaky.class))
+                            .build());
         }
         return new RunReport(run);
     }

@@ -1,7 +1,7 @@
 package dev.carabiner.cluster;
 
-import dev.carabiner.build.StartTimeout;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.carabiner.build.StartTimeout;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.hazelcast.ClusterMember;
 import dev.carabiner.internal.ports.RaftStatus;

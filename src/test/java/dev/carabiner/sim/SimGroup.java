@@ -1,17 +1,17 @@
 package dev.carabiner.sim;
 
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.Consensus;
+import dev.carabiner.internal.consensus.ForeignFloor;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.seat.ConsensusListener;
-import dev.carabiner.internal.consensus.ForeignFloor;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.voters.Location;
 import dev.carabiner.internal.consensus.seat.LogLimits;
-import dev.carabiner.internal.consensus.voters.OpenContacts;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.consensus.state.VoterIds;
+import dev.carabiner.internal.consensus.voters.Location;
+import dev.carabiner.internal.consensus.voters.OpenContacts;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.mesh.StallTimeout;
 import dev.carabiner.internal.ports.LiveMembers;

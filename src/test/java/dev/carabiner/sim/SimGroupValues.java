@@ -1,11 +1,11 @@
 package dev.carabiner.sim;
 
+import dev.carabiner.internal.consensus.host.ProductionTokens;
 import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.Tokens;
 import dev.carabiner.internal.consensus.state.Version;
-import dev.carabiner.internal.consensus.host.ProductionTokens;
 import io.vertx.core.buffer.Buffer;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,15 +1,15 @@
 package dev.carabiner.sim;
 
-import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.journal.JournalFile;
+import dev.carabiner.internal.consensus.journal.JournalListener;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
+import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.consensus.storage.JournalContent;
 import dev.carabiner.internal.consensus.storage.JournalHead;
 import dev.carabiner.internal.consensus.storage.JournalStorage;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Version;
-import dev.carabiner.internal.consensus.journal.JournalFile;
-import dev.carabiner.internal.consensus.journal.JournalListener;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.util.ArrayDeque;

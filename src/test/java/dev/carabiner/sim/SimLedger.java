@@ -2,9 +2,9 @@ package dev.carabiner.sim;
 
 import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.storage.JournalContent;
 import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.Version;
+import dev.carabiner.internal.consensus.storage.JournalContent;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,9 +1,9 @@
 package dev.carabiner.internal.cli;
 
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.storage.JournalContent;
-import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.journal.JournalFile;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.VoterIds;
+import dev.carabiner.internal.consensus.storage.JournalContent;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

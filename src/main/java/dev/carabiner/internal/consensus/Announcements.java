@@ -1,12 +1,12 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.voters.OtherMembers;
-import dev.carabiner.internal.consensus.voters.Contacts;
-import dev.carabiner.internal.consensus.storage.GenerationTracker;
-import dev.carabiner.internal.consensus.seat.Seat;
-import dev.carabiner.internal.consensus.packets.PacketCodec;
-import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.group.Departure;
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.PacketCodec;
+import dev.carabiner.internal.consensus.seat.Seat;
+import dev.carabiner.internal.consensus.storage.GenerationTracker;
+import dev.carabiner.internal.consensus.voters.Contacts;
+import dev.carabiner.internal.consensus.voters.OtherMembers;
 import dev.carabiner.internal.ports.MemberBus;
 import io.vertx.core.buffer.Buffer;
 import java.util.Collection;

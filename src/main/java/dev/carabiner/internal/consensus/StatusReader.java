@@ -1,13 +1,13 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.voters.VoterPlan;
-import dev.carabiner.internal.consensus.voters.OtherMembers;
-import dev.carabiner.internal.consensus.voters.Contacts;
-import dev.carabiner.internal.consensus.storage.GenerationTracker;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.seat.Seat;
-import dev.carabiner.internal.consensus.group.Joining;
 import dev.carabiner.internal.consensus.group.ConsensusStatus;
+import dev.carabiner.internal.consensus.group.Joining;
+import dev.carabiner.internal.consensus.seat.Seat;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.storage.GenerationTracker;
+import dev.carabiner.internal.consensus.voters.Contacts;
+import dev.carabiner.internal.consensus.voters.OtherMembers;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiPredicate;

@@ -37,7 +37,11 @@ public final class SessionLeases {
         this.held = locks.subscriptions().open(listener);
     }
 
-    /** @param closes whether the lease is to end when the client closes this session */
+    /**
+     * Acquires a lease for this session.
+     *
+     * @param closes whether the lease is to end when the client closes this session
+     */
     public Future<Grant> acquire(LeaseRequest request, long waitMillis, boolean closes) {
         LeaseKey key = request.key();
         long asked = held.asks(key);

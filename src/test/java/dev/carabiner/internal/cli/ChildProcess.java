@@ -1,15 +1,13 @@
 package dev.carabiner.internal.cli;
 
-import java.util.function.Function;
-import java.util.Optional;
-import java.net.BindException;
-import dev.carabiner.build.StartTimeout;
 import dev.carabiner.ConsumerProcess;
 import dev.carabiner.TestJvm;
+import dev.carabiner.build.StartTimeout;
 import dev.carabiner.internal.cli.process.ExactCommand;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +15,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -150,7 +150,8 @@ public final class ChildProcess implements AutoCloseable {
         await(err, line -> line.contains(words), bound, AssertionError::new);
     }
 
-    private void await(Path file, Predicate<String> wanted, Duration bound, Function<String, AssertionError> late) throws InterruptedException {
+    private void await(Path file, Predicate<String> wanted, Duration bound, Function<String, AssertionError> late)
+            throws InterruptedException {
         long deadline = System.nanoTime() + bound.toNanos();
         boolean over;
         do {
@@ -160,7 +161,8 @@ public final class ChildProcess implements AutoCloseable {
             }
             Thread.sleep(50); // No event tells when another process writes.
         } while (!over);
-        Optional<String> taken = err().stream().filter(TAKEN_PORT.asMatchPredicate()).findFirst();
+        Optional<String> taken =
+                err().stream().filter(TAKEN_PORT.asMatchPredicate()).findFirst();
         if (taken.isPresent()) {
             throw new UncheckedIOException(new BindException(taken.get()));
         }

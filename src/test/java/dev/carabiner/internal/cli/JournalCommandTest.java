@@ -5,12 +5,11 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
+import dev.carabiner.internal.consensus.journal.JournalListener;
+import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.storage.JournalContent;
 import dev.carabiner.internal.consensus.storage.JournalHead;
 import dev.carabiner.internal.consensus.storage.JournalStorage;
-import dev.carabiner.internal.consensus.seat.LogLimits;
-import dev.carabiner.internal.consensus.journal.JournalListener;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimDisk;
 import dev.carabiner.sim.SimScheduler;

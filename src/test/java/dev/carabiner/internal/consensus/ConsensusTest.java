@@ -1,22 +1,22 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.voters.VoterPlan;
-import dev.carabiner.internal.consensus.voters.OtherMembers;
-import dev.carabiner.internal.consensus.voters.OpenContacts;
-import dev.carabiner.internal.consensus.state.Version;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.state.Answer;
-import dev.carabiner.internal.consensus.seat.LogLimits;
-import dev.carabiner.internal.consensus.seat.ConsensusListener;
-import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
-import dev.carabiner.internal.consensus.packets.PacketCodec;
-import dev.carabiner.internal.consensus.packets.Packet;
-import dev.carabiner.internal.consensus.packets.Intent;
-import dev.carabiner.internal.consensus.group.QuorumLossPolicy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.base.binary.Format;
+import dev.carabiner.internal.consensus.group.QuorumLossPolicy;
+import dev.carabiner.internal.consensus.packets.Intent;
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.PacketCodec;
+import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
+import dev.carabiner.internal.consensus.seat.ConsensusListener;
+import dev.carabiner.internal.consensus.seat.LogLimits;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Version;
+import dev.carabiner.internal.consensus.voters.OpenContacts;
+import dev.carabiner.internal.consensus.voters.OtherMembers;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.ports.ManualTime;
 import dev.carabiner.internal.ports.ScriptedBus;
 import io.vertx.core.Future;

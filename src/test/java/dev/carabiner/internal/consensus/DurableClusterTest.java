@@ -1,18 +1,18 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.voters.VoterPlan;
-import dev.carabiner.internal.consensus.storage.JournalStorage;
-import dev.carabiner.internal.consensus.storage.JournalContent;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.seat.LogLimits;
-import dev.carabiner.internal.consensus.group.RestartCheck;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.internal.consensus.GroupSimulation.Setup;
 import dev.carabiner.internal.consensus.PowerHosts.Host;
 import dev.carabiner.internal.consensus.PowerHosts.Incarnation;
+import dev.carabiner.internal.consensus.group.RestartCheck;
 import dev.carabiner.internal.consensus.journal.JournalFile;
+import dev.carabiner.internal.consensus.seat.LogLimits;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.storage.JournalContent;
+import dev.carabiner.internal.consensus.storage.JournalStorage;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.sim.SimNetwork;
 import dev.carabiner.sim.SimScheduler;
 import java.time.Duration;

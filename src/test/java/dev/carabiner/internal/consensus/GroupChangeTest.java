@@ -1,16 +1,16 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.voters.VoterPlan;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.seat.LogLimits;
-import dev.carabiner.internal.consensus.packets.PacketCodec;
-import dev.carabiner.internal.consensus.packets.Packet;
-import dev.carabiner.internal.consensus.packets.Intent;
 import static dev.carabiner.internal.consensus.ConsensusTestCluster.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.base.binary.Format;
+import dev.carabiner.internal.consensus.packets.Intent;
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.PacketCodec;
+import dev.carabiner.internal.consensus.seat.LogLimits;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

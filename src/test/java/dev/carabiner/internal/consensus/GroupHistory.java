@@ -1,15 +1,15 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.voters.MemberLiveness;
-import dev.carabiner.internal.consensus.state.Version;
-import dev.carabiner.internal.consensus.state.Registers;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.state.Answer;
-import dev.carabiner.internal.consensus.seat.ConsensusListener;
-import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.GroupHosts.Member;
 import dev.carabiner.internal.consensus.GroupSimulation.Setup;
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.seat.ConsensusListener;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Registers;
+import dev.carabiner.internal.consensus.state.Version;
+import dev.carabiner.internal.consensus.voters.MemberLiveness;
 import dev.carabiner.sim.SimScheduler;
 import java.util.ArrayList;
 import java.util.HashMap;

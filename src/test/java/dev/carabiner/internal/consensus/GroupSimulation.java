@@ -1,10 +1,10 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.voters.VoterPlan;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.seat.Seat;
-import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.GroupHosts.Member;
+import dev.carabiner.internal.consensus.seat.LogLimits;
+import dev.carabiner.internal.consensus.seat.Seat;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.sim.SimNetwork;
 import dev.carabiner.sim.SimNetwork.Weather;
 import dev.carabiner.sim.SimScheduler;

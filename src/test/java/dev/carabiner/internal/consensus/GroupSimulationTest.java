@@ -1,10 +1,10 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.voters.VoterPlan;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.consensus.GroupSimulation.Outcome;
 import dev.carabiner.internal.consensus.GroupSimulation.Setup;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.sim.service.SimulationRun;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.state.Generation;
 import static dev.carabiner.internal.consensus.ConsensusTestCluster.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.consensus.state.Generation;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -1,8 +1,8 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.voters.LivenessCheck;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.consensus.voters.LivenessCheck;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;

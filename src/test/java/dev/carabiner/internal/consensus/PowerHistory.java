@@ -1,14 +1,14 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.storage.JournalContent;
-import dev.carabiner.internal.consensus.state.VoterIds;
-import dev.carabiner.internal.consensus.state.Version;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.state.Answer;
-import dev.carabiner.internal.consensus.seat.ConsensusListener;
-import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.PowerHosts.Incarnation;
+import dev.carabiner.internal.consensus.packets.PacketCodec;
+import dev.carabiner.internal.consensus.seat.ConsensusListener;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Version;
+import dev.carabiner.internal.consensus.state.VoterIds;
+import dev.carabiner.internal.consensus.storage.JournalContent;
 import dev.carabiner.sim.SimScheduler;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;

@@ -1,17 +1,17 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.voters.OpenContacts;
-import dev.carabiner.internal.consensus.voters.Location;
-import dev.carabiner.internal.consensus.storage.JournalStorage;
-import dev.carabiner.internal.consensus.storage.JournalHead;
-import dev.carabiner.internal.consensus.storage.JournalContent;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.seat.Seat;
-import dev.carabiner.internal.consensus.seat.LogLimits;
-import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.GroupSimulation.Setup;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.journal.JournalListener;
+import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
+import dev.carabiner.internal.consensus.seat.LogLimits;
+import dev.carabiner.internal.consensus.seat.Seat;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.storage.JournalContent;
+import dev.carabiner.internal.consensus.storage.JournalHead;
+import dev.carabiner.internal.consensus.storage.JournalStorage;
+import dev.carabiner.internal.consensus.voters.Location;
+import dev.carabiner.internal.consensus.voters.OpenContacts;
 import dev.carabiner.internal.ports.MemberBus;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimDisk;
@@ -213,13 +213,14 @@ final class PowerHosts {
                 begin(environment);
                 return;
             }
-            JournalStorage.open(host.disk.openFor(context), head, found, environment.forJournal(), new JournalListener() {
-                        @Override
-                        public void failed(Throwable cause) {
-                            scheduler.note(voter + " cannot keep its state: " + cause);
-                            history.reach("failed disks and applies");
-                        }
-                    })
+            JournalStorage.open(
+                            host.disk.openFor(context), head, found, environment.forJournal(), new JournalListener() {
+                                @Override
+                                public void failed(Throwable cause) {
+                                    scheduler.note(voter + " cannot keep its state: " + cause);
+                                    history.reach("failed disks and applies");
+                                }
+                            })
                     .onFailure(refused -> exit())
                     .onSuccess(opened -> {
                         storage = Optional.of(opened);

@@ -1,13 +1,13 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.voters.VoterPlan;
-import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.GroupSimulation.Outcome;
 import dev.carabiner.internal.consensus.GroupSimulation.Setup;
 import dev.carabiner.internal.consensus.PowerHistory.Moment;
 import dev.carabiner.internal.consensus.PowerHosts.Host;
 import dev.carabiner.internal.consensus.PowerHosts.Incarnation;
 import dev.carabiner.internal.consensus.journal.JournalFile;
+import dev.carabiner.internal.consensus.seat.LogLimits;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.sim.SimDisk;
 import dev.carabiner.sim.SimNetwork;
 import dev.carabiner.sim.SimScheduler;

@@ -1,11 +1,11 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.storage.LeftGroups;
-import dev.carabiner.internal.consensus.storage.JournalContent;
-import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.PowerHosts.Host;
 import dev.carabiner.internal.consensus.PowerHosts.Incarnation;
 import dev.carabiner.internal.consensus.journal.JournalFile;
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.storage.JournalContent;
+import dev.carabiner.internal.consensus.storage.LeftGroups;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.microraft.model.message.AppendEntriesSuccessResponse;
 import io.microraft.model.message.RaftMessage;

@@ -20,8 +20,7 @@ final class ConsensusMutants {
             Mutant.of(
                     "a seal names members that do not answer",
                     "The leader names only voters that live.",
-                    failing(
-                            "LivenessCheckTest#leader_ofWhoseVotersOneLeaves_doesNotNameAMemberThatHasJustDied"),
+                    failing("LivenessCheckTest#leader_ofWhoseVotersOneLeaves_doesNotNameAMemberThatHasJustDied"),
                     edit(
                             "LeaderDuties",
                             ".filter(voters -> livenessCheck.isComplete(othersHere(voters), nowNanos))",
@@ -29,18 +28,13 @@ final class ConsensusMutants {
             Mutant.of(
                     "members write a newer format at once",
                     "An old member that was restarted can come back.",
-                    failing(
-                            "CommonFormatTest#format_ifAnOldMemberComesBackInTime_staysAndTheDelayBeginsAnew"),
+                    failing("CommonFormatTest#format_ifAnOldMemberComesBackInTime_staysAndTheDelayBeginsAnew"),
                     edit("CommonFormat", ">= delay.toNanos()", ">= 0")),
             Mutant.of(
                     "any value is extended",
                     "A value is extended only if it still has the expected version.",
-                    failing(
-                            "VersionedRegisterTest#extend_anotherValueThanTheExpectedOne_changesNothing"),
-                    edit(
-                            "Registers",
-                            "present, extend.expected(), at",
-                            "present, present.version(), at")),
+                    failing("VersionedRegisterTest#extend_anotherValueThanTheExpectedOne_changesNothing"),
+                    edit("Registers", "present, extend.expected(), at", "present, present.version(), at")),
             Mutant.of(
                     "a turn confirms a shard that was lost",
                     "Each part of a turn has a result of its own.",
@@ -84,8 +78,7 @@ final class ConsensusMutants {
             Mutant.of(
                     "a follower commits entries of an earlier term",
                     "Only entries of the present term are committed by counting.",
-                    failing(
-                            "SeatTest#follower_withEntriesOfAnEarlierTerm_waitsForOneOfThePresentTerm"),
+                    failing("SeatTest#follower_withEntriesOfAnEarlierTerm_waitsForOneOfThePresentTerm"),
                     edit(SEAT, "&& entries.get(entries.size() - 1).getTerm() == append.getTerm()", "")),
             Mutant.of(
                     "a follower commits a seal",
@@ -99,8 +92,7 @@ final class ConsensusMutants {
             Mutant.of(
                     "a leader counts as known after its connection has closed",
                     "Nothing is sent to a leader that is gone, for no answer would come.",
-                    failing(
-                            "SeatTest#leader_whoseConnectionHasClosed_isNamedOnlyOnceItIsHeardAgain"),
+                    failing("SeatTest#leader_whoseConnectionHasClosed_isNamedOnlyOnceItIsHeardAgain"),
                     edit(SEAT, "leaderHeardNanos = clock.agedNanos() - LEADER_TIMEOUT.toNanos();", "")),
             Mutant.of(
                     "a refusal does not teach its term",
@@ -130,14 +122,12 @@ final class ConsensusMutants {
             Mutant.of(
                     "a sealed generation goes on",
                     "Nothing changes after the seal.",
-                    failing(
-                            "RegisterStateMachineTest#seal_thatIsApplied_endsAllChangesAndFurtherSeals"),
+                    failing("RegisterStateMachineTest#seal_thatIsApplied_endsAllChangesAndFurtherSeals"),
                     edit(REGISTERS, "if (seal.isPresent()) {", "if (false) {")),
             Mutant.of(
                     "the last seal counts",
                     "The first seal that is applied counts.",
-                    failing(
-                            "RegisterStateMachineTest#seal_thatIsApplied_endsAllChangesAndFurtherSeals"),
+                    failing("RegisterStateMachineTest#seal_thatIsApplied_endsAllChangesAndFurtherSeals"),
                     edit(
                             REGISTERS,
                             "if (seal.isPresent()) {",
@@ -168,8 +158,7 @@ final class ConsensusMutants {
             Mutant.of(
                     "a member that has lost its seat takes it again",
                     "What a seat knew is gone with it, and so are its votes.",
-                    failing(
-                            "GenerationTrackerTest#begins_afterTheGroupWasLeft_onlyALaterGeneration"),
+                    failing("GenerationTrackerTest#begins_afterTheGroupWasLeft_onlyALaterGeneration"),
                     edit(
                             "GenerationTracker",
                             "reached.put(start.generation().group(), start.generation().number());",
@@ -178,10 +167,7 @@ final class ConsensusMutants {
                     "a group forms before enough have taken it",
                     "A promise may have been taken back; only what was taken counts.",
                     failing("FormingTest#group_beginsOnlyWhenEnoughHaveTakenIt"),
-                    edit(
-                            "Forming",
-                            "made.filter(mine -> mine.taken().size() >= mine.needed())",
-                            "made")),
+                    edit("Forming", "made.filter(mine -> mine.taken().size() >= mine.needed())", "made")),
             Mutant.of(
                     "a member promises itself to two",
                     "Of two groups that form at the same time, only one gets enough members.",
@@ -235,14 +221,12 @@ final class ConsensusMutants {
             Mutant.of(
                     "as many members as seats form a group",
                     "It takes so many that no majority of an older group can be among the rest.",
-                    failing(
-                            "GroupSimulationTest#restart_ofThreeOfFiveBehindAPartition_formsNoSecondGroup"),
+                    failing("GroupSimulationTest#restart_ofThreeOfFiveBehindAPartition_formsNoSecondGroup"),
                     edit("VoterPlan", "Math.max(seats, founders - majority() + 1)", "seats")),
             Mutant.of(
                     "most of the next voters are new",
                     "A majority of the next voters has the registers.",
-                    failing(
-                            "VoterSelectionTest#voters_thatLeaveTogether_areReplacedOneAfterTheOther"),
+                    failing("VoterSelectionTest#voters_thatLeaveTogether_areReplacedOneAfterTheOther"),
                     edit(SELECTION, "chosen.size() < most &&", "")),
             Mutant.of(
                     "voters change while most are away",
@@ -257,20 +241,17 @@ final class ConsensusMutants {
             Mutant.of(
                     "any member becomes a voter",
                     "Members that leave or only watch get no seat.",
-                    failing(
-                            "VoterSelectionTest#newcomers_thatAreTooNewOrLeaveOrOnlyWatch_doNotVote"),
+                    failing("VoterSelectionTest#newcomers_thatAreTooNewOrLeaveOrOnlyWatch_doNotVote"),
                     edit(SELECTION, "here && intent == Intent.STAYS &&", "here &&")),
             Mutant.of(
                     "the registers are never parked",
                     "If too few voters stay, a smaller generation keeps the registers.",
-                    failing(
-                            "VoterSelectionTest#voters_ofWhomTooFewStay_parkTheRegistersWithOneOfThem"),
+                    failing("VoterSelectionTest#voters_ofWhomTooFewStay_parkTheRegistersWithOneOfThem"),
                     edit(SELECTION, "here.size() <= seats / 2", "false")),
             Mutant.of(
                     "a voter stays without a seat",
                     "A new generation gives it one.",
-                    failing(
-                            "VoterSelectionTest#voter_withoutTheSeatThatItShouldHave_getsOneInANewGeneration"),
+                    failing("VoterSelectionTest#voter_withoutTheSeatThatItShouldHave_getsOneInANewGeneration"),
                     edit(SELECTION, "(same && !unseated)", "same")),
             Mutant.of(
                     "a founder never gets its seat back",
@@ -282,10 +263,7 @@ final class ConsensusMutants {
                     "a voter goes while the others are silent",
                     "A generation begins only with a majority that is here.",
                     failing("VoterSelectionTest#voter_thatGoesWhileAnotherOneIsSilent_waits"),
-                    edit(
-                            "VoterSelection",
-                            "return !begins || (same",
-                            "return next.isEmpty() || (same")));
+                    edit("VoterSelection", "return !begins || (same", "return next.isEmpty() || (same")));
 
     private ConsensusMutants() {}
 }

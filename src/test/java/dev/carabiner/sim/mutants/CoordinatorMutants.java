@@ -17,10 +17,7 @@ final class CoordinatorMutants {
                     "an early confirmation takes the grant of another invocation",
                     "A confirmation without a token names the grant by its invocation.",
                     failing(EARLY + "grant_toTheSameLeaseIdAtADeadMember_isNotConfirmedByAnotherOne"),
-                    edit(
-                            "Renewals",
-                            "!timerOf(found.get()).undoableBy.contains(command.invocationId())",
-                            "false")),
+                    edit("Renewals", "!timerOf(found.get()).undoableBy.contains(command.invocationId())", "false")),
             Mutant.of(
                     "a wait is let go though it may be confirmed",
                     "A waiter that is gone delays nobody for a time to live.",
@@ -58,8 +55,7 @@ final class CoordinatorMutants {
             Mutant.of(
                     "a request overtakes the undoing of the last one",
                     "An earlier request under the same id is over before the next one asks.",
-                    failing(
-                            "LockCoordinatorTest#acquire_withAnotherModeWhileTheLastRequestIsUndone_holdsWhatItIsTold"),
+                    failing("LockCoordinatorTest#acquire_withAnotherModeWhileTheLastRequestIsUndone_holdsWhatItIsTold"),
                     edit(
                             COORDINATOR,
                             "askNext(entry, request, waitMillis, now, caller);",
@@ -68,8 +64,7 @@ final class CoordinatorMutants {
             Mutant.of(
                     "a lapsed grant costs its place",
                     "A wait whose grant has lapsed goes back to its place.",
-                    failing(
-                            "LockCoordinatorTest#grantFromQueue_thatLapses_goesBackToItsPlaceThoughItsAnswerWasLost"),
+                    failing("LockCoordinatorTest#grantFromQueue_thatLapses_goesBackToItsPlaceThoughItsAnswerWasLost"),
                     edit(COORDINATOR, "entry.ticket = Optional.of(push.ticket());", "")),
             Mutant.of(
                     "forget to cancel",

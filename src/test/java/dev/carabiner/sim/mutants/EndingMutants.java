@@ -35,10 +35,7 @@ final class EndingMutants {
             Mutant.of(
                     "tombstones last a second",
                     "Tombstones last a minute.",
-                    edit(
-                            "Tombstones",
-                            ">= LockLimits.TOMBSTONE_LIFETIME.toNanos()",
-                            ">= 1_000_000_000L")),
+                    edit("Tombstones", ">= LockLimits.TOMBSTONE_LIFETIME.toNanos()", ">= 1_000_000_000L")),
             Mutant.of(
                     "expired leases leave no tombstone",
                     "A late copy of a request whose lease has expired revives nothing.",
@@ -47,8 +44,7 @@ final class EndingMutants {
             Mutant.of(
                     "broken leases leave no tombstone",
                     "A late copy of a request whose lease was broken revives nothing.",
-                    failing(
-                            "LockRulesEndTest#breakLeases_repeated_isAnsweredTheSameAndSparesTheSuccessor"),
+                    failing("LockRulesEndTest#breakLeases_repeated_isAnsweredTheSameAndSparesTheSuccessor"),
                     edit(ENDINGS, "remember(lease, LeaseTombstone.End.BROKEN);", "")),
             Mutant.of(
                     "a cancel ends only what is there",
@@ -76,8 +72,7 @@ final class EndingMutants {
             Mutant.of(
                     "a withdrawal is forgotten",
                     "A lease ends with the last of the invocations that were told of it.",
-                    failing(
-                            "LockRulesWaitTest#withdraw_ofAllInvocationsThatWereToldOfTheGrant_endsIt"),
+                    failing("LockRulesWaitTest#withdraw_ofAllInvocationsThatWereToldOfTheGrant_endsIt"),
                     edit(ENDINGS, "batch.undoableBy(lease, rest);", "rest.size();")),
             Mutant.of(
                     "a break ends whatever stands",
@@ -89,39 +84,27 @@ final class EndingMutants {
             Mutant.of(
                     "a closed socket ends whatever stands",
                     "A closed socket ends a lease only if no other socket has renewed it since.",
-                    edit(
-                            "LeaseTimer",
-                            "return !countedOnElsewhere",
-                            "return true || !countedOnElsewhere")),
+                    edit("LeaseTimer", "return !countedOnElsewhere", "return true || !countedOnElsewhere")),
             Mutant.of(
                     "a closed socket ends what was renewed for longer",
                     "A client counts on its lease for as long as any answer has allowed.",
-                    failing(
-                            "LockRulesEndTest#close_afterARenewalForLonger_waitsForTheOtherSocketAsLong"),
-                    edit(
-                            "LeaseTimer",
-                            "< longestTtlMillis * 1_000_000",
-                            "< longestTtlMillis * 100_000")),
+                    failing("LockRulesEndTest#close_afterARenewalForLonger_waitsForTheOtherSocketAsLong"),
+                    edit("LeaseTimer", "< longestTtlMillis * 1_000_000", "< longestTtlMillis * 100_000")),
             Mutant.of(
                     "a closed socket ends what the next one of its coordinator holds",
                     "Attempts sent after a socket was closed belong to other sockets.",
-                    failing(
-                            "LockRulesEndTest#close_thatComesAgainBehindTheNextSocketOfItsCoordinator_isRefused"),
+                    failing("LockRulesEndTest#close_thatComesAgainBehindTheNextSocketOfItsCoordinator_isRefused"),
                     edit("LeaseTimer", "&& word.number() <= last.number()", "")),
             Mutant.of(
                     "an overtaken renewal takes the lease back",
                     "The last attempt of a coordinator is the one with the greatest number.",
                     failing(
                             "LockRulesEndTest#close_afterAnOvertakenRenewal_leavesTheLeaseToTheLaterSocketOfItsCoordinator"),
-                    edit(
-                            "LeaseTimer",
-                            " || spokeLast.get().number() < attempt.number()",
-                            " || true")),
+                    edit("LeaseTimer", " || spokeLast.get().number() < attempt.number()", " || true")),
             Mutant.of(
                     "a late acquire takes the lease back",
                     "A closed socket ends no lease that the client may use over another socket of the member.",
-                    failing(
-                            "LossSubscriptionsTest#leave_afterALateAcquireOverAReplacedConnection_sparesTheLease"),
+                    failing("LossSubscriptionsTest#leave_afterALateAcquireOverAReplacedConnection_sparesTheLease"),
                     edit(
                             "LossSubscriptions",
                             "return closes && !contested && others.isEmpty();",
@@ -130,18 +113,12 @@ final class EndingMutants {
                     "the newest tombstones are dropped first",
                     "The memory of ended leases is bounded, and what ended last is remembered longest.",
                     failing("TombstoneMemoryTest#add_beyondTheLimit_dropsTheOldestOfAllShards"),
-                    edit(
-                            "TombstoneMemory",
-                            "shard.oldestNanos() > nowNanos",
-                            "shard.oldestNanos() < nowNanos")),
+                    edit("TombstoneMemory", "shard.oldestNanos() > nowNanos", "shard.oldestNanos() < nowNanos")),
             Mutant.of(
                     "tombstones of a lost shard take memory for ever",
                     "A member that has given a shard up remembers as much of its other shards as before.",
                     failing("TombstoneMemoryTest#clear_givesItsBytesBack"),
-                    edit(
-                            "Tombstones",
-                            "byKey.values().forEach(flat -> memory.freed(flat.bytes()));",
-                            "")),
+                    edit("Tombstones", "byKey.values().forEach(flat -> memory.freed(flat.bytes()));", "")),
             Mutant.of(
                     "a repeated break looks for holders again",
                     "A break ends the leases that were held when it was asked for, however often it is repeated.",
@@ -154,17 +131,13 @@ final class EndingMutants {
             Mutant.of(
                     "a renewal is repeated after its socket has closed",
                     "A lease that ends with its socket ends when that socket closes.",
-                    failing(
-                            "SessionLeasesTest#closedByClient_whileARenewalIsUnanswered_endsTheLease"),
+                    failing("SessionLeasesTest#closedByClient_whileARenewalIsUnanswered_endsTheLease"),
                     edit("SessionLeases", "() -> !closed", "() -> true")),
             Mutant.of(
                     "a release ends the newest grant of its id",
                     "A command that names a grant ends no other.",
                     failing("LockRulesEndTest#release_ofAnEarlierGrant_leavesTheNewerOneOfItsId"),
-                    edit(
-                            "HeldLease",
-                            "return named.isEmpty() || named.get().equals(token);",
-                            "return true;")),
+                    edit("HeldLease", "return named.isEmpty() || named.get().equals(token);", "return true;")),
             Mutant.of(
                     "the next waiter is not granted when a lease expires",
                     "A lock does not stay free while a client waits.",
@@ -172,10 +145,7 @@ final class EndingMutants {
             Mutant.of(
                     "drop waits before reading their reclaims",
                     "The owner keeps a wait that was reclaimed in time, however slow the owner was.",
-                    edit(
-                            "LockRules",
-                            "endings.expireDue();",
-                            "endings.expireDue(); endings.forgetUnreclaimed();")));
+                    edit("LockRules", "endings.expireDue();", "endings.expireDue(); endings.forgetUnreclaimed();")));
 
     private EndingMutants() {}
 }

@@ -11,23 +11,17 @@ final class GroupMutants {
             Mutant.of(
                     "a group that ends takes its tokens with it",
                     "Its members raise the tokens of the group that they join.",
-                    failing(
-                            "GroupChangeTest#groups_thatMeet_goOnInTheOlderOne_aboveTheTokensOfBoth"),
-                    edit(
-                            "TokenFloor",
-                            "new Operation.Raise(asked.floor())",
-                            "new Operation.Raise(0)")),
+                    failing("GroupChangeTest#groups_thatMeet_goOnInTheOlderOne_aboveTheTokensOfBoth"),
+                    edit("TokenFloor", "new Operation.Raise(asked.floor())", "new Operation.Raise(0)")),
             Mutant.of(
                     "a member uses the registers before it has raised them",
                     "Its clients never get a lower token than before.",
-                    failing(
-                            "GroupChangeTest#groups_thatMeet_goOnInTheOlderOne_aboveTheTokensOfBoth"),
+                    failing("GroupChangeTest#groups_thatMeet_goOnInTheOlderOne_aboveTheTokensOfBoth"),
                     edit("Consensus", "floor.isDueIn(generation.get()) &&", "false &&")),
             Mutant.of(
                     "the older of two groups ends",
                     "The younger one does.",
-                    failing(
-                            "GroupChangeTest#groups_thatMeet_goOnInTheOlderOne_aboveTheTokensOfBoth"),
+                    failing("GroupChangeTest#groups_thatMeet_goOnInTheOlderOne_aboveTheTokensOfBoth"),
                     edit("QuorumLossPolicy", "return outlasted &&", "return !outlasted &&")),
             Mutant.of(
                     "a member goes on alone with the old tokens",
@@ -55,8 +49,7 @@ final class GroupMutants {
             Mutant.of(
                     "members form a group without a join list",
                     "A partition may hide the group that runs.",
-                    failing(
-                            "GroupChangeTest#threeNewMembers_behindAPartitionWithoutAJoinList_waitForTheGroup"),
+                    failing("GroupChangeTest#threeNewMembers_behindAPartitionWithoutAJoinList_waitForTheGroup"),
                     edit("Joining", "contacts.mayForm()", "true")),
             Mutant.of(
                     "a voter skips an entry that it cannot apply",
@@ -66,8 +59,7 @@ final class GroupMutants {
             Mutant.of(
                     "a leader stays out of a member's reach",
                     "The voter that hears most members leads.",
-                    failing(
-                            "LeadershipTest#leader_thatOneMemberCannotReach_givesWayToAVoterThatAllReach"),
+                    failing("LeadershipTest#leader_thatOneMemberCannotReach_givesWayToAVoterThatAllReach"),
                     edit("Consensus", "duties.hears(from, news, now);", "")),
             Mutant.of(
                     "a leader gives way at once",
@@ -77,8 +69,7 @@ final class GroupMutants {
             Mutant.of(
                     "the time-out ignores stalls",
                     "A machine that stalls costs no election.",
-                    failing(
-                            "LeadershipTest#leader_thatIsSilent_isReplacedOnlyAfterThePresentTimeout"),
+                    failing("LeadershipTest#leader_thatIsSilent_isReplacedOnlyAfterThePresentTimeout"),
                     edit("SeatClock", "timeout.get().toMillis()", "0")),
             Mutant.of(
                     "a former leader removes members",
@@ -93,8 +84,7 @@ final class GroupMutants {
             Mutant.of(
                     "a voter goes on alone behind a seal that did not need it",
                     "The others may have gone on.",
-                    failing(
-                            "GroupChangeTest#voter_withASealThatOthersCouldCarryOutWithoutIt_doesNotGoOnAlone"),
+                    failing("GroupChangeTest#voter_withASealThatOthersCouldCarryOutWithoutIt_doesNotGoOnAlone"),
                     edit("QuorumLossPolicy", "rest.size() <= voters.size() / 2 &&", "")),
             Mutant.of(
                     "pieces are not checked",

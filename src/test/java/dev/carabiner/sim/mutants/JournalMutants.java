@@ -96,10 +96,7 @@ final class JournalMutants {
             Mutant.of(
                     "a corrupt middle is taken for a torn tail",
                     "Entries that were acknowledged would be forgotten.",
-                    edit(
-                            "JournalFile",
-                            "return hasSuccessor(bytes, at, salt, bad)",
-                            "return false")),
+                    edit("JournalFile", "return hasSuccessor(bytes, at, salt, bad)", "return false")),
             Mutant.of(
                     "a damaged journal keeps its id",
                     "The voter has forgotten what it promised.",
@@ -121,10 +118,7 @@ final class JournalMutants {
             Mutant.of(
                     "seats that were given up are forgotten",
                     "The same id could take one again.",
-                    edit(
-                            "GenerationTracker",
-                            "new LeftGroups(givenUp, served, left)",
-                            "LeftGroups.NONE")),
+                    edit("GenerationTracker", "new LeftGroups(givenUp, served, left)", "LeftGroups.NONE")),
             Mutant.of(
                     "going on alone takes two files",
                     "A loss of power in between would take the registers.",
@@ -135,10 +129,7 @@ final class JournalMutants {
             Mutant.of(
                     "a refused dial ends a durable voter",
                     "It comes back with its seat.",
-                    edit(
-                            "OtherMembers",
-                            "!VoterIds.isDurable(id) && contacts.hasEnded(id)",
-                            "contacts.hasEnded(id)")),
+                    edit("OtherMembers", "!VoterIds.isDurable(id) && contacts.hasEnded(id)", "contacts.hasEnded(id)")),
             Mutant.of(
                     "silence ends a durable voter",
                     "It may have commits that the others lack.",

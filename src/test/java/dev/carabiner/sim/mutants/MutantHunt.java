@@ -71,8 +71,9 @@ final class MutantHunt {
     @SuppressWarnings("unchecked")
     private static LongFunction<String> simulation(ClassLoader loader, String type) {
         try {
-            return (LongFunction<String>)
-                    loader.loadClass(SourceTree.TESTS.className(type)).getConstructor().newInstance();
+            return (LongFunction<String>) loader.loadClass(SourceTree.TESTS.className(type))
+                    .getConstructor()
+                    .newInstance();
         } catch (ReflectiveOperationException missing) {
             throw new IllegalStateException(missing);
         }

@@ -3,8 +3,8 @@ package dev.carabiner.sim.mutants;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-import dev.carabiner.sim.service.SimulationRun;
 import dev.carabiner.sim.SimThreads;
+import dev.carabiner.sim.service.SimulationRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

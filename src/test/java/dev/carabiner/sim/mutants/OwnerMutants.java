@@ -15,8 +15,7 @@ final class OwnerMutants {
             Mutant.of(
                     "a claim goes by an old ring",
                     "The new owner of a shard asks the present members for their waits.",
-                    failing(
-                            "ShardLaneTest#claim_processSuspendedAfterItHasReadTheRing_readsItAgain"),
+                    failing("ShardLaneTest#claim_processSuspendedAfterItHasReadTheRing_readsItAgain"),
                     edit(CLAIM, "> RING_AGE_LIMIT.toNanos()", "> Long.MAX_VALUE")),
             Mutant.of(
                     "serve what was only read",
@@ -49,8 +48,7 @@ final class OwnerMutants {
             Mutant.of(
                     "remaining times are used twice",
                     "The next claim uses the remaining times and removes them in the same commit.",
-                    failing(
-                            "OwnershipTest#claim_secondOneAfterAHandover_doesNotUseTheRemainingTimesAgain"),
+                    failing("OwnershipTest#claim_secondOneAfterAHandover_doesNotUseTheRemainingTimesAgain"),
                     edit(OWNERSHIP, "token, last.leases(), Map.of())", "token, last.leases(), last.remainingMillis())"),
                     edit("ShardState", "owner.isEmpty() || remainingMillis.isEmpty()", "true")),
             Mutant.of(
@@ -71,8 +69,7 @@ final class OwnerMutants {
             Mutant.of(
                     "no reclaim period",
                     "After a claim without a handover, older waits can be reclaimed before any grant.",
-                    failing(
-                            "OwnershipTest#reclaimPeriod_queuesNewcomersAndGrantsInTheOrderOfTickets"),
+                    failing("OwnershipTest#reclaimPeriod_queuesNewcomersAndGrantsInTheOrderOfTickets"),
                     edit(
                             OWNERSHIP,
                             "soft.startReclaimPeriod(coordinators, now.nanos() + LockLimits.RECLAIM_PERIOD.toNanos());",
@@ -89,14 +86,12 @@ final class OwnerMutants {
             Mutant.of(
                     "unconfirmed grants stay behind",
                     "A grant that was handed over unconfirmed can still be undone by its coordinator.",
-                    failing(
-                            "OwnershipTest#handOver_ofAGrantThatNoCoordinatorHasConfirmed_letsItsWaitGoOn"),
+                    failing("OwnershipTest#handOver_ofAGrantThatNoCoordinatorHasConfirmed_letsItsWaitGoOn"),
                     edit(OWNERSHIP, "if (timer != null && timer.unconfirmed)", "if (timer == null)")),
             Mutant.of(
                     "a handover fits any state",
                     "A handover belongs to exactly the state that it committed.",
-                    failing(
-                            "ShardLaneTest#claim_afterAnotherOwnerHasCommitted_doesNotUseAnOldHandover"),
+                    failing("ShardLaneTest#claim_afterAnotherOwnerHasCommitted_doesNotUseAnOldHandover"),
                     edit(
                             INBOX,
                             "parts = partsOf(commitId);",
@@ -109,8 +104,7 @@ final class OwnerMutants {
             Mutant.of(
                     "the first part of a handover is the last awaited",
                     "While parts of a handover keep coming, the claimer waits for the rest.",
-                    failing(
-                            "ShardLaneTest#claim_whilePartsOfTheHandoverKeepComing_waitsForAllOfThem"),
+                    failing("ShardLaneTest#claim_whilePartsOfTheHandoverKeepComing_waitsForAllOfThem"),
                     edit(CLAIM, "else if (handover.isPresent()) { awaitHandover(); }", "")),
             Mutant.of(
                     "a handover lasts as long as its parts keep coming",
@@ -133,8 +127,7 @@ final class OwnerMutants {
             Mutant.of(
                     "a late part displaces a handover",
                     "Waits and tombstones survive an orderly change of owner, whatever else arrives.",
-                    failing(
-                            "HandoverInboxTest#received_afterALatePartOfAnEarlierHandover_isStillWhole"),
+                    failing("HandoverInboxTest#received_afterALatePartOfAnEarlierHandover_isStillWhole"),
                     edit(INBOX, "HANDOVER_LIMIT = 4", "HANDOVER_LIMIT = 1")),
             Mutant.of(
                     "no remaining times",

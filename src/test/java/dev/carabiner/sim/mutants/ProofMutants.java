@@ -27,10 +27,7 @@ final class ProofMutants {
             Mutant.of(
                     "a follower far behind is searched for entry by entry",
                     "The leader doubles its step.",
-                    edit(
-                            "Replication",
-                            "Math.min(2 * follower.stepBack + 1, log.lastIndex())",
-                            "0")),
+                    edit("Replication", "Math.min(2 * follower.stepBack + 1, log.lastIndex())", "0")),
             Mutant.of(
                     "a voter that has served is taken for one that never did",
                     "It may have had a write that the last voter lacks.",

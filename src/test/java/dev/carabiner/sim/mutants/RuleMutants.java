@@ -81,14 +81,12 @@ final class RuleMutants {
             Mutant.of(
                     "the register does not record who was told",
                     "The register names who may undo a lease before a caller is told that it is held.",
-                    failing(
-                            "LockRulesWaitTest#withdraw_afterAClaim_leavesWhatAnotherCoordinatorWasToldOf"),
+                    failing("LockRulesWaitTest#withdraw_afterAClaim_leavesWhatAnotherCoordinatorWasToldOf"),
                     edit("Batch", "replace(next); return next;", "return lease;")),
             Mutant.of(
                     "a claim forgets who may undo a grant",
                     "A grant whose owner died before the coordinator had it can be undone at the next owner.",
-                    failing(
-                            "LockRulesWaitTest#withdraw_grantWhoseOwnerDiedBeforeTheConfirmation_endsIt"),
+                    failing("LockRulesWaitTest#withdraw_grantWhoseOwnerDiedBeforeTheConfirmation_endsIt"),
                     edit("Ownership", "timer.claimed(lease.grantedTo());", "")),
             Mutant.of(
                     "the first part of a reclaim is taken for all",
@@ -134,8 +132,7 @@ final class RuleMutants {
             Mutant.of(
                     "newcomers of another mode end an older wait",
                     "First come, first granted, for all waits reclaimed within the reclaim period.",
-                    failing(
-                            "OwnershipTest#reclaimPeriod_anOlderWaitOfAnotherMode_endsTheNewcomers"),
+                    failing("OwnershipTest#reclaimPeriod_anOlderWaitOfAnotherMode_endsTheNewcomers"),
                     edit(
                             GRANTS,
                             "waiter -> ticket.isEmpty() || waiter.ticket.compareTo(ticket.get()) < 0",
@@ -143,8 +140,7 @@ final class RuleMutants {
             Mutant.of(
                     "a confirmed batch restarts the time of another grant",
                     "A time to live belongs to one grant, not to its lease id.",
-                    failing(
-                            "LockRulesBatchTest#acquire_afterAWithdrawalInTheSameStep_doesNotInheritItsTime"),
+                    failing("LockRulesBatchTest#acquire_afterAWithdrawalInTheSameStep_doesNotInheritItsTime"),
                     edit(RULES, "timer != null && timer.token.equals(armed.token())", "timer != null")),
             Mutant.of(
                     "an older place is not given back",
@@ -185,14 +181,12 @@ final class RuleMutants {
             Mutant.of(
                     "grant before the reclaims of the batch",
                     "A wait that has reached its owner is not passed by a later one.",
-                    failing(
-                            "LockRulesBatchTest#expiry_inTheStepThatReclaimsAnOlderWait_grantsToThatWait"),
+                    failing("LockRulesBatchTest#expiry_inTheStepThatReclaimsAnOlderWait_grantsToThatWait"),
                     edit(RULES, "grants.suspend();", "")),
             Mutant.of(
                     "break what is about to be granted",
                     "No client is told of a lease that the register never held.",
-                    failing(
-                            "LockRulesBatchTest#breakLeases_behindAnAcquire_sparesWhatIsAboutToBeGranted"),
+                    failing("LockRulesBatchTest#breakLeases_behindAnAcquire_sparesWhatIsAboutToBeGranted"),
                     edit(
                             RULES,
                             "return command instanceof LockCommand.Break;",

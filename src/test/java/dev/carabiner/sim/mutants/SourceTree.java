@@ -27,7 +27,10 @@ final class SourceTree {
 
     /** Returns the name of a class with its package. */
     String className(String type) {
-        return root.relativize(file(type)).toString().replaceFirst("\\.java$", "").replace(File.separatorChar, '.');
+        return root.relativize(file(type))
+                .toString()
+                .replaceFirst("\\.java$", "")
+                .replace(File.separatorChar, '.');
     }
 
     String read(String type) {

@@ -1,15 +1,15 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.internal.operations.SessionLeases;
 import dev.carabiner.internal.lock.rules.LeaseId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockMode;
 import dev.carabiner.internal.lock.rules.LockName;
-import dev.carabiner.sim.service.SimulationProfile.Fault;
+import dev.carabiner.internal.operations.SessionLeases;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimScheduler;
 import dev.carabiner.sim.locks.LockHistory;
+import dev.carabiner.sim.service.SimulationProfile.Fault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,6 +1,5 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.internal.member.GracefulShutdown;
 import dev.carabiner.Member;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
@@ -12,7 +11,7 @@ import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.service.LockMember;
-import dev.carabiner.sim.service.SimulationProfile.Fault;
+import dev.carabiner.internal.member.GracefulShutdown;
 import dev.carabiner.sim.SimBus;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimDirectories;
@@ -22,8 +21,7 @@ import dev.carabiner.sim.SimMembers.SimMember;
 import dev.carabiner.sim.SimRegister;
 import dev.carabiner.sim.SimScheduler;
 import dev.carabiner.sim.locks.LockHistory;
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
+import dev.carabiner.sim.service.SimulationProfile.Fault;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.ArrayList;

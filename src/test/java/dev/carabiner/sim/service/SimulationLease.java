@@ -1,13 +1,13 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.internal.operations.SessionLeases;
 import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockMode;
-import dev.carabiner.sim.service.SimulationProfile.Fault;
+import dev.carabiner.internal.operations.SessionLeases;
 import dev.carabiner.sim.locks.Call;
 import dev.carabiner.sim.locks.Outcome;
+import dev.carabiner.sim.service.SimulationProfile.Fault;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,10 +1,6 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.internal.operations.SessionLeases;
-import dev.carabiner.internal.operations.LockOperations;
-import dev.carabiner.internal.operations.CoordinatorLink;
 import dev.carabiner.ErrorCode;
-import dev.carabiner.MemberState;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LeaseId;
@@ -12,6 +8,9 @@ import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockMember;
+import dev.carabiner.internal.operations.CoordinatorLink;
+import dev.carabiner.internal.operations.LockOperations;
+import dev.carabiner.internal.operations.SessionLeases;
 import dev.carabiner.internal.protocol.BreakArgs;
 import dev.carabiner.internal.protocol.Broken;
 import dev.carabiner.internal.protocol.CheckArgs;
@@ -306,5 +305,4 @@ final class SimulationNode {
         return id() + " (waits " + locks.coordinator().waiting() + ", calls "
                 + pending.stream().map(Pending::call).toList() + ")";
     }
-
 }

@@ -71,10 +71,11 @@ final class SimulationShutdown implements GracefulShutdown.Steps {
     @Override
     public Future<Void> closeVertx() {
         Promise<Void> left = Promise.promise();
-        inApplication(SimulationApplication::closeVertx).onSuccess(closed -> node.context().run(() -> {
-            node.locks().coordinator().giveUpAll();
-            whenEmpty(WITHDRAWAL_TIMEOUT, () -> leaveRegister().onComplete(left));
-        }));
+        inApplication(SimulationApplication::closeVertx)
+                .onSuccess(closed -> node.context().run(() -> {
+                    node.locks().coordinator().giveUpAll();
+                    whenEmpty(WITHDRAWAL_TIMEOUT, () -> leaveRegister().onComplete(left));
+                }));
         return left.future();
     }
 
@@ -93,9 +94,10 @@ final class SimulationShutdown implements GracefulShutdown.Steps {
 
     /** A shutdown goes on after a step that fails or throws. Here that is a bug, so it fails the run. */
     private Future<Void> checked(Supplier<Future<Void>> step) {
-        return Future.<Void>succeededFuture().compose(now -> step.get()).onFailure(cause -> node.context().run(() -> {
-            throw new AssertionError("the shutdown of " + node + " failed", cause);
-        }));
+        return Future.<Void>succeededFuture().compose(now -> step.get()).onFailure(cause -> node.context()
+                .run(() -> {
+                    throw new AssertionError("the shutdown of " + node + " failed", cause);
+                }));
     }
 
     /** Waits until other members have taken over its shards, if any is active, as a leaving member does. */

@@ -1,8 +1,8 @@
 package dev.carabiner.internal.consensus.calls;
 
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Counters;
 import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Counters;
+import dev.carabiner.internal.consensus.state.Operation;
 import io.vertx.core.Future;
 import java.util.OptionalLong;
 import java.util.TreeSet;

@@ -1,7 +1,7 @@
 package dev.carabiner.internal.consensus.calls;
 
-import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

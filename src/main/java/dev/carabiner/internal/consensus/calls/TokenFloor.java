@@ -1,11 +1,11 @@
 package dev.carabiner.internal.consensus.calls;
 
-import dev.carabiner.internal.consensus.state.Version;
-import dev.carabiner.internal.consensus.state.Tokens;
-import dev.carabiner.internal.consensus.state.Registers;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Registers;
+import dev.carabiner.internal.consensus.state.Tokens;
+import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.ports.Ticker;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package dev.carabiner.internal.consensus.calls;
 
-import dev.carabiner.internal.consensus.state.Version;
-import dev.carabiner.internal.consensus.state.OperationCodec;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.base.binary.BinaryWriter;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationCodec;
+import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

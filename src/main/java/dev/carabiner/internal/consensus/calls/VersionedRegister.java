@@ -1,9 +1,9 @@
 package dev.carabiner.internal.consensus.calls;
 
-import dev.carabiner.internal.consensus.state.Version;
-import dev.carabiner.internal.consensus.state.Tokens;
-import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Tokens;
+import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.ports.Register;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;

@@ -1,15 +1,15 @@
 package dev.carabiner.internal.consensus.group;
 
-import dev.carabiner.internal.consensus.voters.OtherMembers;
-import dev.carabiner.internal.consensus.storage.Storage;
-import dev.carabiner.internal.consensus.storage.GenerationTracker;
-import dev.carabiner.internal.consensus.state.VoterIds;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.state.Answer;
-import dev.carabiner.internal.consensus.packets.Intent;
-import dev.carabiner.internal.consensus.calls.PendingOperations;
 import dev.carabiner.internal.consensus.calls.CounterSession;
+import dev.carabiner.internal.consensus.calls.PendingOperations;
+import dev.carabiner.internal.consensus.packets.Intent;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.VoterIds;
+import dev.carabiner.internal.consensus.storage.GenerationTracker;
+import dev.carabiner.internal.consensus.storage.Storage;
+import dev.carabiner.internal.consensus.voters.OtherMembers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Optional;

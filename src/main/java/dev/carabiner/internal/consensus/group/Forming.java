@@ -1,8 +1,8 @@
 package dev.carabiner.internal.consensus.group;
 
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.packets.PacketSender;
 import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.state.Generation;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,10 +1,10 @@
 package dev.carabiner.internal.consensus.group;
 
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Answer;
-import dev.carabiner.internal.consensus.seat.Seat;
-import dev.carabiner.internal.consensus.packets.PacketSender;
 import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.seat.Seat;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Operation;
 import java.util.Optional;
 
 /** Proposes the operations that other members send to this one as their leader, and answers them. */

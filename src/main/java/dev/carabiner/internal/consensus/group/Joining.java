@@ -1,14 +1,14 @@
 package dev.carabiner.internal.consensus.group;
 
-import dev.carabiner.internal.consensus.voters.VoterPlan;
-import dev.carabiner.internal.consensus.voters.OtherMembers;
-import dev.carabiner.internal.consensus.voters.Contacts;
-import dev.carabiner.internal.consensus.storage.GenerationTracker;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.packets.PacketSender;
-import dev.carabiner.internal.consensus.packets.PacketCodec;
-import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.Intent;
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.PacketCodec;
+import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.storage.GenerationTracker;
+import dev.carabiner.internal.consensus.voters.Contacts;
+import dev.carabiner.internal.consensus.voters.OtherMembers;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.ports.Ticker;
 import java.time.Duration;
 import java.util.Collection;
@@ -66,7 +66,11 @@ public final class Joining {
         this.forming = new Forming(self, sender);
     }
 
-    /** @param present the generation that this member takes part in, if it does already */
+    /**
+     * Handles a packet about joining or forming.
+     *
+     * @param present the generation that this member takes part in, if it does already
+     */
     public void receive(String from, Packet packet, Optional<Generation> present) {
         long now = ticker.nanoTime();
         if (packet instanceof Packet.Fresh fresh) {

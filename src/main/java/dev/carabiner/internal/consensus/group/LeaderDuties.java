@@ -1,18 +1,18 @@
 package dev.carabiner.internal.consensus.group;
 
-import dev.carabiner.internal.consensus.voters.VoterSelection;
-import dev.carabiner.internal.consensus.voters.VoterPlan;
-import dev.carabiner.internal.consensus.voters.OtherMembers;
-import dev.carabiner.internal.consensus.voters.LivenessCheck;
-import dev.carabiner.internal.consensus.voters.LeaderPlacement;
-import dev.carabiner.internal.consensus.state.VoterIds;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.seat.Seat;
-import dev.carabiner.internal.consensus.packets.PacketSender;
-import dev.carabiner.internal.consensus.packets.Packet;
-import dev.carabiner.internal.consensus.packets.Intent;
 import dev.carabiner.internal.consensus.calls.PendingOperations;
+import dev.carabiner.internal.consensus.packets.Intent;
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.seat.Seat;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.VoterIds;
+import dev.carabiner.internal.consensus.voters.LeaderPlacement;
+import dev.carabiner.internal.consensus.voters.LivenessCheck;
+import dev.carabiner.internal.consensus.voters.OtherMembers;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
+import dev.carabiner.internal.consensus.voters.VoterSelection;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -42,11 +42,7 @@ public final class LeaderDuties {
     private long forgotNanos;
 
     public LeaderDuties(
-            String self,
-            VoterPlan plan,
-            OtherMembers others,
-            PendingOperations operations,
-            PacketSender sender) {
+            String self, VoterPlan plan, OtherMembers others, PendingOperations operations, PacketSender sender) {
         this.self = self;
         this.plan = plan;
 

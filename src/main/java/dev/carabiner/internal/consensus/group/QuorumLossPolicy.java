@@ -1,10 +1,10 @@
 package dev.carabiner.internal.consensus.group;
 
-import dev.carabiner.internal.consensus.voters.VoterPlan;
-import dev.carabiner.internal.consensus.voters.OtherMembers;
-import dev.carabiner.internal.consensus.state.VoterIds;
-import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.seat.Seat;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.VoterIds;
+import dev.carabiner.internal.consensus.voters.OtherMembers;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.carabiner.internal.consensus.group;
 
-import dev.carabiner.internal.consensus.voters.OtherMembers;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.seat.Seat;
-import dev.carabiner.internal.consensus.packets.PacketSender;
 import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.seat.Seat;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.voters.OtherMembers;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;

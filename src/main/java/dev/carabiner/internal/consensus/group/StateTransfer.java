@@ -1,11 +1,11 @@
 package dev.carabiner.internal.consensus.group;
 
-import dev.carabiner.internal.consensus.storage.GenerationTracker;
-import dev.carabiner.internal.consensus.state.Registers;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
-import dev.carabiner.internal.consensus.packets.PacketSender;
 import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Registers;
+import dev.carabiner.internal.consensus.storage.GenerationTracker;
 import dev.carabiner.internal.ports.Ticker;
 import java.time.Duration;
 import java.util.List;

@@ -1,12 +1,12 @@
 package dev.carabiner.internal.consensus.host;
 
 import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
+import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.JournalContent;
 import dev.carabiner.internal.consensus.storage.JournalHead;
 import dev.carabiner.internal.consensus.storage.JournalStorage;
-import dev.carabiner.internal.consensus.state.VoterIds;
-import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.mesh.Hello;
 import dev.carabiner.internal.ports.JournalStats;
 import dev.carabiner.internal.vertx.Buffers;

@@ -2,14 +2,14 @@ package dev.carabiner.internal.consensus.host;
 
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.consensus.Consensus;
+import dev.carabiner.internal.consensus.group.ConsensusStatus;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.seat.ConsensusListener;
-import dev.carabiner.internal.consensus.group.ConsensusStatus;
-import dev.carabiner.internal.consensus.voters.Contacts;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.voters.Location;
 import dev.carabiner.internal.consensus.seat.LogLimits;
+import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.VoterIds;
+import dev.carabiner.internal.consensus.voters.Contacts;
+import dev.carabiner.internal.consensus.voters.Location;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.mesh.Mesh;
 import dev.carabiner.internal.ports.JournalStats;

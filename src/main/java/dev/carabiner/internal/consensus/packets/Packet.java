@@ -1,9 +1,9 @@
 package dev.carabiner.internal.consensus.packets;
 
-import dev.carabiner.internal.consensus.state.Registers;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Registers;
 import io.microraft.model.message.RaftMessage;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package dev.carabiner.internal.consensus.packets;
 
-import dev.carabiner.internal.consensus.state.Registers;
-import dev.carabiner.internal.consensus.state.OperationCodec;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.OperationCodec;
+import dev.carabiner.internal.consensus.state.Registers;
 import io.vertx.core.buffer.Buffer;
 import java.util.HashMap;
 import java.util.List;

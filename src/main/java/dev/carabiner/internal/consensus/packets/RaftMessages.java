@@ -1,10 +1,10 @@
 package dev.carabiner.internal.consensus.packets;
 
-import dev.carabiner.internal.consensus.state.OperationCodec;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationCodec;
 import io.microraft.model.RaftModelFactory;
 import io.microraft.model.impl.DefaultRaftModelFactory;
 import io.microraft.model.log.LogEntry;
@@ -226,7 +226,8 @@ public final class RaftMessages {
                 .build();
     }
 
-    public static RaftMessage vote(String group, Voter sender, int term, int lastLogTerm, long lastLogIndex, boolean sticky) {
+    public static RaftMessage vote(
+            String group, Voter sender, int term, int lastLogTerm, long lastLogIndex, boolean sticky) {
         return MODEL.createVoteRequestBuilder()
                 .setGroupId(group)
                 .setSender(sender)

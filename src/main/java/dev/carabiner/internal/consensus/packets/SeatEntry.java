@@ -1,9 +1,9 @@
 package dev.carabiner.internal.consensus.packets;
 
-import dev.carabiner.internal.consensus.state.OperationCodec;
-import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationCodec;
 import io.microraft.model.log.LogEntry;
 import io.vertx.core.buffer.Buffer;
 

@@ -1,8 +1,8 @@
 package dev.carabiner.internal.consensus.seat;
 
-import dev.carabiner.internal.consensus.storage.Storage;
-import dev.carabiner.internal.consensus.storage.JournalStorage;
 import dev.carabiner.internal.consensus.state.Tokens;
+import dev.carabiner.internal.consensus.storage.JournalStorage;
+import dev.carabiner.internal.consensus.storage.Storage;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import java.time.Duration;

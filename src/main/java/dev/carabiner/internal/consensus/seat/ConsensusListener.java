@@ -1,9 +1,9 @@
 package dev.carabiner.internal.consensus.seat;
 
-import dev.carabiner.internal.consensus.state.Version;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Version;
 
 /** Sees what the members of a group do, for tests that compare them. */
 public interface ConsensusListener {

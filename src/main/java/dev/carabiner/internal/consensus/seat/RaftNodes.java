@@ -1,8 +1,8 @@
 package dev.carabiner.internal.consensus.seat;
 
-import dev.carabiner.internal.consensus.storage.SeatState;
-import dev.carabiner.internal.consensus.packets.Voter;
 import dev.carabiner.internal.consensus.packets.RaftMessages;
+import dev.carabiner.internal.consensus.packets.Voter;
+import dev.carabiner.internal.consensus.storage.SeatState;
 import io.microraft.RaftConfig;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;

@@ -1,9 +1,9 @@
 package dev.carabiner.internal.consensus.seat;
 
-import dev.carabiner.internal.consensus.state.VoterIds;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.packets.RaftMessages;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import io.microraft.model.message.AppendEntriesFailureResponse;

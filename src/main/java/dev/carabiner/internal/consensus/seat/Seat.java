@@ -1,14 +1,14 @@
 package dev.carabiner.internal.consensus.seat;
 
-import dev.carabiner.internal.consensus.storage.SeatState;
-import dev.carabiner.internal.consensus.state.Registers;
-import dev.carabiner.internal.consensus.state.OperationCodec;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.state.Answer;
-import dev.carabiner.internal.consensus.packets.Voter;
-import dev.carabiner.internal.consensus.packets.RaftMessages;
 import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.RaftMessages;
+import dev.carabiner.internal.consensus.packets.Voter;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationCodec;
+import dev.carabiner.internal.consensus.state.Registers;
+import dev.carabiner.internal.consensus.storage.SeatState;
 import dev.carabiner.internal.ports.Timers;
 import io.microraft.RaftNode;
 import io.microraft.RaftRole;
@@ -110,7 +110,8 @@ public final class Seat {
      * @param parked whether the generation has too few voters to serve. It then takes only
      *     internal operations
      */
-    public Seat(SeatState state, String self, ConsensusEnvironment environment, boolean parked, SeatListener callbacks) {
+    public Seat(
+            SeatState state, String self, ConsensusEnvironment environment, boolean parked, SeatListener callbacks) {
         LogLimits logLimits = environment.logLimits();
         this.generation = state.generation();
         this.durable = generation.hasDurableVoter();

@@ -1,9 +1,9 @@
 package dev.carabiner.internal.consensus.seat;
 
-import dev.carabiner.internal.consensus.state.Registers;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Registers;
 import io.microraft.model.message.RaftMessage;
 
 /** What a {@link Seat} needs from its member. */

@@ -1,11 +1,11 @@
 package dev.carabiner.internal.consensus.seat;
 
-import dev.carabiner.internal.consensus.storage.Storage;
-import dev.carabiner.internal.consensus.storage.SeatState;
-import dev.carabiner.internal.consensus.storage.JournalRecords;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.packets.Voter;
 import dev.carabiner.internal.consensus.packets.SeatEntry;
+import dev.carabiner.internal.consensus.packets.Voter;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.storage.JournalRecords;
+import dev.carabiner.internal.consensus.storage.SeatState;
+import dev.carabiner.internal.consensus.storage.Storage;
 import io.microraft.model.log.LogEntry;
 import io.microraft.model.persistence.RaftTermPersistentState;
 import io.microraft.persistence.NopRaftStore;

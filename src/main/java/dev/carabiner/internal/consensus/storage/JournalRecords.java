@@ -1,13 +1,13 @@
 package dev.carabiner.internal.consensus.storage;
 
-import dev.carabiner.internal.consensus.state.Registers;
-import dev.carabiner.internal.consensus.state.OperationCodec;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.packets.SeatEntry;
-import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.base.binary.BinaryWriter;
 import dev.carabiner.internal.consensus.journal.Journal;
+import dev.carabiner.internal.consensus.packets.PacketCodec;
+import dev.carabiner.internal.consensus.packets.SeatEntry;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationCodec;
+import dev.carabiner.internal.consensus.state.Registers;
 import io.microraft.model.log.LogEntry;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;

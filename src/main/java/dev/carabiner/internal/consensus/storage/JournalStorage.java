@@ -1,19 +1,19 @@
 package dev.carabiner.internal.consensus.storage;
 
-import dev.carabiner.internal.consensus.state.Generation;
-import java.util.random.RandomGenerator;
-import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.base.binary.BinaryWriter;
 import dev.carabiner.internal.consensus.journal.Disk;
 import dev.carabiner.internal.consensus.journal.Journal;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.journal.JournalListener;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 
 /**
  * Keeps the state of a durable member in its journal: a seat, or else the generation that it knows
@@ -61,11 +61,7 @@ public final class JournalStorage extends Storage {
     public record Environment(Timers timers, Ticker ticker, RandomGenerator random, long logBytesLimit) {}
 
     private JournalStorage(
-            Disk disk,
-            JournalHead head,
-            JournalContent content,
-            Environment environment,
-            JournalListener listener) {
+            Disk disk, JournalHead head, JournalContent content, Environment environment, JournalListener listener) {
         this.head = head;
         this.timers = environment.timers();
         this.appendedBytesLimit = LOGS_IN_A_FILE_LIMIT * environment.logBytesLimit();
@@ -96,11 +92,7 @@ public final class JournalStorage extends Storage {
      * @return fails if the disk does; the old file is still there then
      */
     public static Future<JournalStorage> open(
-            Disk disk,
-            JournalHead head,
-            JournalContent found,
-            Environment environment,
-            JournalListener listener) {
+            Disk disk, JournalHead head, JournalContent found, Environment environment, JournalListener listener) {
         boolean damaged = found.damage().isPresent();
         Future<Void> aside =
                 damaged ? disk.rename(JournalFile.NAME, JournalFile.DAMAGED_NAME) : Future.succeededFuture();

@@ -1,7 +1,7 @@
 package dev.carabiner.internal.consensus.storage;
 
-import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.state.Generation;
 import io.microraft.model.log.LogEntry;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.carabiner.internal.consensus.voters;
 
-import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.VoterIds;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.carabiner.internal.consensus.voters;
 
-import dev.carabiner.internal.consensus.packets.PacketSender;
 import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.PacketSender;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;

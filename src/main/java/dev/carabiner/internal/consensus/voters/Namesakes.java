@@ -1,8 +1,8 @@
 package dev.carabiner.internal.consensus.voters;
 
-import dev.carabiner.internal.consensus.state.VoterIds;
-import dev.carabiner.internal.consensus.packets.PacketSender;
 import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.state.VoterIds;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package dev.carabiner.internal.consensus.voters;
 
-import dev.carabiner.internal.consensus.storage.GenerationTracker;
-import dev.carabiner.internal.consensus.state.VoterIds;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.packets.PacketSender;
-import dev.carabiner.internal.consensus.packets.PacketCodec;
-import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.Intent;
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.PacketCodec;
+import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.VoterIds;
+import dev.carabiner.internal.consensus.storage.GenerationTracker;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;

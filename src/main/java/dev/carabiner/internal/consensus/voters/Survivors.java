@@ -1,8 +1,8 @@
 package dev.carabiner.internal.consensus.voters;
 
-import dev.carabiner.internal.consensus.packets.PacketSender;
-import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.PacketCodec;
+import dev.carabiner.internal.consensus.packets.PacketSender;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.carabiner.internal.consensus.voters;
 
-import dev.carabiner.internal.consensus.state.VoterIds;
-import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.packets.Intent;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.VoterIds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;

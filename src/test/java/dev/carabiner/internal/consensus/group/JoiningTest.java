@@ -1,14 +1,14 @@
 package dev.carabiner.internal.consensus.group;
 
-import dev.carabiner.internal.consensus.voters.VoterPlan;
-import dev.carabiner.internal.consensus.voters.OtherMembers;
-import dev.carabiner.internal.consensus.voters.OpenContacts;
-import dev.carabiner.internal.consensus.storage.GenerationTracker;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.packets.Packet;
-import dev.carabiner.internal.consensus.packets.Intent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.consensus.packets.Intent;
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.storage.GenerationTracker;
+import dev.carabiner.internal.consensus.voters.OpenContacts;
+import dev.carabiner.internal.consensus.voters.OtherMembers;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.ports.ManualTime;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -1,12 +1,12 @@
 package dev.carabiner.internal.consensus.group;
 
-import dev.carabiner.internal.consensus.voters.OtherMembers;
-import dev.carabiner.internal.consensus.voters.OpenContacts;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.packets.PacketSender;
-import dev.carabiner.internal.consensus.packets.Packet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.voters.OpenContacts;
+import dev.carabiner.internal.consensus.voters.OtherMembers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

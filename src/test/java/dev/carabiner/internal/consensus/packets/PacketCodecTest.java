@@ -1,16 +1,16 @@
 package dev.carabiner.internal.consensus.packets;
 
-import dev.carabiner.internal.consensus.state.Version;
-import dev.carabiner.internal.consensus.state.Registers;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.state.Answer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.base.binary.Garbled;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Registers;
+import dev.carabiner.internal.consensus.state.Version;
 import io.microraft.model.message.AppendEntriesRequest;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;

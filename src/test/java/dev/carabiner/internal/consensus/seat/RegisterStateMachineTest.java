@@ -1,15 +1,15 @@
 package dev.carabiner.internal.consensus.seat;
 
-import dev.carabiner.internal.consensus.state.Version;
-import dev.carabiner.internal.consensus.state.Tokens;
-import dev.carabiner.internal.consensus.state.Registers;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.state.Answer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.internal.consensus.seat.RegisterStateMachine.Event;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Registers;
+import dev.carabiner.internal.consensus.state.Tokens;
+import dev.carabiner.internal.consensus.state.Version;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;

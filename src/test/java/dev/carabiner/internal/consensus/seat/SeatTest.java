@@ -1,16 +1,16 @@
 package dev.carabiner.internal.consensus.seat;
 
-import dev.carabiner.internal.consensus.storage.SeatState;
-import dev.carabiner.internal.consensus.state.Version;
-import dev.carabiner.internal.consensus.state.Registers;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.state.Answer;
-import dev.carabiner.internal.consensus.packets.Voter;
-import dev.carabiner.internal.consensus.packets.RaftMessages;
-import dev.carabiner.internal.consensus.packets.Packet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.RaftMessages;
+import dev.carabiner.internal.consensus.packets.Voter;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Registers;
+import dev.carabiner.internal.consensus.state.Version;
+import dev.carabiner.internal.consensus.storage.SeatState;
 import dev.carabiner.internal.ports.ManualTime;
 import io.microraft.model.log.LogEntry;
 import io.microraft.model.message.AppendEntriesRequest;

@@ -1,10 +1,10 @@
 package dev.carabiner.internal.consensus.storage;
 
-import dev.carabiner.internal.consensus.state.Registers;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.packets.Packet;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Registers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -1,20 +1,20 @@
 package dev.carabiner.internal.consensus.storage;
 
-import dev.carabiner.internal.consensus.state.Version;
-import dev.carabiner.internal.consensus.state.Registers;
-import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.state.Answer;
-import dev.carabiner.internal.consensus.seat.SeatLog;
-import dev.carabiner.internal.consensus.seat.LogLimits;
-import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
-import dev.carabiner.internal.consensus.packets.RaftMessages;
-import dev.carabiner.internal.consensus.packets.Packet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.journal.JournalListener;
 import dev.carabiner.internal.consensus.journal.JournalNoise;
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.RaftMessages;
+import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
+import dev.carabiner.internal.consensus.seat.LogLimits;
+import dev.carabiner.internal.consensus.seat.SeatLog;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Registers;
+import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimDisk;
 import dev.carabiner.sim.SimScheduler;
@@ -36,7 +36,8 @@ class JournalContentTest {
 
     private JournalStorage open(JournalContent found, LogLimits limits) {
         var environment = new ConsensusEnvironment(context, context, scheduler.random(), limits);
-        var opened = JournalStorage.open(disk.openFor(context), HEAD, found, environment.forJournal(), JournalListener.NONE);
+        var opened =
+                JournalStorage.open(disk.openFor(context), HEAD, found, environment.forJournal(), JournalListener.NONE);
         scheduler.runUntil("an open journal", Duration.ofSeconds(1), opened::isComplete);
         return opened.result();
     }

@@ -1,9 +1,9 @@
 package dev.carabiner.internal.consensus.voters;
 
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.packets.Intent;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.consensus.packets.Intent;
+import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.voters.VoterSelection.Candidate;
 import java.time.Duration;
 import java.util.ArrayList;

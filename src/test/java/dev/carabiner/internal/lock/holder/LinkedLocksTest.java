@@ -1,6 +1,5 @@
 package dev.carabiner.internal.lock.holder;
 
-import dev.carabiner.internal.lock.holder.lease.LockLink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ErrorCode;
@@ -8,6 +7,7 @@ import dev.carabiner.Lease;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.lock.holder.lease.LockLink;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;

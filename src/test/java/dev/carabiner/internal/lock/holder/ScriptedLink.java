@@ -1,9 +1,9 @@
 package dev.carabiner.internal.lock.holder;
 
-import dev.carabiner.internal.lock.holder.lease.JsonLink;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.lock.holder.lease.JsonLink;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;

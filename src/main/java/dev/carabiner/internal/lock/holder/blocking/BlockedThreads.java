@@ -1,10 +1,10 @@
 package dev.carabiner.internal.lock.holder.blocking;
 
-import dev.carabiner.internal.lock.holder.scope.CallerScopes;
-import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
-import dev.carabiner.internal.lock.holder.lease.HolderContext;
 import dev.carabiner.LockException;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.lock.holder.lease.HolderContext;
+import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
+import dev.carabiner.internal.lock.holder.scope.CallerScopes;
 import dev.carabiner.internal.vertx.VerticleTurn;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

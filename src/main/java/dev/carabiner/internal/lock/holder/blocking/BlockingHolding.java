@@ -1,16 +1,16 @@
 package dev.carabiner.internal.lock.holder.blocking;
 
-import dev.carabiner.internal.lock.holder.scope.LinkedLeaseSet;
-import dev.carabiner.internal.lock.holder.scope.LeasedWork;
-import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
-import dev.carabiner.internal.lock.holder.lease.LinkedLease;
-import dev.carabiner.internal.lock.holder.lease.Holding;
 import dev.carabiner.BlockingLease;
 import dev.carabiner.BlockingLeaseSet;
 import dev.carabiner.BlockingLocks;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
 import dev.carabiner.LockException;
+import dev.carabiner.internal.lock.holder.lease.Holding;
+import dev.carabiner.internal.lock.holder.lease.LinkedLease;
+import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
+import dev.carabiner.internal.lock.holder.scope.LeasedWork;
+import dev.carabiner.internal.lock.holder.scope.LinkedLeaseSet;
 import io.vertx.core.Context;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

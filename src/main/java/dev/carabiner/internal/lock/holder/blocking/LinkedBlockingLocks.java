@@ -1,12 +1,5 @@
 package dev.carabiner.internal.lock.holder.blocking;
 
-import dev.carabiner.internal.lock.holder.scope.SetAcquisition;
-import dev.carabiner.internal.lock.holder.scope.ScopedLocks;
-import dev.carabiner.internal.lock.holder.scope.LinkedLeaseSet;
-import dev.carabiner.internal.lock.holder.scope.LeasedWork;
-import dev.carabiner.internal.lock.holder.scope.CallerScope;
-import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
-import dev.carabiner.internal.lock.holder.lease.HolderContext;
 import dev.carabiner.BlockingLease;
 import dev.carabiner.BlockingLeaseSet;
 import dev.carabiner.BlockingLocks;
@@ -14,7 +7,14 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.LeasedLock;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
+import dev.carabiner.internal.lock.holder.lease.HolderContext;
 import dev.carabiner.internal.lock.holder.lease.HolderContext.CallingVerticle;
+import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
+import dev.carabiner.internal.lock.holder.scope.CallerScope;
+import dev.carabiner.internal.lock.holder.scope.LeasedWork;
+import dev.carabiner.internal.lock.holder.scope.LinkedLeaseSet;
+import dev.carabiner.internal.lock.holder.scope.ScopedLocks;
+import dev.carabiner.internal.lock.holder.scope.SetAcquisition;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

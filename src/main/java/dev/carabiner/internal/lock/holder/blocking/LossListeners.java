@@ -1,7 +1,7 @@
 package dev.carabiner.internal.lock.holder.blocking;
 
-import dev.carabiner.internal.lock.holder.lease.Holding;
 import dev.carabiner.Lease;
+import dev.carabiner.internal.lock.holder.lease.Holding;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.LinkedBlockingQueue;

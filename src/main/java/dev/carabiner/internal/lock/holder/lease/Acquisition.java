@@ -122,6 +122,8 @@ public final class Acquisition implements LockRequest {
     }
 
     /**
+     * Sends the first request.
+     *
      * @param asking holds this acquire under its current lease id, until it is over
      * @param keeper gets the lease before the caller does
      */

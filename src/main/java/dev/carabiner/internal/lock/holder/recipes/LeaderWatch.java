@@ -1,8 +1,8 @@
 package dev.carabiner.internal.lock.holder.recipes;
 
-import dev.carabiner.internal.lock.holder.lease.LockLink;
-import dev.carabiner.internal.lock.holder.lease.HolderContext;
 import dev.carabiner.Leader;
+import dev.carabiner.internal.lock.holder.lease.HolderContext;
+import dev.carabiner.internal.lock.holder.lease.LockLink;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

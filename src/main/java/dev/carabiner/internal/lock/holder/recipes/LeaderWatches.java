@@ -1,9 +1,9 @@
 package dev.carabiner.internal.lock.holder.recipes;
 
-import dev.carabiner.internal.lock.holder.scope.CallerScopes;
-import dev.carabiner.internal.lock.holder.lease.LockLink;
 import dev.carabiner.internal.lock.holder.lease.HolderContext;
 import dev.carabiner.internal.lock.holder.lease.HolderContext.CallingVerticle;
+import dev.carabiner.internal.lock.holder.lease.LockLink;
+import dev.carabiner.internal.lock.holder.scope.CallerScopes;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,15 +1,15 @@
 package dev.carabiner.internal.lock.holder.recipes;
 
-import dev.carabiner.internal.lock.holder.scope.ScopedLocks;
-import dev.carabiner.internal.lock.holder.scope.CallerScope;
-import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
-import dev.carabiner.internal.lock.holder.lease.LockLink;
-import dev.carabiner.internal.lock.holder.lease.HolderContext;
-import dev.carabiner.internal.lock.holder.lease.Acquisition;
 import dev.carabiner.Election;
 import dev.carabiner.Leader;
 import dev.carabiner.Leadership;
 import dev.carabiner.LockOptions;
+import dev.carabiner.internal.lock.holder.lease.Acquisition;
+import dev.carabiner.internal.lock.holder.lease.HolderContext;
+import dev.carabiner.internal.lock.holder.lease.LockLink;
+import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
+import dev.carabiner.internal.lock.holder.scope.CallerScope;
+import dev.carabiner.internal.lock.holder.scope.ScopedLocks;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;

@@ -1,12 +1,5 @@
 package dev.carabiner.internal.lock.holder.recipes;
 
-import dev.carabiner.internal.lock.holder.scope.ScopedLocks;
-import dev.carabiner.internal.lock.holder.scope.CallerScopes;
-import dev.carabiner.internal.lock.holder.scope.CallerScope;
-import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
-import dev.carabiner.internal.lock.holder.lease.LinkedLease;
-import dev.carabiner.internal.lock.holder.lease.HolderContext;
-import dev.carabiner.internal.lock.holder.lease.Acquisition;
 import dev.carabiner.Leadership;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
@@ -14,7 +7,14 @@ import dev.carabiner.SingletonDeployment;
 import dev.carabiner.SingletonOptions;
 import dev.carabiner.internal.base.timing.Backoff;
 import dev.carabiner.internal.base.timing.Deadlines;
+import dev.carabiner.internal.lock.holder.lease.Acquisition;
+import dev.carabiner.internal.lock.holder.lease.HolderContext;
 import dev.carabiner.internal.lock.holder.lease.HolderContext.CallingVerticle;
+import dev.carabiner.internal.lock.holder.lease.LinkedLease;
+import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
+import dev.carabiner.internal.lock.holder.scope.CallerScope;
+import dev.carabiner.internal.lock.holder.scope.CallerScopes;
+import dev.carabiner.internal.lock.holder.scope.ScopedLocks;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

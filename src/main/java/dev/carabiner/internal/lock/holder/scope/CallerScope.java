@@ -1,8 +1,8 @@
 package dev.carabiner.internal.lock.holder.scope;
 
-import dev.carabiner.internal.lock.holder.lease.LinkedLease;
-import dev.carabiner.internal.lock.holder.lease.Acquisition;
 import dev.carabiner.LockException;
+import dev.carabiner.internal.lock.holder.lease.Acquisition;
+import dev.carabiner.internal.lock.holder.lease.LinkedLease;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package dev.carabiner.internal.lock.holder.scope;
 
-import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
-import dev.carabiner.internal.lock.holder.lease.HolderContext;
 import dev.carabiner.LockException;
 import dev.carabiner.internal.base.timing.Deadlines;
-import dev.carabiner.internal.lock.holder.scope.CallerScope.Use;
+import dev.carabiner.internal.lock.holder.lease.HolderContext;
 import dev.carabiner.internal.lock.holder.lease.HolderContext.CallingVerticle;
+import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
+import dev.carabiner.internal.lock.holder.scope.CallerScope.Use;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.lang.System.Logger;

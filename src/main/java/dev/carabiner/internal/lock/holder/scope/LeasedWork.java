@@ -1,11 +1,11 @@
 package dev.carabiner.internal.lock.holder.scope;
 
-import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
-import dev.carabiner.internal.lock.holder.lease.Holding;
-import dev.carabiner.internal.lock.holder.lease.HolderContext;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.LockException;
+import dev.carabiner.internal.lock.holder.lease.HolderContext;
 import dev.carabiner.internal.lock.holder.lease.HolderContext.CallingVerticle;
+import dev.carabiner.internal.lock.holder.lease.Holding;
+import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;

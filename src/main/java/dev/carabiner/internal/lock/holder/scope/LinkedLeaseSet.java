@@ -1,12 +1,12 @@
 package dev.carabiner.internal.lock.holder.scope;
 
-import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
-import dev.carabiner.internal.lock.holder.lease.LinkedLease;
-import dev.carabiner.internal.lock.holder.lease.Holding;
-import dev.carabiner.internal.lock.holder.lease.HolderContext;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
 import dev.carabiner.LeaseSet;
+import dev.carabiner.internal.lock.holder.lease.HolderContext;
+import dev.carabiner.internal.lock.holder.lease.Holding;
+import dev.carabiner.internal.lock.holder.lease.LinkedLease;
+import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
 import dev.carabiner.internal.protocol.BadRequests;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

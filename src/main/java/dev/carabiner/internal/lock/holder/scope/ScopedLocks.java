@@ -1,9 +1,9 @@
 package dev.carabiner.internal.lock.holder.scope;
 
-import dev.carabiner.internal.lock.holder.lease.Acquisition;
 import dev.carabiner.LockOptions;
-import dev.carabiner.internal.lock.holder.scope.CallerScope.Use;
+import dev.carabiner.internal.lock.holder.lease.Acquisition;
 import dev.carabiner.internal.lock.holder.lease.HolderContext.CallingVerticle;
+import dev.carabiner.internal.lock.holder.scope.CallerScope.Use;
 import java.util.List;
 import java.util.Optional;
 

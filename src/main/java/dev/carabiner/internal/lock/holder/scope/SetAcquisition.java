@@ -1,15 +1,15 @@
 package dev.carabiner.internal.lock.holder.scope;
 
-import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
-import dev.carabiner.internal.lock.holder.lease.LinkedLease;
-import dev.carabiner.internal.lock.holder.lease.LeaseClock;
-import dev.carabiner.internal.lock.holder.lease.HolderContext;
-import dev.carabiner.internal.lock.holder.lease.Acquisition;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.timing.Deadlines;
+import dev.carabiner.internal.lock.holder.lease.Acquisition;
+import dev.carabiner.internal.lock.holder.lease.HolderContext;
+import dev.carabiner.internal.lock.holder.lease.LeaseClock;
+import dev.carabiner.internal.lock.holder.lease.LinkedLease;
+import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
 import dev.carabiner.internal.protocol.LockNames;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -45,7 +45,8 @@ public final class SetAcquisition {
      *
      * @param begin begins to acquire one lock
      */
-    public SetAcquisition(HolderContext context, LockOptions options, BiFunction<String, LockOptions, Acquisition> begin) {
+    public SetAcquisition(
+            HolderContext context, LockOptions options, BiFunction<String, LockOptions, Acquisition> begin) {
         this.context = context;
         this.options = options;
         this.begin = begin;

@@ -1,14 +1,14 @@
 package dev.carabiner.internal.lock.holder.lease;
 
-import dev.carabiner.internal.lock.holder.ScriptedLink;
-import dev.carabiner.internal.lock.holder.ManualHolder;
-import dev.carabiner.internal.lock.holder.LinkedLocks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
+import dev.carabiner.internal.lock.holder.LinkedLocks;
+import dev.carabiner.internal.lock.holder.ManualHolder;
+import dev.carabiner.internal.lock.holder.ScriptedLink;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

@@ -1,9 +1,5 @@
 package dev.carabiner.internal.lock.holder.lease;
 
-import dev.carabiner.internal.lock.holder.TestVerticle;
-import dev.carabiner.internal.lock.holder.ScriptedLink;
-import dev.carabiner.internal.lock.holder.ManualHolder;
-import dev.carabiner.internal.lock.holder.LinkedLocks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -12,7 +8,11 @@ import dev.carabiner.Lease;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
 import dev.carabiner.LockRequest;
+import dev.carabiner.internal.lock.holder.LinkedLocks;
+import dev.carabiner.internal.lock.holder.ManualHolder;
+import dev.carabiner.internal.lock.holder.ScriptedLink;
 import dev.carabiner.internal.lock.holder.ScriptedLink.Asked;
+import dev.carabiner.internal.lock.holder.TestVerticle;
 import dev.carabiner.internal.protocol.LockFailures;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

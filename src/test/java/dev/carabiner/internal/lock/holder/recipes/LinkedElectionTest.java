@@ -1,8 +1,5 @@
 package dev.carabiner.internal.lock.holder.recipes;
 
-import dev.carabiner.internal.lock.holder.ScriptedLink;
-import dev.carabiner.internal.lock.holder.ManualHolder;
-import dev.carabiner.internal.lock.holder.LinkedLocks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.Election;
@@ -10,6 +7,9 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.Leader;
 import dev.carabiner.Leadership;
 import dev.carabiner.LockException;
+import dev.carabiner.internal.lock.holder.LinkedLocks;
+import dev.carabiner.internal.lock.holder.ManualHolder;
+import dev.carabiner.internal.lock.holder.ScriptedLink;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

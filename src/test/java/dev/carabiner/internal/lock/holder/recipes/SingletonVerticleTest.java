@@ -1,9 +1,5 @@
 package dev.carabiner.internal.lock.holder.recipes;
 
-import dev.carabiner.internal.lock.holder.TestVerticle;
-import dev.carabiner.internal.lock.holder.ScriptedLink;
-import dev.carabiner.internal.lock.holder.ManualHolder;
-import dev.carabiner.internal.lock.holder.LinkedLocks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +8,10 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.Leadership;
 import dev.carabiner.SingletonDeployment;
 import dev.carabiner.SingletonOptions;
+import dev.carabiner.internal.lock.holder.LinkedLocks;
+import dev.carabiner.internal.lock.holder.ManualHolder;
+import dev.carabiner.internal.lock.holder.ScriptedLink;
+import dev.carabiner.internal.lock.holder.TestVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;

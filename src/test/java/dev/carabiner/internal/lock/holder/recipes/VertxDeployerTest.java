@@ -1,7 +1,5 @@
 package dev.carabiner.internal.lock.holder.recipes;
 
-import dev.carabiner.internal.lock.holder.ScriptedLink;
-import dev.carabiner.internal.lock.holder.ManualHolder;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -9,6 +7,8 @@ import dev.carabiner.Leadership;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
 import dev.carabiner.SingletonOptions;
+import dev.carabiner.internal.lock.holder.ManualHolder;
+import dev.carabiner.internal.lock.holder.ScriptedLink;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

@@ -1,9 +1,5 @@
 package dev.carabiner.internal.lock.holder.scope;
 
-import dev.carabiner.internal.lock.holder.TestVerticle;
-import dev.carabiner.internal.lock.holder.ScriptedLink;
-import dev.carabiner.internal.lock.holder.ManualHolder;
-import dev.carabiner.internal.lock.holder.LinkedLocks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -13,7 +9,11 @@ import dev.carabiner.Lease;
 import dev.carabiner.LeaseSet;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
+import dev.carabiner.internal.lock.holder.LinkedLocks;
+import dev.carabiner.internal.lock.holder.ManualHolder;
+import dev.carabiner.internal.lock.holder.ScriptedLink;
 import dev.carabiner.internal.lock.holder.ScriptedLink.Asked;
+import dev.carabiner.internal.lock.holder.TestVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
