@@ -358,19 +358,6 @@
 
   <build>
     <outputDirectory>${classes.directory}</outputDirectory>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-      </resource>
-      <!-- The JavaScript client, which each member serves. -->
-      <resource>
-        <directory>src/main/js</directory>
-        <includes>
-          <include>client.js</include>
-        </includes>
-        <targetPath>dev/carabiner/internal/gateway/http/dashboard</targetPath>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -518,6 +505,21 @@
             <configuration>
               <mainClass>dev.carabiner.internal.gateway.http.ContractCompiler</mainClass>
               <arguments>
+                <argument>${project.build.outputDirectory}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <!-- Joins the modules of the JavaScript client into the one file that members serve. -->
+          <execution>
+            <id>client</id>
+            <phase>compile</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <mainClass>dev.carabiner.internal.gateway.http.ClientJoiner</mainClass>
+              <arguments>
+                <argument>${project.basedir}/src/main/js</argument>
                 <argument>${project.build.outputDirectory}</argument>
               </arguments>
             </configuration>

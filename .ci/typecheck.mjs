@@ -15,7 +15,7 @@ const BROWSER = {
   module: ts.ModuleKind.ES2022,
   moduleResolution: ts.ModuleResolutionKind.Bundler,
   moduleDetection: ts.ModuleDetectionKind.Force,
-  // The build copies the client into the folder of the dashboard.
+  // The build writes the joined client into the folder of the dashboard.
   rootDirs: [resolve('src/main/js'), resolve('src/main/resources/dev/carabiner/internal/gateway/http/dashboard')],
 };
 

@@ -51,6 +51,12 @@ final class JavaScriptClientIT {
     void package_packedWithNpm_isComplete() throws Exception {
         Optional<Path> npm = JavaScript.find("npm");
         assumeTrue(npm.isPresent(), "npm: not on the PATH, so this test is skipped");
+        List<String> expected = new ArrayList<>(List.of("client.d.ts", "package.json", "README.md", "LICENSE"));
+        try (Stream<Path> files = Files.list(Path.of("src/main/js"))) {
+            files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.endsWith(".js"))
+                    .forEach(expected::add);
+        }
 
         Process pack = new ProcessBuilder(npm.orElseThrow().toString(), "pack", "--dry-run", "--json", "--offline")
                 .directory(Path.of("src/main/js").toFile())
@@ -59,7 +65,7 @@ final class JavaScriptClientIT {
 
         JsonObject packed = new JsonArray(new String(pack.getInputStream().readAllBytes(), UTF_8)).getJsonObject(0);
         assertThat(packed.getJsonArray("files").stream().map(file -> ((JsonObject) file).getString("path")))
-                .containsExactlyInAnyOrder("client.js", "client.d.ts", "package.json", "README.md", "LICENSE");
+                .containsExactlyInAnyOrderElementsOf(expected);
         assertThat(Path.of("src/main/js/LICENSE")).hasSameTextualContentAs(Path.of("LICENSE"));
     }
 
@@ -93,11 +99,11 @@ final class JavaScriptClientIT {
     }
 
     @Test
-    void setsHoldsDowngradesAndWebLocks_withARealMember_work() throws Exception {
+    void setsHoldsDowngradesWebLocksAndTheServedFile_withARealMember_work() throws Exception {
         Path node = JavaScript.node();
         try (ThreeMembers cluster = ThreeMembers.start(1, 0, Map.of())) {
             String url = cluster.urls().get(0);
-            for (String program : List.of("weblocks.js", "real.js")) {
+            for (String program : List.of("weblocks.js", "real.js", "served.js")) {
                 assertPasses(JavaScript.start(node, "--experimental-websocket", program, url));
             }
         }

@@ -1,7 +1,9 @@
 package dev.carabiner.released;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.reflect.Field;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +16,7 @@ import java.util.stream.Stream;
 final class SourceSurface {
     private static final Path JAVA = Path.of("src/main/java/dev/carabiner");
     private static final Path SCRIPTS = Path.of("src/main/js");
+    private static final String SERVED_CLIENT = "/dev/carabiner/internal/gateway/http/dashboard/client.js";
 
     private SourceSurface() {}
 
@@ -66,7 +69,10 @@ final class SourceSurface {
 
     /** The exports of the client itself, and those of its methods and fields that are declared. */
     private static void definitions(Surface surface) throws IOException {
-        String code = Files.readString(SCRIPTS.resolve("client.js"));
+        String code;
+        try (InputStream served = SourceSurface.class.getResourceAsStream(SERVED_CLIENT)) {
+            code = new String(served.readAllBytes(), StandardCharsets.UTF_8);
+        }
         find("^export (?:async )?\\w+ (\\w+)", code)
                 .forEach(found -> surface.add("script " + found.group(1), "exported"));
         for (MatchResult type : find("^(?:export )?class (\\w+)(.*?)^}", code)) {

@@ -1,0 +1,593 @@
+/** The connection to the members, over one WebSocket after another. */
+
+import { Backoff, badRequest, CarabinerError, unavailable } from './base.js';
+
+const SUBPROTOCOL = 'carabiner.v1';
+
+/** How long a member may take to accept a socket and to welcome the client. */
+const CONNECT_TIMEOUT = 5_000;
+/** The same for a member whose address the client has from another member. */
+const LEARNED_CONNECT_TIMEOUT = 2_000;
+/** How long a member may be silent before the client pings it. The second is for a member that owes an answer. */
+const PING_INTERVAL = 2_000;
+const ANSWER_DELAY = 500;
+/** How long a member may take to answer a ping before the client leaves it. */
+const PONG_TIMEOUT = 2_000;
+/** How long after the end of its wait a request may be unanswered before the client leaves the member. */
+const ANSWER_TIMEOUT = 4_000;
+/** How long after the end of its wait a request may be unanswered by all members. */
+const GIVE_UP_TIMEOUT = 10_000;
+/** How long an abandoned socket stays open after the next one has opened, so that waits keep their places. */
+const OVERLAP = 1_000;
+/** The close code of a socket whose client goes on over another one. */
+export const MOVED = 4000;
+/** How many requests may be in flight, waits included. */
+const UNANSWERED_LIMIT = 20_000;
+
+/** Operations that may be sent again although a member may have carried them out. */
+const REPEATABLE = new Set(['lock.acquire', 'lock.renew', 'lock.release', 'lock.downgrade', 'lock.cancel', 'lock.get',
+  'lock.list', 'lock.check', 'ring.get', 'ring.owner', 'ring.diff', 'members.list', 'cluster.get', 'watch.start',
+  'watch.stop']);
+
+/** Operations that get as much room again, so that waits never keep a lease from being renewed or ended. */
+const UPKEEP = new Set(['lock.renew', 'lock.release', 'lock.downgrade', 'lock.cancel']);
+
+/** The WebSocket URL of a member, from that of its gateway. */
+function socketUrl(url) {
+  const base = new URL(url, globalThis.location?.href);
+  if (!['http:', 'https:', 'ws:', 'wss:'].includes(base.protocol)) {
+    throw new TypeError(`url: ${url} (expected: a URL with http, https, ws or wss)`);
+  }
+  base.protocol = base.protocol.replace('http', 'ws');
+  base.search = '';
+  base.hash = '';
+  if (!base.pathname.endsWith('/v1/ws')) {
+    base.pathname = `${base.pathname.replace(/\/$/, '')}/v1/ws`;
+  }
+  return base.href;
+}
+
+/** Where the members are, and which one comes next. */
+class Addresses {
+  #own;
+  #learned = [];
+  #tried = 0;
+  #at;
+  #discovers;
+  #backoff = new Backoff(200, 5_000);
+
+  constructor(urls, discovers) {
+    this.#own = [...new Set(urls.map(socketUrl))];
+    this.#at = Math.floor(Math.random() * this.#own.length);
+    this.#discovers = discovers;
+  }
+
+  get current() {
+    return this.#all[this.#at % this.#all.length];
+  }
+
+  get isLearned() {
+    return !this.#own.includes(this.current);
+  }
+
+  get hasOthers() {
+    return this.#all.length > 1;
+  }
+
+  get #all() {
+    return [...this.#own, ...this.#learned];
+  }
+
+  /** Adds the members that a member has named, except those that a page of this kind could not reach. */
+  learn(urls) {
+    if (this.#discovers) {
+      const here = this.current;
+      const secure = this.#own.some(url => url.startsWith('wss:'));
+      this.#learned = urls.map(socketUrl)
+        .filter(url => !this.#own.includes(url) && (!secure || url.startsWith('wss:')));
+      if (!this.#all.includes(here)) {
+        this.#learned.push(here);
+      }
+      this.#at = this.#all.indexOf(here);
+    }
+  }
+
+  /** Forgets the present address. Returns whether there are others. */
+  dropCurrent() {
+    const here = this.current;
+    this.#own = this.#own.filter(url => url !== here);
+    this.#learned = this.#learned.filter(url => url !== here);
+    return this.#all.length > 0;
+  }
+
+  settle() {
+    this.#tried = 0;
+    this.#backoff.reset();
+  }
+
+  /** Moves on to the next member. Returns the pause before it is tried. */
+  moveOn(sentOn, failed) {
+    const here = this.current;
+    if (failed && this.isLearned) {
+      this.#learned = this.#learned.filter(url => url !== here); // It may be out of reach from here.
+    } else {
+      this.#at++;
+    }
+    this.#at %= this.#all.length;
+    if (this.#tried++ < this.#all.length) {
+      return sentOn && this.hasOthers ? 0 : Math.random() * 100;
+    }
+    return this.#backoff.next();
+  }
+}
+
+/** Sends requests to the members, over one socket after another. */
+export class Link {
+  #options;
+  #alarms;
+  #clock;
+  #addresses;
+  #user;
+  #socket = null;
+  #up = false;
+  #left = null;
+  #nextId = 1;
+  #calls = new Map();
+  #heardAt = 0;
+  #pingedAt = null;
+  #openedAt = 0;
+  #refusals = 0;
+  #firstRefusalAt = 0;
+  #frame = 65_536;
+  #credential = null;
+  /** Whether the application is looking for a credential. The client does not connect meanwhile. */
+  #asking = false;
+  /** Why a member has refused the last credential, and which one that was. */
+  #refused = null;
+  #refusedCredential = null;
+  #cancelTimeout = () => {};
+  #cancelAuth = () => {};
+  #cancelPause = () => {};
+  #ended = null;
+  #state = 'connecting';
+
+  /** @param user what to tell: identified(answer), up(welcome), event(name, data), state(state, error) */
+  constructor(urls, options, clock, alarms, user) {
+    this.#options = options;
+    this.#clock = clock;
+    this.#alarms = alarms;
+    this.#user = user;
+    this.#addresses = new Addresses(urls, options.discover ?? true);
+    this.#connect();
+    this.#watch();
+  }
+
+  get isUp() {
+    return this.#up;
+  }
+
+  get url() {
+    return this.#up ? this.#addresses.current : null;
+  }
+
+  /** Resolves with the result. Rejects with a CarabinerError. */
+  call(op, args = {}) {
+    return new Promise((resolve, reject) => {
+      if (this.#ended) {
+        reject(this.#ended);
+        return;
+      }
+      const limit = UPKEEP.has(op) ? 2 * UNANSWERED_LIMIT : UNANSWERED_LIMIT;
+      if (this.#calls.size >= limit) {
+        reject(new CarabinerError('too_many', `${op}: ${this.#calls.size} requests in flight (expected: under ${limit})`));
+        return;
+      }
+      const wait = op === 'lock.acquire' ? args.wait ?? 0 : 0;
+      const after = op === 'lock.release' ? args.after ?? 0 : 0;
+      // A copy, because repeats must be the same. What cannot be written as JSON fails here, and not later.
+      const copy = JSON.parse(JSON.stringify(args));
+      for (const [field, value] of Object.entries(args)) {
+        if (typeof value === 'number' && !Number.isFinite(value)) { // JSON has null for it, which means "not given".
+          throw badRequest(`${field}: ${value} (expected: a finite number)`);
+        }
+      }
+      const call = { op, args: copy, wait, after, resolve, reject, at: this.#clock.now(), sentAt: null };
+      const id = this.#nextId++;
+      this.#calls.set(id, call);
+      this.#present(id, call);
+    });
+  }
+
+  #present(id, call) {
+    if (!this.#up) {
+      return;
+    }
+    const now = this.#clock.now();
+    if (call.wait > 0) {
+      // The rest of the wait; at least 1, so that the answer is still `timeout` and not `held` [L3].
+      call.args.wait = Math.max(1, Math.round(call.wait - (now - call.at)));
+    }
+    if (call.after > 0) {
+      call.args.after = Math.max(1, Math.ceil(call.after - (now - call.at))); // A repeat does not prolong the hold.
+    }
+    const text = JSON.stringify({ id, op: call.op, args: call.args });
+    if (text.length > this.#frame / 3 && new TextEncoder().encode(text).length > this.#frame) {
+      this.#calls.delete(id);
+      call.reject(new CarabinerError('too_large', `a request is longer than ${this.#frame} bytes`));
+      return;
+    }
+    call.repeated = call.sentAt !== null;
+    call.sentAt = now;
+    this.#socket.send(text);
+  }
+
+  #connect() {
+    if (this.#ended) {
+      return;
+    }
+    const WebSocket = this.#options.WebSocket ?? globalThis.WebSocket;
+    let socket;
+    try {
+      socket = new WebSocket(this.#addresses.current, [SUBPROTOCOL]);
+    } catch (refused) {
+      // The rules of the page forbid this address, and will not change.
+      const failure = unavailable(`${this.#addresses.current}: ${refused.message}`);
+      if (this.#addresses.dropCurrent()) {
+        this.#connect();
+      } else {
+        this.#finish(failure);
+      }
+      return;
+    }
+    this.#socket = socket;
+    socket.onmessage = ({ data }) => this.#hear(socket, data);
+    socket.onclose = ({ code, reason }) => this.#closed(socket, code, reason);
+    // Node 22 fires no close after a failed connect. Where one follows, it comes first, and its code counts.
+    socket.onerror = () => this.#alarms.after(0, () => this.#closed(socket, 1006, 'the connection failed'));
+    this.#limitWelcome();
+  }
+
+  #limitWelcome() {
+    this.#cancelTimeout();
+    const timeout = this.#addresses.isLearned ? LEARNED_CONNECT_TIMEOUT : CONNECT_TIMEOUT;
+    this.#cancelTimeout = this.#alarms.after(timeout, () => this.#leave('the member did not welcome the client'));
+  }
+
+  #hear(socket, text) {
+    if (socket !== this.#socket) {
+      return;
+    }
+    this.#heardAt = this.#clock.now();
+    this.#pingedAt = null;
+    let message;
+    try {
+      message = JSON.parse(text);
+    } catch {
+      this.#leave('the member sent something other than JSON');
+      return;
+    }
+    if (message.event) {
+      this.#hearEvent(message.event, message.data ?? {});
+    } else {
+      this.#hearAnswer(message);
+    }
+    this.#alarms.wake();
+  }
+
+  #hearEvent(name, data) {
+    if (name === 'hello') {
+      this.#frame = data.frame ?? this.#frame;
+      if (data.authenticated === false) {
+        this.#authenticate(this.#socket);
+      }
+    } else if (name === 'welcome') {
+      this.#welcomed(data);
+    } else if (name !== 'ping') {
+      this.#user.event(name, data);
+    }
+  }
+
+  #hearAnswer({ id, ok, result, error }) {
+    const call = this.#calls.get(id);
+    this.#calls.delete(id);
+    if (ok) {
+      if (call) {
+        this.#refusals = 0; // The answer to a ping says nothing about requests.
+      }
+      if (call?.op === 'lock.acquire') {
+        // The member counts the wait from when it got the request; here it began with the call.
+        result.waited += Math.round(call.sentAt - call.at);
+      }
+      call?.resolve(result);
+      return;
+    }
+    const { code = 'internal', message = 'no reason given', details } = error ?? {};
+    const failure = new CarabinerError(code, message, call?.repeated ? { ...details, repeated: true } : details);
+    if (failure.code !== 'unavailable' || isTooOld(failure)) {
+      this.#refusals = 0;
+    } else if (this.#refusals++ === 0) {
+      this.#firstRefusalAt = this.#clock.now();
+    }
+    call?.reject(failure);
+    if (this.#refusals >= 3 && this.#clock.now() - this.#firstRefusalAt > 1_000 && this.#addresses.hasOthers) {
+      this.#leave('the member keeps refusing requests');
+    }
+  }
+
+  #enter(state, reason) {
+    if (this.#state !== state) {
+      this.#state = state;
+      this.#user.state(state, reason);
+    }
+  }
+
+  /** Sends the credential, which the application may have to ask its user for. */
+  async #authenticate(socket) {
+    if (this.#asking) {
+      return;
+    }
+    const { credential } = this.#options;
+    if (typeof credential !== 'function') {
+      this.#credential = credential ?? null;
+    } else if (this.#credential === null) {
+      this.#asking = true;
+      this.#cancelTimeout(); // A user may think for longer.
+      this.#enter('unauthenticated', this.#refused);
+      try {
+        this.#credential = await credential({ refused: this.#refused }) ?? null;
+      } catch (failure) {
+        // Perhaps only the network has failed. The client asks again, with pauses that grow.
+        this.#asking = false;
+        this.#comeBack(`no credential: ${failure?.message ?? failure}`);
+        return;
+      }
+      this.#asking = false;
+      if (this.#credential !== null && this.#credential === this.#refusedCredential) {
+        this.#credential = null; // Perhaps it comes from a cache, and there is a new one soon.
+        this.#comeBack('a member has already refused this credential');
+        return;
+      }
+      this.#enter('connecting');
+    }
+    if (this.#credential === null || this.#credential === this.#refusedCredential) {
+      this.#finish(this.#refused ?? new CarabinerError('unauthenticated', 'the members require a credential'));
+    } else if (socket === this.#socket && socket.readyState === 1) {
+      this.#sendCredential(socket);
+    } else if (this.#socket === null) {
+      this.#connect();
+    }
+  }
+
+  /** Leaves the socket, if there still is one, and connects again later. */
+  #comeBack(reason) {
+    if (this.#socket) {
+      this.#leave(reason);
+    } else if (!this.#ended) {
+      this.#enter('connecting', unavailable(reason));
+      this.#cancelPause = this.#alarms.after(this.#addresses.moveOn(false, false), () => this.#connect());
+    }
+  }
+
+  #sendCredential(socket) {
+    if (!this.#up) {
+      this.#limitWelcome();
+    }
+    const id = this.#nextId++;
+    const resolve = answer => {
+      this.#refused = null;
+      this.#refusedCredential = null;
+      this.#user.identified(answer);
+      this.#renewCredential(socket, answer.expires);
+    };
+    const reject = failure => this.#refuse(failure);
+    const now = this.#clock.now();
+    this.#calls.set(id, { op: 'auth', args: {}, wait: 0, resolve, reject, at: now, sentAt: now });
+    socket.send(JSON.stringify({ id, op: 'auth', args: { token: this.#credential } }));
+  }
+
+  /** Sends another credential in time, if this one expires and the application has others [A2]. */
+  #renewCredential(socket, expires) {
+    this.#cancelAuth();
+    if (expires && typeof this.#options.credential === 'function') {
+      const told = Date.parse(expires) - Date.now();
+      const left = told > 1_000 ? told : 60_000; // The member has just accepted it, so the clock here is ahead.
+      this.#cancelAuth = this.#alarms.after(Math.min(left * 0.8, 2 ** 31), async () => {
+        let next = null;
+        try {
+          next = await this.#options.credential({ refused: null });
+        } catch {
+          // The application is asked again once the present credential has expired.
+        }
+        if (next && next !== this.#refusedCredential) {
+          this.#credential = next; // For the next socket, if this one has ended meanwhile.
+          if (socket === this.#socket) {
+            this.#sendCredential(socket);
+          }
+        }
+      });
+    }
+  }
+
+  #refuse(failure) {
+    if (failure.code === 'unauthenticated' || failure.code === 'forbidden') {
+      this.#refused = failure;
+      this.#refusedCredential = this.#credential ?? this.#refusedCredential;
+      this.#credential = null;
+    }
+  }
+
+  #welcomed(welcome) {
+    this.#cancelTimeout();
+    this.#up = true;
+    this.#openedAt = this.#clock.now();
+    this.#refusals = 0;
+    this.#addresses.learn(welcome.members ?? []);
+    for (const [id, call] of [...this.#calls]) {
+      if (call.op !== 'auth') {
+        this.#present(id, call);
+      }
+    }
+    this.#user.up(welcome);
+    this.#enter('connected');
+    const left = this.#left;
+    this.#left = null;
+    if (left) {
+      this.#alarms.after(OVERLAP, () => left.close(MOVED, 'the client has moved to another socket'));
+    }
+  }
+
+  /** Goes on with another member, though this one has not closed the socket. */
+  #leave(reason) {
+    const socket = this.#socket;
+    if (!socket) {
+      return;
+    }
+    if (this.#up) {
+      // Closed later: the member gives up the waits of a closed socket, and they would lose their places.
+      this.#left?.close(MOVED, 'the client has moved to another socket');
+      this.#left = socket;
+    } else {
+      closeEarly(socket);
+    }
+    this.#closed(socket, 0, reason);
+  }
+
+  #closed(socket, code, reason) {
+    if (socket !== this.#socket) {
+      return;
+    }
+    const wasUp = this.#up;
+    const why = unavailable(`the connection to ${this.#addresses.current} has ended: ${reason || `code ${code}`}`);
+    this.#socket = null;
+    this.#up = false;
+    this.#cancelTimeout();
+    this.#cancelAuth();
+    if (wasUp && this.#clock.now() - this.#openedAt > 1_000) {
+      this.#addresses.settle();
+    }
+    if (code === 4401 && wasUp) {
+      this.#refuse(new CarabinerError('unauthenticated', why.message)); // It has expired or was revoked [A3].
+    }
+    for (const [id, call] of [...this.#calls]) {
+      if (call.op === 'auth' || (call.sentAt !== null && !isRepeatable(call))) {
+        this.#calls.delete(id);
+        call.reject(unavailable(`${call.op} may or may not have been executed: ${why.message}`));
+      }
+    }
+    if (code === 1009) {
+      this.#refuseLongest();
+    }
+    if (this.#asking) {
+      return; // #authenticate connects, once there is a credential.
+    }
+    this.#enter('connecting', why);
+    this.#cancelPause = this.#alarms.after(this.#addresses.moveOn(code === 1001, !wasUp), () => this.#connect());
+  }
+
+  /** One request was too long for the member, probably the longest. It would end the next socket too. */
+  #refuseLongest() {
+    const longest = [...this.#calls].sort((one, other) =>
+      JSON.stringify(other[1].args).length - JSON.stringify(one[1].args).length)[0];
+    if (longest) {
+      this.#calls.delete(longest[0]);
+      longest[1].reject(new CarabinerError('too_large', 'the request is longer than the member accepts'));
+    }
+  }
+
+  /** Looks after the socket and the unanswered requests, twice a second. */
+  #watch() {
+    if (this.#ended) {
+      return;
+    }
+    this.#alarms.after(500, () => this.#watch());
+    const now = this.#clock.now();
+    if (this.#up) {
+      this.#watchSocket(now);
+    }
+    for (const [id, call] of [...this.#calls]) {
+      if (now - call.at > call.wait + GIVE_UP_TIMEOUT) {
+        this.#calls.delete(id);
+        call.reject(unavailable('no member responded in time'));
+      }
+    }
+  }
+
+  #watchSocket(now) {
+    const sent = [...this.#calls.values()].filter(call => call.sentAt !== null);
+    const overdue = sent.some(call => isRepeatable(call)
+      && now - call.sentAt > ANSWER_TIMEOUT && now - call.at > call.wait + ANSWER_TIMEOUT);
+    const owes = sent.some(call => now - Math.max(call.sentAt, call.at + call.wait) > ANSWER_DELAY);
+    if (overdue || (this.#pingedAt !== null && now - this.#pingedAt > PONG_TIMEOUT)) {
+      this.#leave('the member is not responding');
+    } else if (now - this.#heardAt > (owes ? ANSWER_DELAY : PING_INTERVAL)) {
+      this.#ping();
+    }
+  }
+
+  #ping() {
+    if (this.#pingedAt === null) {
+      this.#pingedAt = this.#clock.now();
+      this.#socket.send(JSON.stringify({ id: this.#nextId++, op: 'ping' }));
+    }
+  }
+
+  /** Tries to connect now, because the machine has woken or its network is back. */
+  hurry() {
+    this.#addresses.settle();
+    this.#alarms.wake();
+    if (this.#up) {
+      this.#ping();
+    } else if (this.#socket === null && !this.#asking) {
+      this.#cancelPause();
+      this.#connect();
+    }
+  }
+
+  /** @param {number} code the close code of the socket */
+  close(code) {
+    this.#finish(unavailable('this client is closed'), code);
+  }
+
+  /** @param code 1000 lets the member release the leases at once. Otherwise their holders still count on them */
+  #finish(failure, code = MOVED) {
+    if (this.#ended) {
+      return;
+    }
+    this.#ended = failure;
+    this.#up = false;
+    this.#cancelTimeout();
+    this.#cancelAuth();
+    const calls = [...this.#calls.values()];
+    this.#calls.clear();
+    calls.forEach(call => call.reject(failure));
+    for (const socket of [this.#socket, this.#left]) {
+      if (socket) {
+        closeEarly(socket, code);
+      }
+    }
+    this.#socket = null;
+    this.#left = null;
+    this.#enter('closed', failure);
+  }
+}
+
+function isRepeatable({ op, args }) {
+  return REPEATABLE.has(op) || (op === 'lock.break' && ('leaseId' in args || 'tokens' in args));
+}
+
+/**
+ * @param {CarabinerError} failure
+ * @returns {boolean} whether the member, or another one of its cluster, is of a release without minimum holds
+ */
+export function isTooOld({ code, message, details }) {
+  return details.format !== undefined || (code === 'bad_request' && message.startsWith('after: unknown field'));
+}
+
+/** Closes a socket that may still be connecting, of which some libraries complain. */
+function closeEarly(socket, code = 1000) {
+  try {
+    socket.close(code);
+  } catch {
+    socket.onopen = () => socket.close(code);
+  }
+}
