@@ -8,6 +8,7 @@ import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.cli.ChildProcess;
 import dev.carabiner.released.FormatThree;
+import dev.carabiner.released.OutdatedGreeting;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -43,7 +44,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Rolls this build through a cluster of an earlier release, and one member back, while a client
- * works. Then gives the members data directories. {@code src/test/scripts/record-release.sh} records the jars of releases.
+ * works. The members have data directories from the start or, if the release knows none, get them at
+ * the end. {@code src/test/scripts/record-release.sh} records the jars of releases.
  */
 @ExtendWith(VertxExtension.class)
 final class RollingUpgradeIT {
@@ -52,7 +54,7 @@ final class RollingUpgradeIT {
     private static final Optional<Path> THIS = Optional.empty();
     private static final Path RELEASES = Path.of("src", "test", "resources", "releases");
     /** The format of the latest release. */
-    private static final int RELEASED = 3;
+    private static final int RELEASED = 4;
     /** The last format whose members know no data directories. */
     private static final int BEFORE_DIRECTORIES = 3;
     /** The last format whose members know neither minimum holds nor downgrades. */
@@ -94,10 +96,9 @@ final class RollingUpgradeIT {
     void recordedJars_areThoseThatTheseTestsRun() throws IOException {
         try (Stream<Path> recorded = Files.list(RELEASES)) {
             assertThat(recorded)
-                    .containsExactlyInAnyOrderElementsOf(
-                            IntStream.concat(IntStream.of(Format.OLDEST - 1), formatsThatRoll())
-                                    .mapToObj(format -> release(format).orElseThrow())
-                                    .toList());
+                    .containsExactlyInAnyOrderElementsOf(formatsThatRoll()
+                            .mapToObj(format -> release(format).orElseThrow())
+                            .toList());
         }
     }
 
@@ -105,11 +106,14 @@ final class RollingUpgradeIT {
     @MethodSource("formatsThatRoll")
     void release_rollsThroughAClusterAndBack_withoutALossOrAFailure(int oldFormat) throws Exception {
         Optional<Path> before = release(oldFormat);
+        if (oldFormat > BEFORE_DIRECTORIES) {
+            durable.addAll(List.of(0, 1, 2));
+        }
         for (int i = 0; i < 3; i++) {
             members.add(start(i, before));
         }
         for (ChildProcess member : members) {
-            awaitReady(member);
+            member.awaitStart(START_TIMEOUT);
         }
         CarabinerClient client =
                 TestCluster.await(CarabinerClient.connect(vertx, ClientOptions.of(url(0), url(1), url(2))));
@@ -143,12 +147,13 @@ final class RollingUpgradeIT {
             atFirstMember.assertOldCommandsWork(before.orElseThrow(), folder);
         }
         if (oldFormat == Format.OLDEST) { // Once is enough.
-            assertOlderReleaseIsRefused();
+            OutdatedGreeting.assertRefused(cluster, ports.get(0));
         }
 
         for (int i = 0; i < 3; i++) {
-            durable.add(i);
-            replace(i, THIS);
+            if (durable.add(i)) {
+                replace(i, THIS);
+            }
         }
 
         int done = cycles.get();
@@ -187,14 +192,6 @@ final class RollingUpgradeIT {
         for (int i = 0; i < 3; i++) {
             awaitReady(members.get(i));
             lease.assertHeldAt(new HttpMember(url(i)));
-        }
-    }
-
-    private void assertOlderReleaseIsRefused() throws InterruptedException {
-        try (ChildProcess old = start(3, release(Format.OLDEST - 1))) {
-            old.awaitError(
-                    (Format.OLDEST - 1) + " here, " + Format.OLDEST + " to " + Format.NEWEST + " there", START_TIMEOUT);
-            assertThat(old.out()).isEmpty(); // It never becomes ready.
         }
     }
 
