@@ -75,6 +75,7 @@
          processors. -Dtest.jvm= runs them with the JVM's defaults. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m</test.jvm>
     <it.archive>${project.build.directory}/carabiner.jsa</it.archive>
+    <it.excluded>alone | slow</it.excluded>
     <!-- The failures and times of the tests of this build: see RunReport. -->
     <test.run>${project.build.directory}/test-run</test.run>
   </properties>
@@ -690,15 +691,15 @@
           </systemPropertyVariables>
         </configuration>
         <executions>
-          <!-- Tests on real members mostly wait, on the average for four fifths of their time. -->
+          <!-- Tests on real members mostly wait. But idle members take processor time too, so more processes are slower. -->
           <execution>
             <id>side-by-side</id>
             <goals>
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <excludedGroups>alone</excludedGroups>
-              <forkCount>6</forkCount>
+              <excludedGroups>${it.excluded}</excludedGroups>
+              <forkCount>4</forkCount>
               <!-- Starts with the root package. Its tests mostly wait, which leaves room for RollingUpgradeIT. -->
               <runOrder>alphabetical</runOrder>
               <!-- They compete for ports and processors. RunReport fails the build for a retry with any other cause. -->
@@ -837,6 +838,35 @@
                   </compilerArgs>
                   <annotationProcessorPaths combine.self="override"/>
                 </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- The slow tests of the build and of the benchmark, and no others. .ci/run runs them after verify. -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <invoker.skip>true</invoker.skip>
+        <it.excluded>!slow</it.excluded>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skipTests>true</skipTests>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>alone</id>
+                <phase>none</phase>
               </execution>
             </executions>
           </plugin>

@@ -177,7 +177,7 @@ final class EmbeddedDataDirIT {
 
     /** Runs {@link DurableApplication} to its end, and returns what it has printed. */
     private List<String> runApplication() throws IOException, InterruptedException {
-        List<String> command = TestJvm.java(System.getProperty("java.class.path"));
+        List<String> command = TestJvm.java(TestJvm.programAndTests());
         command.addAll(List.of(DurableApplication.class.getName(), ports.get(0).toString()));
         Path out = folder.resolve("application.out");
         ProcessBuilder builder = new ProcessBuilder(command)

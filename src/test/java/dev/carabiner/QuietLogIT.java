@@ -1,5 +1,6 @@
 package dev.carabiner;
 
+import dev.carabiner.build.StartTimeout;
 import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -54,7 +55,7 @@ final class QuietLogIT {
             HazelcastInstance hazelcast = manager.getHazelcastInstance();
             while (hazelcast.getCluster().getMembers().size() < 3
                     || !hazelcast.getPartitionService().isClusterSafe()) {
-                vertx.timer(50).await();
+                vertx.timer(500).await(); // Each question makes every member check all its partitions.
             }
             System.out.println("settled");
             System.in.transferTo(OutputStream.nullOutputStream());
@@ -73,6 +74,15 @@ final class QuietLogIT {
 
         void await(String pattern) {
             awaitUntil(pattern + " in " + output, () -> text().matches("(?s).*" + pattern + ".*"));
+        }
+
+        void awaitStart(String pattern) {
+            try {
+                await(pattern);
+            } catch (AssertionError late) {
+                assertThat(process.isAlive()).as(text()).isTrue();
+                throw new StartTimeout(late.getMessage() + ": " + text());
+            }
         }
 
         /** Those of a start depend on how busy the host is. */
@@ -94,10 +104,10 @@ final class QuietLogIT {
         Path levels = Files.writeString(
                 directory.resolve("logging.properties"),
                 "handlers = java.util.logging.ConsoleHandler\ncom.hazelcast.level = INFO\n");
-        Running oldest = start(classPath());
-        Running withoutProvider = start(classPath().filter(jar -> !jar.contains("slf4j-jdk14")));
-        Running withOwnLevel = start(classPath(), "-Djava.util.logging.config.file=" + levels);
-        Stream.of(oldest, withoutProvider, withOwnLevel).forEach(application -> application.await("settled"));
+        Running oldest = start(TestJvm.programAndTests());
+        Running withoutProvider = start(withoutLogProvider());
+        Running withOwnLevel = start(TestJvm.programAndTests(), "-Djava.util.logging.config.file=" + levels);
+        Stream.of(oldest, withoutProvider, withOwnLevel).forEach(application -> application.awaitStart("settled"));
 
         oldest.process.getOutputStream().close();
         assertThat(oldest.process.waitFor(60, TimeUnit.SECONDS)).isTrue();
@@ -121,18 +131,16 @@ final class QuietLogIT {
         withoutProvider.await("WARNING: [^\\n]*(Removing connection to endpoint|no heartbeat|Suspecting)");
     }
 
-    private static Stream<String> classPath() {
-        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator));
+    private static String withoutLogProvider() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).filter(jar -> !jar.contains("slf4j-jdk14")).collect(Collectors.joining(File.pathSeparator));
     }
 
-    private Running start(Stream<String> classPath, String... flags) throws IOException {
-        List<String> command = TestJvm.java();
+    private Running start(String classPath, String... flags) throws IOException {
+        List<String> command = TestJvm.java(classPath);
         command.addAll(List.of(flags));
         command.addAll(List.of(
                 "-Duser.language=en",
                 "-Djava.util.logging.SimpleFormatter.format=%4$s: %5$s%6$s%n",
-                "-cp",
-                classPath.collect(Collectors.joining(File.pathSeparator)),
                 Application.class.getName()));
         Path output = Files.createTempFile(directory, "application", ".log");
         ProcessBuilder builder =
@@ -150,7 +158,7 @@ final class QuietLogIT {
                         ports.get(processes.size()).toString()));
         Running application = new Running(builder.start(), output);
         processes.add(application.process);
-        application.await("clustered");
+        application.awaitStart("clustered");
         return application;
     }
 }

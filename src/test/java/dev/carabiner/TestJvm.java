@@ -1,5 +1,6 @@
 package dev.carabiner;
 
+import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,6 +49,11 @@ public final class TestJvm {
     public static String program() {
         return ARCHIVE.map(archive -> archive.resolveSibling("carabiner.jar").toString())
                 .orElse(System.getProperty("java.class.path"));
+    }
+
+    /** Returns the class path of the tests, behind the program, so that the archive fits it. */
+    public static String programAndTests() {
+        return program() + File.pathSeparator + System.getProperty("java.class.path");
     }
 
     /** Returns the flag, if any, for a JVM whose class path begins with {@code carabiner.jar}. */

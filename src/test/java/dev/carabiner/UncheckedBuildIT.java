@@ -1,5 +1,6 @@
 package dev.carabiner;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds one faulty class with the {@code pom.xml} of this project. */
+@Tag("slow")
 final class UncheckedBuildIT {
     private static final String LINT_FAULT = """
             final class Faulty {
@@ -58,7 +60,6 @@ final class UncheckedBuildIT {
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile());
         builder.environment().remove("MAVEN_BASEDIR");
-        builder.environment().merge("MAVEN_OPTS", "-XX:TieredStopAtLevel=1", (given, quick) -> given + " " + quick);
         Process maven = builder.start();
         try {
             assertThat(maven.waitFor(5, TimeUnit.MINUTES)).isTrue();

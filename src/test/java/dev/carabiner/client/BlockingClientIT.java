@@ -27,7 +27,7 @@ final class BlockingClientIT {
         down.refuse(503);
         Path files = Files.createDirectory(home.resolve("files"));
         Path output = home.resolve("output");
-        List<String> command = TestJvm.java(System.getProperty("java.class.path"));
+        List<String> command = TestJvm.java(TestJvm.programAndTests());
         command.addAll(
                 List.of("-Djava.io.tmpdir=" + files, "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2"));
         command.addAll(

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.cli;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.tools.bench.report.Aim;
@@ -17,6 +18,7 @@ class BenchCommandIT {
     private Path directory;
 
     @Test
+    @Tag("slow")
     void bench_withoutPeers_printsEachAim_andEnds() throws Exception {
         // The other loads differ from these only in their clusters, which take long to start.
         String loads = "--load=cold,crowd,alone,separate,hot,idle,gateways,renewals,waits,table,names";

@@ -25,7 +25,7 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * Compiles the edits of mutants into classes, in memory. One thread at a time may use a compiler.
+ * Compiles the edits of mutants into classes, in memory. Threads that share a compiler take turns.
  * It keeps the class path open from one mutant to the next, because opening that takes longer than
  * to compile a file.
  */
@@ -47,7 +47,7 @@ final class MutantCompiler implements AutoCloseable {
      * @throws IllegalArgumentException if an edit does not match exactly once, or the result does
      *     not compile
      */
-    Map<String, byte[]> compile(Mutant mutant) {
+    synchronized Map<String, byte[]> compile(Mutant mutant) {
         return compile(mutant.name(), sources(mutant));
     }
 

@@ -26,14 +26,12 @@ final class MutantHunt {
     }
 
     /** Hunts a mutant by the unit test that it names, if any, which is quick. Then in simulations. */
-    static Optional<Catch> hunt(Mutant mutant, long most) {
-        try (MutantCompiler compiler = new MutantCompiler()) {
-            Map<String, byte[]> changed = compiler.compile(mutant);
-            return mutant.test()
-                    .flatMap(test -> UnitTestRun.failure(new MutantLoader(changed), test)
-                            .map(what -> new Catch(test.toString(), "UnitTest: " + what)))
-                    .or(() -> hunt(changed, most, simulationOf(mutant)));
-        }
+    static Optional<Catch> hunt(MutantCompiler compiler, Mutant mutant, long most) {
+        Map<String, byte[]> changed = compiler.compile(mutant);
+        return mutant.test()
+                .flatMap(test -> UnitTestRun.failure(new MutantLoader(changed), test)
+                        .map(what -> new Catch(test.toString(), "UnitTest: " + what)))
+                .or(() -> hunt(changed, most, simulationOf(mutant)));
     }
 
     /** Runs seeds 1, 2, … on the code with these classes in the place of the originals. */

@@ -16,8 +16,11 @@ import java.util.concurrent.Callable;
 record MutantReport(Map<Mutant, Optional<MutantHunt.Catch>> outcomes, long most) {
     static MutantReport of(List<Mutant> mutants, long most) {
         List<Callable<Optional<MutantHunt.Catch>>> hunts = new ArrayList<>();
-        mutants.forEach(mutant -> hunts.add(() -> hunt(mutant, most)));
-        List<Optional<MutantHunt.Catch>> caught = SimThreads.run(hunts);
+        List<Optional<MutantHunt.Catch>> caught;
+        try (MutantCompiler compiler = new MutantCompiler()) {
+            mutants.forEach(mutant -> hunts.add(() -> hunt(compiler, mutant, most)));
+            caught = SimThreads.run(hunts);
+        }
         Map<Mutant, Optional<MutantHunt.Catch>> outcomes = new LinkedHashMap<>();
         for (int i = 0; i < caught.size(); i++) {
             outcomes.put(mutants.get(i), caught.get(i));
@@ -25,8 +28,8 @@ record MutantReport(Map<Mutant, Optional<MutantHunt.Catch>> outcomes, long most)
         return new MutantReport(outcomes, most);
     }
 
-    private static Optional<MutantHunt.Catch> hunt(Mutant mutant, long most) {
-        Optional<MutantHunt.Catch> caught = MutantHunt.hunt(mutant, most);
+    private static Optional<MutantHunt.Catch> hunt(MutantCompiler compiler, Mutant mutant, long most) {
+        Optional<MutantHunt.Catch> caught = MutantHunt.hunt(compiler, mutant, most);
         System.out.println(mutant.name() + ": "
                 + caught.map(what -> what.by() + ", " + what.what()).orElse("NOT CAUGHT"));
         return caught;
