@@ -440,6 +440,22 @@
         <artifactId>maven-resources-plugin</artifactId>
         <version>3.3.1</version>
         <executions>
+          <!-- The command target/carabiner, beside the jar that it runs. The copy keeps the mode of its source. -->
+          <execution>
+            <id>command</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>src/main/sh</directory>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
           <!-- A picture lies beside its page, so that the same link works in the repository and on the site. -->
           <execution>
             <id>pictures</id>

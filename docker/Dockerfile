@@ -10,7 +10,8 @@ FROM eclipse-temurin:17.0.20_8-jre-noble
 # PID 1 must reap orphaned processes, which a Java program cannot do. tini does that, and forwards signals.
 # The probe needs curl.
 RUN apt-get update && apt-get install -y --no-install-recommends tini curl && rm -rf /var/lib/apt/lists/*
-COPY --from=build /build/target/carabiner.jar /opt/carabiner/carabiner.jar
+COPY --from=build /build/target/carabiner.jar /build/target/carabiner /opt/carabiner/
+RUN chmod 755 /opt/carabiner/carabiner && ln -s /opt/carabiner/carabiner /usr/local/bin/carabiner
 COPY docker/probe.sh /usr/local/bin/carabiner-probe
 RUN chmod 755 /usr/local/bin/carabiner-probe
 # A class data sharing archive makes a member start faster. Running the demo loads the classes to archive.
@@ -28,7 +29,8 @@ EXPOSE 8080
 # Asks /health/ready, with or without TLS.
 HEALTHCHECK --interval=5s --timeout=3s --start-period=60s CMD ["carabiner-probe", "ready"]
 # A graceful shutdown takes at most 25 s after SIGTERM, so give the container 30 s to stop. The heap gets half of the
-# container's memory; threads and socket buffers need the rest.
+# container's memory; threads and socket buffers need the rest. Java runs without the script, whose shell would drop
+# variables with names such as a.b.
 ENTRYPOINT ["tini", "--", "java", "-XX:MaxRAMPercentage=50", "-XX:+ExitOnOutOfMemoryError", \
     "-XX:SharedArchiveFile=/opt/carabiner/carabiner.jsa", "-jar", "/opt/carabiner/carabiner.jar"]
 CMD ["node"]

@@ -1,6 +1,6 @@
 # Three members that tolerate the loss of one. Each has a volume, so leases survive a restart of all pods.
 #
-#   java -jar target/carabiner.jar token admin --scope admin --file tokens.yaml
+#   carabiner token admin --scope admin --file tokens.yaml
 #   kubectl create secret generic carabiner-tokens --from-file=tokens.yaml
 #   kubectl apply -f docker/kubernetes.yaml
 #

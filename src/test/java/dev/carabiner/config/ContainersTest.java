@@ -105,6 +105,13 @@ class ContainersTest {
     }
 
     @Test
+    void image_hasTheCommandBesideTheJar_andOnItsPath() throws IOException {
+        assertThat(Files.readString(FOLDER.resolve("Dockerfile")))
+                .contains("/build/target/carabiner.jar /build/target/carabiner /opt/carabiner/")
+                .contains("ln -s /opt/carabiner/carabiner /usr/local/bin/carabiner");
+    }
+
+    @Test
     void image_checksItsHealthWithTheProbe() throws IOException {
         assertThat(Files.readString(FOLDER.resolve("Dockerfile")))
                 .containsPattern(

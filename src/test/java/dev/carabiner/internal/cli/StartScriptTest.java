@@ -1,0 +1,141 @@
+package dev.carabiner.internal.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.ProgramRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Runs the script {@code carabiner} with a {@code java} that prints its arguments. */
+final class StartScriptTest {
+    private static final String COMPILER = "-XX:TieredStopAtLevel=1";
+
+    private Path root;
+    private Path jar;
+
+    @BeforeEach
+    void install(@TempDir Path temporary) throws IOException {
+        ProgramRun.assumeInstalled("sh");
+        root = temporary.toRealPath().resolve("it's a $folder *");
+        writeProgram("app/carabiner", Files.readString(Path.of("src/main/sh/carabiner")));
+        jar = Files.createFile(root.resolve("app/carabiner.jar"));
+        writeJava("printf '%s\\n' \"$@\"");
+    }
+
+    @Test
+    void arguments_reachJavaAsGiven() throws Exception {
+        assertThat(lines("app/carabiner lock '' 'a  b' '*' '$HOME' \"'\""))
+                .containsExactly(COMPILER, "-jar", jar.toString(), "lock", "", "a  b", "*", "$HOME", "'");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "cd app; sh carabiner",
+                "PATH=$PWD/app carabiner",
+                "mkdir -p other/app; CDPATH=$PWD/other app/carabiner",
+                "ln -s \"$PWD/app/carabiner\" link; PATH=/none ./link",
+                "mkdir -p a/b; ln -s ../app/carabiner a/one; ln -s ../one a/b/two; ln -s a/b bin; bin/two",
+                "env -i PATH=\"$JAVA_HOME/bin\" app/carabiner"
+            })
+    void jar_howeverTheScriptIsCalled_isFound(String call) throws Exception {
+        assertThat(lines(call)).containsExactly(COMPILER, "-jar", jar.toString());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"node", "demo --exit", "bench", BenchMemberCommand.NAME, "--help=false node"})
+    void command_thatRunsMembers_keepsTheDefaultsOfTheJvm(String command) throws Exception {
+        assertThat(lines("app/carabiner " + command)).startsWith("-jar");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--version", "members", "lock node -- node"})
+    void command_thatIsShort_getsTheFlags(String command) throws Exception {
+        assertThat(lines("app/carabiner " + command)).startsWith(COMPILER);
+    }
+
+    @Test
+    void javaOpts_areSplitButNotExpanded_andComeLast() throws Exception {
+        assertThat(lines("JAVA_OPTS=' -cp  *\n-Da=$HOME;b' app/carabiner"))
+                .startsWith(COMPILER, "-cp", "*", "-Da=$HOME;b", "-jar");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"})
+    void flags_thatTheUserMayHaveChosen_areLeftOut(String variable) throws Exception {
+        String call = variable + "=%s app/carabiner";
+
+        assertThat(lines(call.formatted("-XX:+UseZGC")))
+                .contains(COMPILER)
+                .noneMatch(word -> word.matches("-XX:.Use[^Z].*GC"));
+        assertThat(lines(call.formatted("-XX:TieredStopAtLevel=4"))).doesNotContain(COMPILER);
+        assertThat(lines(call.formatted("@flags"))).doesNotContain(COMPILER);
+        assertThat(lines(call.formatted("-XX:VMOptionsFile=flags"))).doesNotContain(COMPILER);
+    }
+
+    @Test
+    void archive_besideTheJar_isUsedUnlessOneIsBeingWritten() throws Exception {
+        String flag = "-XX:SharedArchiveFile=" + Files.createFile(jar.resolveSibling("carabiner.jsa"));
+
+        assertThat(lines("app/carabiner node")).contains(flag);
+        assertThat(lines("JAVA_OPTS=-XX:ArchiveClassesAtExit=a app/carabiner demo"))
+                .doesNotContain(flag);
+    }
+
+    @Test
+    void java_takesOverTheProcess_withItsInputAndStatus() throws Exception {
+        writeJava("test $$ = $CALLER && cat; exit 7");
+
+        assertThat(run("export CALLER=$$; exec app/carabiner")).isEqualTo(new ProgramRun(7, "input"));
+    }
+
+    @Test
+    void java_getsTheVariablesAndTheDirectoryOfTheCaller() throws Exception {
+        writeJava("pwd; env | grep -v -e ^_= -e ^SHLVL= | sort");
+        String variables = "env -i PATH=\"$PATH\" JAVA_HOME=jdk java=1 script=2 folder=3 given=4 word=5 rest=6 ";
+
+        assertThat(lines(variables + "app/carabiner lock")).isEqualTo(lines(variables + "jdk/bin/java"));
+    }
+
+    @Test
+    void javaOrJar_missing_isNamed() throws Exception {
+        assertRefused("JAVA_HOME=/none app/carabiner", "JAVA_HOME: /none");
+        assertRefused("JAVA_HOME= PATH=/none app/carabiner", "PATH: /none");
+        assertRefused("rm app/carabiner.jar; app/carabiner", "jar: " + jar);
+    }
+
+    private void assertRefused(String commands, String subject) throws Exception {
+        ProgramRun run = run(commands + " > /dev/null");
+        assertThat(run.status()).isEqualTo(127);
+        assertThat(run.output()).hasLineCount(1).startsWith("carabiner: " + subject + " (expected: ");
+    }
+
+    private void writeJava(String commands) throws IOException {
+        writeProgram("jdk/bin/java", "#!/bin/sh\n" + commands + "\n");
+    }
+
+    private void writeProgram(String name, String text) throws IOException {
+        Path file = root.resolve(name);
+        Files.createDirectories(file.getParent());
+        assertThat(Files.writeString(file, text).toFile().setExecutable(true)).isTrue();
+    }
+
+    private List<String> lines(String commands) throws Exception {
+        ProgramRun run = run(commands);
+        assertThat(run.status()).as(run.output()).isZero();
+        return run.output().lines().toList();
+    }
+
+    private ProgramRun run(String commands) throws Exception {
+        String script = "unset JAVA_OPTS JAVA_TOOL_OPTIONS JDK_JAVA_OPTIONS _JAVA_OPTIONS; cd \"$0\"; " + commands;
+        return ProgramRun.of("input", Map.of("JAVA_HOME", root + "/jdk"), "sh", "-ec", script, root.toString());
+    }
+}
