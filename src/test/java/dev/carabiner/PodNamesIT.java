@@ -99,6 +99,7 @@ final class PodNamesIT {
 
     /** Starts the pods of the manifest at once, at the addresses from this one on, and waits until all are ready. */
     private void startThree(int firstHost, List<ChildProcess> pods) throws Exception {
+        Platform.assumeLoopbackAddresses();
         for (int i = 0; i < 3; i++) {
             names.put("carabiner-" + i + "." + SERVICE, "127.0.77." + (firstHost + i));
         }

@@ -30,6 +30,7 @@ final class RestartCampaign {
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS)
     void restarts_inTurn_neverLetWorkOverlap() throws Exception {
+        Platform.assumeSignals();
         Path directory = Files.createTempDirectory(Path.of("target"), "restarts");
         Path file = Files.createFile(directory.resolve("events"));
         try {

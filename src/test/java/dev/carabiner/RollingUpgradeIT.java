@@ -105,6 +105,7 @@ final class RollingUpgradeIT {
     @ParameterizedTest
     @MethodSource("formatsThatRoll")
     void release_rollsThroughAClusterAndBack_withoutALossOrAFailure(int oldFormat) throws Exception {
+        Platform.assumeSignals();
         Optional<Path> before = release(oldFormat);
         if (oldFormat > BEFORE_DIRECTORIES) {
             durable.addAll(List.of(0, 1, 2));

@@ -30,6 +30,7 @@ final class UncheckedBuildIT {
 
     @Test
     void verify_rightAfterABuildThatSkipsTests_findsALintFault() throws Exception {
+        Platform.assumeShell();
         Files.copy(Path.of("pom.xml"), project.resolve("pom.xml"));
         Files.copy(
                 Path.of(".mvn", "jvm.config"),

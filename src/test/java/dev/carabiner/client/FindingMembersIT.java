@@ -3,6 +3,7 @@ package dev.carabiner.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.carabiner.Platform;
 import dev.carabiner.TestAuthority;
 import dev.carabiner.cluster.TestCluster;
 import io.vertx.core.Vertx;
@@ -113,6 +114,7 @@ final class FindingMembersIT {
 
     @Test
     void name_whoseFirstAddressRefuses_isReachedAtTheSecondUnderItsName() {
+        Platform.assumeLoopbackAddresses();
         FakeMember member = certifiedAs(NAME);
 
         SocketLink link = opened(secure(member));
@@ -141,6 +143,7 @@ final class FindingMembersIT {
 
     @Test
     void name_whoseRecordsChange_isFollowedAtAFailover() {
+        Platform.assumeLoopbackAddresses();
         FakeMember first = new FakeMember(members);
         FakeMember later = new FakeMember(members, at("127.0.0.3", first.port()));
         later.echo();

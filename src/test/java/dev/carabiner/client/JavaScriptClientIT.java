@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.carabiner.Platform;
 import dev.carabiner.ThreeMembers;
 import dev.carabiner.ThreeWithVictim;
 import dev.carabiner.client.JavaScript.Node;
@@ -49,6 +50,7 @@ final class JavaScriptClientIT {
 
     @Test
     void package_packedWithNpm_isComplete() throws Exception {
+        Platform.assumeShell();
         Optional<Path> npm = JavaScript.find("npm");
         assumeTrue(npm.isPresent(), "npm: not on the PATH, so this test is skipped");
         List<String> expected = new ArrayList<>(List.of("client.d.ts", "package.json", "README.md", "LICENSE"));

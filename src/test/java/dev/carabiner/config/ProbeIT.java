@@ -2,6 +2,7 @@ package dev.carabiner.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.Platform;
 import dev.carabiner.ProgramRun;
 import dev.carabiner.TestAuthority;
 import dev.carabiner.TestAuthority.Wish;
@@ -29,7 +30,8 @@ class ProbeIT {
     Path folder;
 
     @BeforeEach
-    void needCurl() {
+    void needBashAndCurl() throws Exception {
+        Platform.assumeBash4();
         ProgramRun.assumeInstalled("curl");
     }
 

@@ -2,6 +2,7 @@ package dev.carabiner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.Platform;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -45,6 +46,7 @@ class LiveIT {
     @Tag("alone")
     void killPauseAndRestart_noPromiseIsBrokenAndAllServeAgain()
             throws InterruptedException, IOException, TimeoutException {
+        Platform.assumeSignals();
         LiveOutcome outcome = LiveRun.once(SETTINGS);
 
         assertThat(outcome.violations()).as("violations").isEmpty();

@@ -1,5 +1,6 @@
 package dev.carabiner.live;
 
+import dev.carabiner.Platform;
 import dev.carabiner.internal.lock.rules.LockName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,6 +37,7 @@ final class LiveRun {
 
     /** Causes random faults for as long as the settings say. */
     static LiveOutcome storm(LiveSettings settings) throws InterruptedException, IOException, TimeoutException {
+        Platform.assumeSignals();
         LiveRun run = new LiveRun(settings);
         return run.run(
                 storm -> storm.rage(run.time.nanos() + settings.duration().toNanos()));

@@ -2,6 +2,7 @@ package dev.carabiner.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.Platform;
 import dev.carabiner.SharedMembers;
 import dev.carabiner.TestJvm;
 import dev.carabiner.ThreeMembers;
@@ -34,6 +35,7 @@ final class ShellBlocksIT {
     @ParameterizedTest
     @ValueSource(strings = {"README", "getting-started", "http", "cli", "ring", "security"})
     void commands_doWhatThePageSays(String name, ThreeMembers members) throws Exception {
+        Platform.assumePosix("bash and symbolic links");
         String commands = Page.named(name).blocks("sh").stream()
                 .filter(block -> !ELSEWHERE.matcher(block).find())
                 .map(ShellBlocksIT::awaitingServer)

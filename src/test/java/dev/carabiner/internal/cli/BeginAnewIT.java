@@ -4,6 +4,7 @@ import static dev.carabiner.cluster.TestCluster.await;
 import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.Platform;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.cluster.TestCluster.Node;
 import dev.carabiner.internal.access.NewToken;
@@ -56,6 +57,7 @@ class BeginAnewIT {
 
     @Test
     void beginAnew_throughAMemberThatCameBackAtAnotherAddress_keepsTheLeaseAndRaisesTheTokens() throws Exception {
+        Platform.assumeLoopbackAddresses();
         Files.writeString(directory.resolve("tokens.yaml"), "tokens:\n" + admin.yaml() + viewer.yaml());
         ChildProcess survivor = node(0, "127.0.0.1", "--form");
         ChildProcess second = node(1, "127.0.0.2");

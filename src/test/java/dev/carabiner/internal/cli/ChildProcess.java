@@ -1,6 +1,7 @@
 package dev.carabiner.internal.cli;
 
 import dev.carabiner.ConsumerProcess;
+import dev.carabiner.Platform;
 import dev.carabiner.TestJvm;
 import dev.carabiner.build.StartTimeout;
 import dev.carabiner.internal.cli.process.ExactCommand;
@@ -197,11 +198,13 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Asks the process to stop, like SIGTERM. */
     public void terminate() {
+        Platform.assumeSignals();
         process.destroy();
     }
 
     /** Sends a signal, like the program {@code kill}. */
     public void signal(String name) throws IOException, InterruptedException {
+        Platform.assumeSignals();
         new ProcessBuilder("sh", "-c", "kill -" + name + " " + process.pid())
                 .start()
                 .waitFor();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.carabiner.Carabiner;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
+import dev.carabiner.Platform;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
@@ -70,6 +71,7 @@ class CommandsIT {
 
     @Test
     void lock_runsTheCommandUnderTheLock_andEndsWithItsStatus() throws Exception {
+        Platform.assumeShell();
         try (ChildProcess lock = command(
                 "lock", "job", "--", "sh", "-c", "echo $CARABINER_LOCK $CARABINER_TOKEN $CARABINER_LEASE; exit 7")) {
             assertThat(lock.awaitExit(BOUND)).isEqualTo(7);
@@ -91,6 +93,7 @@ class CommandsIT {
 
     @Test
     void lock_broken_endsTheCommandAndWhatItStarted() throws Exception {
+        Platform.assumeShell();
         Path alive = directory.resolve("alive");
         try (ChildProcess lock = command(
                 "lock",
@@ -123,6 +126,7 @@ class CommandsIT {
 
     @Test
     void lock_thatCannotBeRenewed_endsTheCommandBeforeTheLeaseEnds() throws Exception {
+        Platform.assumeLinux("the milliseconds of GNU date");
         Path alive = directory.resolve("alive");
         Map<String, String> alone = Map.of("CARABINER_CLUSTER_NAME", "commands-" + UUID.randomUUID());
         try (ChildProcess node = ChildProcess.start(
@@ -170,6 +174,7 @@ class CommandsIT {
 
     @Test
     void lock_inTheCLocale_takesNamesAndArgumentsAsGiven() throws Exception {
+        Platform.assumeLinux("/proc/self/cmdline");
         Map<String, String> locale = Map.of("CARABINER_URL", member.http(), "LC_ALL", "C");
         try (Held ignored = hold("zähler");
                 ChildProcess same = ChildProcess.start(directory, locale, "lock", "zähler", "--no-wait", "true");
@@ -197,6 +202,7 @@ class CommandsIT {
 
     @Test
     void watch_whoseReaderEnds_endsThoughNothingChanges() throws Exception {
+        Platform.assumeLinux("a poll that reports a closed pipe");
         Path err = directory.resolve("err");
         Map<String, String> environment = Map.of(
                 "CARABINER_URL",
@@ -240,6 +246,7 @@ class CommandsIT {
 
     @Test
     void lock_signals_reachTheCommand() throws Exception {
+        Platform.assumeShell();
         List<String> signals = List.of("USR1", "USR2", "XCPU", "WINCH", "TERM");
         String traps = signals.stream()
                 .map(name -> "trap 'echo " + name + "' " + name + "; ")
@@ -267,6 +274,7 @@ class CommandsIT {
 
     @Test
     void lock_killed_endsTheCommandAndWhatItStarted() throws Exception {
+        Platform.assumeShell();
         try (ChildProcess lock = command("lock", "orphan", "--", "sh", "-c", "sh -c 'echo $$; sleep 60; true'; true")) {
             lock.awaitLine(line -> line.matches("[0-9]+"), BOUND);
             ProcessHandle grandchild =
@@ -328,6 +336,7 @@ class CommandsIT {
 
     @Test
     void lockAlso_givesTheCommandEachToken_andReleasesAll() throws Exception {
+        Platform.assumeShell();
         String echo = "printf '%s\\n' \"$CARABINER_LOCK\" \"$CARABINER_TOKEN\" \"$CARABINER_TOKENS\"";
         try (ChildProcess lock =
                 command("lock", "set/z", "--also", "set/\"a\"", "set/b", "--also", "set/c", "--", "sh", "-c", echo)) {
@@ -372,6 +381,7 @@ class CommandsIT {
 
     @Test
     void lockAlso_whoseSecondLockIsBroken_givesTheCommandItsGraceUnderTheFirst() throws Exception {
+        Platform.assumeShell();
         Path done = directory.resolve("done");
         String script = "trap 'echo asked' TERM; echo up; until [ -e " + done + " ]; do sleep 0.05; done; echo tidy";
         try (ChildProcess lock = command(
@@ -406,6 +416,7 @@ class CommandsIT {
 
     @Test
     void lockAtLeast_twiceInARow_runsOnce_andTheLockShowsAsKept() throws Exception {
+        Platform.assumeShell();
         String[] job = {"lock", "once", "--no-wait", "--at-least", "10m", "--", "echo", "ran"};
         try (ChildProcess first = command(job)) {
             assertThat(first.awaitExit(BOUND)).isZero();
@@ -448,6 +459,7 @@ class CommandsIT {
 
     @Test
     void lock_commandKilledBySignal_saysWhich() throws Exception {
+        Platform.assumeShell();
         try (ChildProcess lock = command("lock", "killed", "--", "sh", "-c", "kill -9 $$")) {
             assertThat(lock.awaitExit(BOUND)).isEqualTo(128 + 9);
         }
@@ -471,6 +483,7 @@ class CommandsIT {
 
     @Test
     void lock_commandThatIsNotThere_isNotStartedAndKeepsNothing() throws Exception {
+        Platform.assumePosix("the wording of its errors");
         try (ChildProcess lock = command("lock", "a", "--at-least", "10m", "/no/such/command")) {
             assertThat(lock.awaitExit(BOUND)).isEqualTo(127);
             assertThat(lock.complaints())

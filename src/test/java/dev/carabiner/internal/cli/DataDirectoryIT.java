@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import dev.carabiner.HttpMember;
+import dev.carabiner.Platform;
 import dev.carabiner.StandingLease;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.consensus.journal.JournalFile;
@@ -62,6 +63,7 @@ final class DataDirectoryIT {
 
     @Test
     void directory_missing_isMadeForItsOwnerAlone() throws IOException {
+        Platform.assumePosix("file permissions");
         assertThat(permissions(left.directory())).isEqualTo("rwx------");
         assertThat(permissions(left.directory().resolve(JournalFile.NAME))).isEqualTo("rw-------");
     }
@@ -121,6 +123,7 @@ final class DataDirectoryIT {
 
     @Test
     void directory_readOnly_isRefused() throws Exception {
+        Platform.assumePosix("file permissions");
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("r-x------"));
         boolean root = Files.isWritable(directory); // No permission binds root, but a mount does.
         List<String> launcher = root ? mounting("--bind -o ro \"$0\"") : List.of();

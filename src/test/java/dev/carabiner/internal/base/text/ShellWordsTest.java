@@ -3,6 +3,7 @@ package dev.carabiner.internal.base.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.Platform;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -16,6 +17,7 @@ final class ShellWordsTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "rack 2", "it's", "$HOME", "`echo a`", "a;b", "*", "~", "#1", "[::1]:5901", "a\\b\""})
     void quote_anyText_isOneWordWithThatTextForAShell(String text) throws Exception {
+        Platform.assumeShell();
         Process shell = new ProcessBuilder("sh", "-c", "printf '<%s>' " + ShellWords.quote(text) + " end").start();
 
         assertThat(new String(shell.getInputStream().readAllBytes(), UTF_8)).isEqualTo("<" + text + "><end>");

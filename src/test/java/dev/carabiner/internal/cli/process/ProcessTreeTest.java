@@ -3,6 +3,7 @@ package dev.carabiner.internal.cli.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.carabiner.Platform;
 import dev.carabiner.cluster.TestCluster;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -36,6 +37,7 @@ class ProcessTreeTest {
 
     @Test
     void running_withOrphansThatItHasSeen() throws Exception {
+        Platform.assumeShell();
         Process root = new ProcessBuilder("sh", "-c", "sleep 60; true").start();
         ProcessTree tree = new ProcessTree(root.toHandle());
         try {
@@ -60,6 +62,7 @@ class ProcessTreeTest {
     }
 
     private static void assertThatTheGuardEnds(String lease, String orders) throws Exception {
+        Platform.assumeShell();
         ProcessBuilder command = new ProcessBuilder(
                 "sh", "-c", "trap '' TERM; sh -c 'trap \"\" TERM; while :; do sleep 60; done' & wait");
         command.environment()
@@ -83,6 +86,7 @@ class ProcessTreeTest {
 
     @Test
     void guard_dismissed_leavesTheCommandAlone() throws Exception {
+        Platform.assumeShell();
         Process root = new ProcessBuilder("sleep", "60").start();
         try {
             Process shell = OrphanGuard.shell("none", NO_GRACE).start();

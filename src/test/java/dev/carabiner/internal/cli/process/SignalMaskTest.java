@@ -3,6 +3,7 @@ package dev.carabiner.internal.cli.process;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.carabiner.Platform;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,6 +13,7 @@ class SignalMaskTest {
 
     @Test
     void cleared_blocksNoSignal() throws Exception {
+        Platform.assumeLinux("/proc");
         List<String> cleared = SignalMask.cleared(BLOCKED);
         assumeTrue(
                 cleared.size() > BLOCKED.size(),

@@ -3,6 +3,7 @@ package dev.carabiner.internal.tools.bench;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.carabiner.Platform;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -48,6 +49,7 @@ class BenchProcessTest {
     }
 
     private static BenchProcess shell(String script) throws IOException {
+        Platform.assumeShell();
         return BenchProcess.start(new ProcessBuilder("sh", "-c", script).redirectErrorStream(true));
     }
 }
