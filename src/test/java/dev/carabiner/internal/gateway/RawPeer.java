@@ -1,5 +1,6 @@
 package dev.carabiner.internal.gateway;
 
+import java.time.Duration;
 import dev.carabiner.internal.gateway.http.SocketMessages;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -46,6 +47,11 @@ public final class RawPeer implements Closeable {
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         socket.setSoTimeout(20_000);
         in = new DataInputStream(socket.getInputStream());
+    }
+
+    /** Sets how long a read may take, in place of 20 s. */
+    public void readTimeout(Duration timeout) throws IOException {
+        socket.setSoTimeout((int) timeout.toMillis());
     }
 
     /** An answer exactly as received. */

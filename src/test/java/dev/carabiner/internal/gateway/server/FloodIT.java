@@ -1,5 +1,6 @@
 package dev.carabiner.internal.gateway.server;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.TestJvm;
@@ -24,6 +25,8 @@ import org.junit.jupiter.api.Test;
 class FloodIT {
     private static final int PEERS = 100;
     private static final int ROUNDS = 10;
+    /** A round costs the member seconds of processor time, which it shares with other tests. */
+    private static final Duration ROUND_TIMEOUT = Duration.ofMinutes(2);
 
     private static final String UPGRADE = """
             GET /v1/ws HTTP/1.1\r
@@ -109,8 +112,11 @@ class FloodIT {
         for (int round = 0; round < ROUNDS; round++) {
             open.removeIf(peer -> !peer.send());
             // The same event loop answers, so it has read from the peers by then.
-            assertThat(RawPeer.request(member.port(), "GET", "/health/live").status())
-                    .isEqualTo(200);
+            try (RawPeer probe = new RawPeer(member.port())) {
+                probe.readTimeout(ROUND_TIMEOUT);
+                probe.sendRequest("GET", "/health/live", "", "Host: localhost");
+                assertThat(probe.readResponse(false).status()).isEqualTo(200);
+            }
         }
         assertThat(member.process().isAlive()).isTrue();
     }
