@@ -1,10 +1,10 @@
 package dev.carabiner;
 
-import dev.carabiner.build.StartTimeout;
 import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.core.HazelcastInstance;
+import dev.carabiner.build.StartTimeout;
 import dev.carabiner.cluster.CarabinerClusterManager;
 import dev.carabiner.cluster.TestCluster;
 import io.vertx.core.Vertx;
@@ -132,7 +132,9 @@ final class QuietLogIT {
     }
 
     private static String withoutLogProvider() {
-        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator)).filter(jar -> !jar.contains("slf4j-jdk14")).collect(Collectors.joining(File.pathSeparator));
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .filter(jar -> !jar.contains("slf4j-jdk14"))
+                .collect(Collectors.joining(File.pathSeparator));
     }
 
     private Running start(String classPath, String... flags) throws IOException {

@@ -60,7 +60,10 @@ public final class ChildProcess implements AutoCloseable {
     public static ChildProcess startRelease(Path jar, Path directory, Map<String, String> environment, String... args) {
         List<String> older = jar.endsWith("format-3.jar") ? ConsumerProcess.libraries("vertx-5-1") : List.of();
         String ours = Stream.concat(
-                        older.stream().filter(library -> Path.of(library).getFileName().toString().startsWith("vertx-")),
+                        older.stream().filter(library -> Path.of(library)
+                                .getFileName()
+                                .toString()
+                                .startsWith("vertx-")),
                         Stream.of(System.getProperty("java.class.path")))
                 .collect(Collectors.joining(File.pathSeparator));
         String theirs = Stream.concat(

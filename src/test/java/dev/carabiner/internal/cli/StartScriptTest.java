@@ -2,6 +2,7 @@ package dev.carabiner.internal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.Platform;
 import dev.carabiner.ProgramRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +24,7 @@ final class StartScriptTest {
 
     @BeforeEach
     void install(@TempDir Path temporary) throws IOException {
-        ProgramRun.assumeInstalled("sh");
+        Platform.assumeShell();
         root = temporary.toRealPath().resolve("it's a $folder *");
         writeProgram("app/carabiner", Files.readString(Path.of("src/main/sh/carabiner")));
         jar = Files.createFile(root.resolve("app/carabiner.jar"));

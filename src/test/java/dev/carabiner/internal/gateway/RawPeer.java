@@ -1,6 +1,5 @@
 package dev.carabiner.internal.gateway;
 
-import java.time.Duration;
 import dev.carabiner.internal.gateway.http.SocketMessages;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
@@ -14,6 +13,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
