@@ -1,5 +1,6 @@
 package dev.carabiner.internal.cli;
 
+import dev.carabiner.Platform;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ProgramRun;
@@ -26,6 +27,7 @@ final class StartScriptIT {
     @Test
     void lock_throughALinkAsFromCron_passesSignalAndStatus(ThreeMembers members, @TempDir Path folder)
             throws Exception {
+        Platform.assumeShell();
         String newer = System.getenv().getOrDefault("JAVA_NEWER_HOME", "");
         String home = newer.isBlank() ? System.getProperty("java.home") : newer;
         Map<String, String> variables =

@@ -1,7 +1,7 @@
 /**
  * Locks for threads that block. The simulation has one thread, and does not run this package.
  *
- * <p>May use {@code dev.carabiner}, {@code lock.holder.scope}, {@code lock.holder.lease} and
+ * <p>May use {@code dev.carabiner}, {@code lock.holder.scope}, {@code lock.holder.lease}, {@code vertx} and
  * Vert.x.
  *
  * <p>Entry class: {@link LinkedBlockingLocks}.

@@ -45,7 +45,7 @@ export class Recovery {
       this.#survivor = survivor;
       const url = new URL('.', location.href).href.slice(0, -1);
       const flags = `--url ${quote(url)} --begin-anew ${quote(survivor)}`;
-      write(at('recovery-command'), `java -jar carabiner.jar cluster ${flags}`);
+      write(at('recovery-command'), `carabiner cluster ${flags}`);
     }
   }
 
