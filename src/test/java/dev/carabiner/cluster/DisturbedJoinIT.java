@@ -1,5 +1,9 @@
 package dev.carabiner.cluster;
 
+import java.util.stream.IntStream;
+import com.hazelcast.internal.partition.impl.PartitionStateManager;
+import com.hazelcast.internal.partition.impl.InternalPartitionServiceImpl;
+import com.hazelcast.cluster.ClusterState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.cluster.Address;
@@ -20,6 +24,8 @@ import org.junit.jupiter.api.Test;
  */
 class DisturbedJoinIT {
     private static final int CLOSINGS = 200;
+    /** How long Hazelcast waits for a sign of life from a call that has timed out. */
+    private static final long HEARTBEAT_TIMEOUT_MILLIS = 5_000;
 
     @Test
     void join_whoseConnectionsClose_beginsAnew() {
@@ -44,6 +50,26 @@ class DisturbedJoinIT {
             Node newcomer = cluster.join(Map.of());
 
             assertThat(newcomer.manager().getNodes()).hasSize(4);
+        }
+    }
+
+    /** A closed connection only sometimes swallows a migration, so this blocks the partitions as one would. */
+    @Test
+    void join_whilePartitionsWaitForALostMigration_outlastsIt() {
+        try (TestCluster cluster = TestCluster.start(1, Map.of())) {
+            Node first = cluster.node(0);
+            HazelcastInstance hazelcast = first.manager().getHazelcastInstance();
+            InternalPartitionServiceImpl partitions =
+                    ((HazelcastInstanceProxy) hazelcast).getOriginal().node.partitionService;
+            PartitionStateManager state = partitions.getPartitionStateManager();
+            int count = partitions.getPartitionCount();
+            hazelcast.getCluster().changeClusterState(ClusterState.NO_MIGRATION);
+            IntStream.range(0, count).forEach(state::trySetMigratingFlag);
+            first.vertx().setTimer(partitions.getPartitionMigrationTimeout() + HEARTBEAT_TIMEOUT_MILLIS, timedOut -> IntStream.range(0, count).forEach(state::clearMigratingFlag));
+
+            Node newcomer = cluster.join(Map.of());
+
+            assertThat(newcomer.manager().getNodes()).hasSize(2);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.hazelcast;
 
+import com.hazelcast.spi.exception.PartitionMigratingException;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.config.Config;
@@ -145,9 +146,10 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
         LateAdmission admission = new LateAdmission(vertx(), this, setup().settings());
         NodeInfo described =
                 setup().meshDiscovers() ? eventBus : admission.describe(MeshNodes.describe(eventBus, mesh().address()));
-        // The first call can get lost, as againAfter says.
+        // The first call can get lost, as againAfter says. So can the migration of its partition, which
+        // then takes no call until that migration has timed out.
         tellNodeInfo(described)
-                .recover(failure -> failure instanceof OperationTimeoutException
+                .recover(failure -> failure instanceof OperationTimeoutException || failure instanceof PartitionMigratingException
                         ? tellNodeInfo(described)
                         : Future.failedFuture(failure))
                 .compose(told -> admission.check())

@@ -28,6 +28,8 @@ final class HazelcastConfig {
     /** The property of Hazelcast that names the library to which it logs. */
     private static final String LOGGING_TYPE = "hazelcast.logging.type";
 
+    private static final String MIGRATION_TIMEOUT = "hazelcast.partition.migration.timeout";
+
     private HazelcastConfig() {}
 
     /** Creates the configuration of a member that is no application's. */
@@ -54,6 +56,12 @@ final class HazelcastConfig {
         vertxMaps(config);
         detection(config);
         bounds(config);
+        // A migration whose message was lost blocks its partition, by default for five minutes. One that
+        // runs may take longer than this. An application with its own configuration may have large maps,
+        // whose messages travel for long, so it keeps the default.
+        if (!isSet(config, MIGRATION_TIMEOUT)) {
+            config.setProperty(MIGRATION_TIMEOUT, "15");
+        }
         quiet(config);
         return config;
     }
