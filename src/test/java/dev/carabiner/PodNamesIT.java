@@ -108,7 +108,7 @@ final class PodNamesIT {
             pods.add(start("carabiner-" + i, "127.0.77." + (firstHost + i), Map.of()));
         }
         for (ChildProcess pod : pods) {
-            pod.awaitStart(START_TIMEOUT);
+            pod.awaitLine(line -> line.startsWith("carabiner ready "), START_TIMEOUT);
         }
     }
 

@@ -64,8 +64,11 @@ public final class ThreeMembers implements AutoCloseable {
         for (int i = 0; i < count; i++) {
             starting.add(started.join(i, ports.get(i)));
         }
+        // A start from a data directory may be the recovery that is tested.
+        boolean isSetUp = !settings.containsKey("data.dir");
         for (Future<Carabiner> member : starting) {
-            started.members.add(StartTimeout.bound(member, TestCluster.TIMEOUT).await(60, TimeUnit.SECONDS));
+            Future<Carabiner> bounded = isSetUp ? StartTimeout.bound(member, TestCluster.TIMEOUT) : member;
+            started.members.add(bounded.await(60, TimeUnit.SECONDS));
         }
         started.awaitRing(count);
         return started;

@@ -39,7 +39,7 @@ public final class ThreeWithVictim implements AutoCloseable {
                 ChildProcess.start(folder, environment, "node", "--raft", "3", "--port", "0", "--cluster-port", "0");
         try {
             // The other members look only for this one, so it must start first.
-            victim.awaitError("waiting for 3 members, 1 here", START_TIMEOUT);
+            victim.awaitStart("waiting for 3 members, 1 here", START_TIMEOUT);
             Map<String, String> settings =
                     Map.of("cluster.name", name, "cluster.join", "127.0.0.1:" + port, "http.origins", origins);
             ThreeMembers others = ThreeMembers.start(2, 3, settings);

@@ -14,7 +14,10 @@ enum FailureKind {
         this.words = words;
     }
 
-    /** Looks through wrappers, but not through a failed assertion, which may be about such an exception. */
+    /**
+     * Looks through wrappers, but not through a failed assertion, which may be about such an exception.
+     * What fails in the clean-up after the first failure follows from it, and does not count.
+     */
     static FailureKind of(Throwable failure) {
         if (failure instanceof StartTimeout) {
             return SLOW_START;

@@ -62,7 +62,6 @@ class LiveIT {
     }
 
     @Test
-    @Tag("alone")
     void killAllAndDamageAJournal_withDirectories_noLeaseIsLost()
             throws InterruptedException, IOException, TimeoutException {
         LiveOutcome outcome = LiveRun.once(WITH_DIRECTORIES);

@@ -1,5 +1,7 @@
 package dev.carabiner.internal.cli;
 
+import dev.carabiner.cluster.TestCluster;
+import java.util.regex.Matcher;
 import dev.carabiner.ConsumerProcess;
 import dev.carabiner.Platform;
 import dev.carabiner.TestJvm;
@@ -34,7 +36,7 @@ public final class ChildProcess implements AutoCloseable {
             "\\S+ WARN  (BlockedThreadChecker: |ClusterHeartbeatManager: |MigrationManagerImpl: .* Migration failed: "
                     + "|.* startup is (not )?completed).*");
 
-    private static final Pattern TAKEN_PORT = Pattern.compile("carabiner: .* \\(expected: a free port.*");
+    private static final Pattern TAKEN_PORT = Pattern.compile("carabiner: \\S+: (\\d+) .*\\(expected: a free port.*");
 
     private final Process process;
     private final Path out;
@@ -136,10 +138,15 @@ public final class ChildProcess implements AutoCloseable {
 
     /**
      * Waits until a member is ready, as part of the set-up of a test. Where its start is what is tested,
-     * use {@link #awaitLine}, whose failure no retry excuses.
+     * use {@link #awaitLine}, whose time-out no retry excuses.
      */
     public void awaitStart(Duration bound) throws InterruptedException {
         await(out, line -> line.startsWith("carabiner ready "), bound, StartTimeout::new);
+    }
+
+    /** Waits in the same way for a member that is not to become ready yet, until it logs these words. */
+    public void awaitStart(String words, Duration bound) throws InterruptedException {
+        await(err, line -> line.contains(words), bound, StartTimeout::new);
     }
 
     /** Waits for a line of standard output. */
@@ -163,8 +170,12 @@ public final class ChildProcess implements AutoCloseable {
             }
             Thread.sleep(50); // No event tells when another process writes.
         } while (!over);
-        Optional<String> taken =
-                err().stream().filter(TAKEN_PORT.asMatchPredicate()).findFirst();
+        // A member says the same if it cannot listen for another reason.
+        Optional<String> taken = err().stream()
+                .map(TAKEN_PORT::matcher)
+                .filter(line -> line.matches() && !TestCluster.isFree(Integer.parseInt(line.group(1))))
+                .map(Matcher::group)
+                .findFirst();
         if (taken.isPresent()) {
             throw new UncheckedIOException(new BindException(taken.get()));
         }

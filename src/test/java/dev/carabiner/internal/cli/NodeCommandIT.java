@@ -1,5 +1,7 @@
 package dev.carabiner.internal.cli;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.net.BindException;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -33,6 +35,7 @@ class NodeCommandIT {
     void node_secondWithoutFlags_joinsTheFirst_andBothStopInOrder() throws InterruptedException {
         try (ChildProcess first = node();
                 ChildProcess second = nodeAfter(first, "members=1")) {
+            second.awaitStart(START_TIMEOUT);
             second.awaitLine(line -> line.startsWith("carabiner ready ") && line.endsWith(" members=2"), START_TIMEOUT);
 
             second.terminate();
@@ -81,6 +84,7 @@ class NodeCommandIT {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 ChildProcess node = node("--port", Integer.toString(taken.getLocalPort()))) {
             assertThat(node.awaitExit(START_TIMEOUT)).isEqualTo(1);
+            assertThatThrownBy(() -> node.awaitStart(Duration.ZERO)).hasCauseInstanceOf(BindException.class);
             assertThat(node.out()).isEmpty();
             assertThat(node.err())
                     .anyMatch(line -> line.startsWith("carabiner: port: " + taken.getLocalPort() + " on 127.0.0.1"))
@@ -160,6 +164,7 @@ class NodeCommandIT {
     }
 
     private ChildProcess nodeAfter(ChildProcess first, String ready, String... flags) throws InterruptedException {
+        first.awaitStart(START_TIMEOUT);
         first.awaitLine(line -> line.endsWith(ready), START_TIMEOUT);
         return node(flags);
     }
