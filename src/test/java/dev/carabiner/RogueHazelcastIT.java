@@ -42,6 +42,10 @@ class RogueHazelcastIT {
                 Warnings log = Warnings.open()) {
             Carabiner member = members.member(0);
             Lease held = await(member.locks().acquire(LOCK, WAITING));
+            // On a busy machine, the Hazelcast of a member may start apart, and merge later.
+            awaitUntil("one Hazelcast cluster", () -> members.all().stream()
+                    .allMatch(each ->
+                            hazelcast(each.vertx()).getCluster().getMembers().size() == 3));
             Vertx rogue = await(Vertx.builder()
                     .withClusterManager(new HazelcastClusterManager(imitating(hazelcast(member.vertx()))))
                     .buildClustered());
@@ -94,7 +98,7 @@ class RogueHazelcastIT {
                 .setEnabled(true)
                 .setMemberEndpointConfig(endpoint)
                 .getJoin();
-        join.getTcpIpConfig().setEnabled(true).addMember(address(member));
+        join.getTcpIpConfig().setEnabled(true).setRequiredMember(address(member)); // It never starts alone.
         return config;
     }
 

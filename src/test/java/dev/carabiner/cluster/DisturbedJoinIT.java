@@ -1,21 +1,23 @@
 package dev.carabiner.cluster;
 
-import java.util.stream.IntStream;
-import com.hazelcast.internal.partition.impl.PartitionStateManager;
-import com.hazelcast.internal.partition.impl.InternalPartitionServiceImpl;
-import com.hazelcast.cluster.ClusterState;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.hazelcast.cluster.Address;
+import com.hazelcast.cluster.ClusterState;
 import com.hazelcast.cluster.MembershipEvent;
 import com.hazelcast.cluster.MembershipListener;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.instance.EndpointQualifier;
 import com.hazelcast.instance.impl.HazelcastInstanceProxy;
+import com.hazelcast.internal.partition.impl.InternalPartitionServiceImpl;
+import com.hazelcast.internal.partition.impl.PartitionStateManager;
 import com.hazelcast.internal.server.ServerConnectionManager;
 import dev.carabiner.cluster.TestCluster.Node;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -47,9 +49,14 @@ class DisturbedJoinIT {
                 public void memberRemoved(MembershipEvent event) {}
             });
 
-            Node newcomer = cluster.join(Map.of());
+            Future<Node> joining = cluster.joinWithoutRegisters(Map.of());
 
-            assertThat(newcomer.manager().getNodes()).hasSize(4);
+            TestCluster.awaitUntil("the end of all attempts", Duration.ofMinutes(3), joining::isComplete);
+            Node newcomer = TestCluster.await(joining);
+            TestCluster.await(newcomer.member().registersReady());
+            // Hazelcast may have split the newcomer off, and merges it again.
+            TestCluster.awaitUntil(
+                    "four nodes", () -> newcomer.manager().getNodes().size() == 4);
         }
     }
 
@@ -65,7 +72,10 @@ class DisturbedJoinIT {
             int count = partitions.getPartitionCount();
             hazelcast.getCluster().changeClusterState(ClusterState.NO_MIGRATION);
             IntStream.range(0, count).forEach(state::trySetMigratingFlag);
-            first.vertx().setTimer(partitions.getPartitionMigrationTimeout() + HEARTBEAT_TIMEOUT_MILLIS, timedOut -> IntStream.range(0, count).forEach(state::clearMigratingFlag));
+            first.vertx()
+                    .setTimer(
+                            partitions.getPartitionMigrationTimeout() + HEARTBEAT_TIMEOUT_MILLIS,
+                            timedOut -> IntStream.range(0, count).forEach(state::clearMigratingFlag));
 
             Node newcomer = cluster.join(Map.of());
 

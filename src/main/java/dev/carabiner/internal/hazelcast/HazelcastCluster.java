@@ -1,11 +1,11 @@
 package dev.carabiner.internal.hazelcast;
 
-import com.hazelcast.spi.exception.PartitionMigratingException;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.hazelcast.cluster.Address;
 import com.hazelcast.config.Config;
 import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.core.OperationTimeoutException;
+import com.hazelcast.spi.exception.RetryableHazelcastException;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.base.text.Environment;
 import dev.carabiner.internal.consensus.host.DataDirectory;
@@ -45,6 +45,10 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
 
     /** How long a member that leaves waits until another one votes in its place. */
     private static final long RELEASE_TIMEOUT_SECONDS = 5;
+
+    private static final int REJOIN_LIMIT = 3;
+    /** Lets the other members notice the end of the last attempt, or they would disturb the next one too. */
+    private static final long REJOIN_DELAY_SECONDS = 2;
 
     private final String memberId = UUID.randomUUID().toString();
     private final OwnClasses ownClasses = OwnClasses.ofCaller();
@@ -149,9 +153,7 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
         // The first call can get lost, as againAfter says. So can the migration of its partition, which
         // then takes no call until that migration has timed out.
         tellNodeInfo(described)
-                .recover(failure -> failure instanceof OperationTimeoutException || failure instanceof PartitionMigratingException
-                        ? tellNodeInfo(described)
-                        : Future.failedFuture(failure))
+                .recover(failure -> isTransient(failure) ? tellNodeInfo(described) : Future.failedFuture(failure))
                 .compose(told -> admission.check())
                 .onComplete(promise);
         mesh().watchCertificates(vertx());
@@ -255,9 +257,7 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
     private Future<Void> joinHazelcast() {
         return configureHazelcast()
                 .compose(configured -> tryHazelcast())
-                .recover(failure -> failure instanceof OperationTimeoutException
-                        ? againAfter(failure)
-                        : Future.failedFuture(explained(failure)));
+                .recover(failure -> againAfter(failure, REJOIN_LIMIT));
     }
 
     private Future<?> configureHazelcast() {
@@ -278,14 +278,22 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
      * closes the connections to their common address, also the new one. Hazelcast waits in vain for
      * the answers to what it sent there.
      */
-    private Future<Void> againAfter(Throwable failure) {
+    private Future<Void> againAfter(Throwable failure, int attemptsLeft) {
+        if (attemptsLeft == 0 || !isTransient(failure)) {
+            return Future.failedFuture(explained(failure));
+        }
         LOG.log(System.Logger.Level.WARNING, "joining took too long; retrying: {0}", failure.getMessage());
         // Leaving fails, for Hazelcast has ended then; but the parent class joins only after
         // it has left.
         return terminate()
                 .compose(ended -> leaveHazelcast().otherwiseEmpty())
-                .compose(left -> tryHazelcast())
-                .recover(again -> Future.failedFuture(explained(again)));
+                .compose(left -> vertx().timer(REJOIN_DELAY_SECONDS, TimeUnit.SECONDS))
+                .compose(later -> tryHazelcast())
+                .recover(again -> againAfter(again, attemptsLeft - 1));
+    }
+
+    private static boolean isTransient(Throwable failure) {
+        return failure instanceof OperationTimeoutException || failure instanceof RetryableHazelcastException;
     }
 
     private Future<Void> openMesh() {

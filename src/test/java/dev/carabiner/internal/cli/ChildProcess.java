@@ -1,11 +1,10 @@
 package dev.carabiner.internal.cli;
 
-import dev.carabiner.cluster.TestCluster;
-import java.util.regex.Matcher;
 import dev.carabiner.ConsumerProcess;
 import dev.carabiner.Platform;
 import dev.carabiner.TestJvm;
 import dev.carabiner.build.StartTimeout;
+import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.cli.process.ExactCommand;
 import java.io.File;
 import java.io.IOException;
@@ -22,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

@@ -1,10 +1,10 @@
 package dev.carabiner.internal.cli;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.net.BindException;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;

@@ -1,8 +1,8 @@
 package dev.carabiner.internal.cli;
 
-import dev.carabiner.Platform;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.Platform;
 import dev.carabiner.ProgramRun;
 import dev.carabiner.SharedMembers;
 import dev.carabiner.ThreeMembers;
