@@ -38,6 +38,9 @@ public final class ChildProcess implements AutoCloseable {
 
     private static final Pattern TAKEN_PORT = Pattern.compile("carabiner: \\S+: (\\d+) .*\\(expected: a free port.*");
 
+    private static final Pattern STARVED_CONNECT =
+            Pattern.compile("BlockedThreadChecker: .*\ncarabiner: no connection to any of .* within 5000 ms");
+
     private final Process process;
     private final Path out;
     private final Path err;
@@ -206,6 +209,7 @@ public final class ChildProcess implements AutoCloseable {
 
     public void assertRuns() {
         if (!process.isAlive()) {
+            checkStart();
             throw new AssertionError("ended with " + process.exitValue() + "; out: " + out() + "; err: " + err());
         }
     }
@@ -228,7 +232,16 @@ public final class ChildProcess implements AutoCloseable {
         if (!process.waitFor(bound.toMillis(), TimeUnit.MILLISECONDS)) {
             throw new AssertionError("still running after " + bound + "; out: " + out() + "; err: " + err());
         }
+        checkStart();
         return process.exitValue();
+    }
+
+    /** A command has 5 s to connect. On a busy machine, its own event loop can need them to load classes. */
+    private void checkStart() {
+        String log = String.join("\n", err());
+        if (STARVED_CONNECT.matcher(log).find()) {
+            throw new StartTimeout("a command started too slowly to connect: " + log);
+        }
     }
 
     /** Kills the process, like SIGKILL. */
