@@ -10,6 +10,7 @@ import com.hazelcast.config.JoinConfig;
 import com.hazelcast.config.MapConfig;
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.map.MapInterceptor;
 import dev.carabiner.cluster.CarabinerClusterManager;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.config.CarabinerOptions;
@@ -29,6 +30,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -169,6 +172,52 @@ final class StockHabitsIT {
         await(other.close());
 
         assertThat(second.getMap("news").get("today")).isEqualTo("hello");
+    }
+
+    @Test
+    void manager_whileHazelcastIsSlowToTellAddresses_formsNoSecondGroup() {
+        Vertx first = start(new CarabinerClusterManager(instance(0), meshApart()));
+        await(first.sharedData().getLockWithTimeout("shared", 30_000)).release();
+        HazelcastInstance second = instance(1);
+        String slow = second.getMap("__vertx.nodeInfo").addInterceptor(new SlowReads());
+
+        try (Warnings warnings = Warnings.open()) {
+            Vertx other = start(new CarabinerClusterManager(second, meshApart()));
+            second.getMap("__vertx.nodeInfo").removeInterceptor(slow);
+            assertOneCluster(first, other);
+            assertThat(warnings.with("another group of this cluster")).isEmpty();
+        }
+    }
+
+    private static final class SlowReads implements MapInterceptor {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public Object interceptGet(Object value) {
+            new CompletableFuture<>()
+                    .completeOnTimeout("late", 600, TimeUnit.MILLISECONDS)
+                    .join();
+            return value;
+        }
+
+        @Override
+        public Object interceptPut(Object old, Object value) {
+            return value;
+        }
+
+        @Override
+        public Object interceptRemove(Object value) {
+            return value;
+        }
+
+        @Override
+        public void afterGet(Object value) {}
+
+        @Override
+        public void afterPut(Object value) {}
+
+        @Override
+        public void afterRemove(Object value) {}
     }
 
     @Test

@@ -4,9 +4,8 @@
  *
  * <p>May use {@code ports}, {@code consensus.group}, {@code consensus.voters},
  * {@code consensus.calls}, {@code consensus.seat}, {@code consensus.storage},
- * {@code consensus.packets}, {@code consensus.state}, the messages of MicroRaft,
- * and buffers and futures of Vert.x. The terms
- * and invariants below hold for these packages together.
+ * {@code consensus.packets}, {@code consensus.state}, the messages of MicroRaft, and buffers and
+ * futures of Vert.x. The terms and invariants below hold for these packages together.
  *
  * <p>Entry class: {@link Consensus}, the part of one member. Production and simulation start the
  * same class; time, messages and randomness come in through its ports.

@@ -155,6 +155,11 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
         tellNodeInfo(described)
                 .recover(failure -> isTransient(failure) ? tellNodeInfo(described) : Future.failedFuture(failure))
                 .compose(told -> admission.check())
+                .onSuccess(admitted -> {
+                    if (!setup().meshDiscovers()) {
+                        MeshNodes.follow(vertx(), mesh().get(), this::getNodes, this::getNodeInfo);
+                    }
+                })
                 .onComplete(promise);
         mesh().watchCertificates(vertx());
     }
@@ -239,9 +244,6 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
         if (setup().bus().isOn()) {
             UnknownParticipants.watch(hazelcast.getCluster(), mesh().get(), registers()::mayRemoveOthers);
         }
-        if (!setup().meshDiscovers()) {
-            MeshNodes.follow(vertx(), mesh().get(), this::getNodes, this::getNodeInfo);
-        }
         return Future.succeededFuture();
     }
 
@@ -322,6 +324,9 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
             newDirectory = directory.filter(own -> !own.resumes()).isPresent();
             return mesh().open(vertx(), clusterName, host, announcedHost, directory)
                     .onFailure(refused -> directory.ifPresent(DataDirectory::abandon))
+                    .compose(open -> setup().meshDiscovers()
+                            ? Future.succeededFuture()
+                            : MeshNodes.expect(vertx(), mesh().get()))
                     .map(open -> new MemberRegisters.Self(memberId, mesh().name(), directory))
                     .compose(self -> MemberRegisters.open(vertx(), mesh().get(), self, loopback, options()))
                     .onSuccess(opened -> registers = Optional.of(opened))

@@ -284,6 +284,11 @@ public final class Mesh {
         return seeds.isListed(memberId);
     }
 
+    /** Keeps {@link #hasSearched} false until {@link #seek} has named addresses, and those were dialled. */
+    public void expectAddresses() {
+        seeds.expectAddresses();
+    }
+
     /** Looks for members at these addresses too, and no longer at those of the call before. */
     public void seek(Collection<Endpoint> places) {
         seeds.learn(places, ticker.nanoTime());

@@ -43,7 +43,10 @@ final class Seeds {
     private final Dials.Dialler dialler;
     private final Predicate<String> isConnected;
     private final RandomGenerator random;
-    private final long sinceNanos;
+    private long sinceNanos;
+
+    /** Whether the search cannot end yet, because the cluster has still to tell its addresses. */
+    private boolean expecting;
 
     /** Finds all addresses of a host. */
     @FunctionalInterface
@@ -110,8 +113,24 @@ final class Seeds {
         this.sinceNanos = nowNanos;
     }
 
+    /** Keeps the search open until the first call of {@link #learn}, and counts its time from then. */
+    void expectAddresses() {
+        expecting = true;
+    }
+
     /** Looks at these addresses too, and no longer at those of the call before. */
     void learn(Collection<Endpoint> addresses, long nowNanos) {
+        if (expecting) {
+            expecting = false;
+            sinceNanos = nowNanos;
+            // A member may have begun to listen since its address was dialled.
+            places.stream()
+                    .filter(place -> addresses.contains(place.seed.address()))
+                    .forEach(place -> {
+                        place.dialled = false;
+                        place.nextNanos = nowNanos;
+                    });
+        }
         places.removeIf(place -> place.learned && !addresses.contains(place.seed.address()));
         addresses.stream()
                 .filter(address ->
@@ -139,7 +158,7 @@ final class Seeds {
      * the other, and are apart until they dial again.
      */
     boolean areDialled() {
-        return places.stream().allMatch(place -> place.dialled && isConnected(place));
+        return !expecting && places.stream().allMatch(place -> place.dialled && isConnected(place));
     }
 
     /** Whether each member that answered at this place is connected. */
@@ -149,7 +168,7 @@ final class Seeds {
 
     /** Whether the time for the first dials is over. */
     boolean areOverdue(long nowNanos) {
-        return nowNanos - sinceNanos > SEARCH_TIMEOUT_NANOS;
+        return !expecting && nowNanos - sinceNanos > SEARCH_TIMEOUT_NANOS;
     }
 
     /**

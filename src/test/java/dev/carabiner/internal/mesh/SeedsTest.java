@@ -53,6 +53,21 @@ final class SeedsTest {
     }
 
     @Test
+    void expectAddresses_untilTheyAreLearnedAndDialledAnew_keepsTheSearchOpen() {
+        Seeds seeds = seeds(true, () -> Future.failedFuture(new ConnectException("Connection refused")));
+        long late = Duration.ofMinutes(1).toNanos();
+        seeds.expectAddresses();
+        seeds.look(0);
+        assertThat(seeds.areDialled() || seeds.areOverdue(late)).isFalse();
+
+        seeds.learn(List.of(ADDRESS), late);
+        assertThat(seeds.areDialled() || seeds.areOverdue(late)).isFalse();
+
+        seeds.look(late);
+        assertThat(seeds.areDialled()).isTrue();
+    }
+
+    @Test
     void look_aListedMemberHasGone_warnsOnlyIfItStaysAway() {
         Seeds seeds = seeds(
                 false,
