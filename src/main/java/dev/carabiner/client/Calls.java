@@ -27,6 +27,7 @@ final class Calls {
     private final SendWindow window = new SendWindow();
     private int acquires;
     private int cancels;
+    private int renewals;
     private long lastId;
 
     private record WaitEnd(long nanos, long id) implements Comparable<WaitEnd> {
@@ -38,7 +39,8 @@ final class Calls {
 
     /**
      * @param bound the most unanswered calls; a tenth of them is reserved for operations that do
-     *     not acquire. Cancels are counted apart: each wait may need one, all at the same time.
+     *     not acquire. Cancels are counted apart: each wait may need one, all at the same time. So are
+     *     renewals, which no other call may crowd out.
      */
     Calls(int bound) {
         this.bound = bound;
@@ -55,8 +57,9 @@ final class Calls {
         if (request.cancels() && cancels >= bound) {
             throw tooMany("calls of lock.cancel", cancels, bound);
         }
-        if (!request.cancels() && open.size() - cancels >= bound) {
-            throw tooMany("calls", open.size() - cancels, bound);
+        int alike = request.renews() ? renewals : open.size() - cancels - renewals;
+        if (!request.cancels() && alike >= bound) {
+            throw tooMany("calls", alike, bound);
         }
         if (request.acquires() && acquires >= boundOfAcquires) {
             throw tooMany("calls of lock.acquire", acquires, boundOfAcquires);
@@ -71,6 +74,7 @@ final class Calls {
         window.add(lastId, request);
         acquires += request.acquires() ? 1 : 0;
         cancels += request.cancels() ? 1 : 0;
+        renewals += request.renews() ? 1 : 0;
         return lastId;
     }
 
@@ -87,6 +91,7 @@ final class Calls {
             window.remove(id);
             acquires -= request.acquires() ? 1 : 0;
             cancels -= request.cancels() ? 1 : 0;
+            renewals -= request.renews() ? 1 : 0;
         });
         return removed;
     }

@@ -92,7 +92,7 @@ public final class CarabinerClient {
         warnOfOpenCredential(options);
         Context owner = vertx.getOrCreateContext();
         SocketLink link = new SocketLink(vertx, options, credentials, new Random());
-        JsonLink json = new JsonLink(link::call);
+        JsonLink json = new JsonLink(link::call, link::bulkBytes);
         link.onEvent(json::heard);
         link.onReconnect(json::reconnected);
         OwnContext context = new OwnContext(vertx, link.context(), owner);

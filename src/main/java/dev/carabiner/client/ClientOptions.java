@@ -32,7 +32,7 @@ import javax.net.ssl.TrustManagerFactory;
  * @param inFlight how many calls may be unanswered at once, including waits; 10 to 20,000, default
  *     20,000. A tenth is reserved for operations other than {@code lock.acquire}, so that waits
  *     never block renewals and releases. Calls of {@code lock.cancel} have the same limit to
- *     themselves.
+ *     themselves, and so do renewals.
  * @param frame the longest request in bytes; at least 1024, default 64 KiB, which is also the
  *     default limit of members ({@code limits.frame})
  * @param trust which certificates to accept from {@code wss} and {@code https} addresses, such as

@@ -1,5 +1,8 @@
 package dev.carabiner.client;
 
+import io.vertx.core.json.JsonArray;
+import dev.carabiner.internal.protocol.Op;
+import java.util.List;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.vertx.HostNames;
@@ -29,6 +32,9 @@ final class Connection implements MemberSocket.Listener {
     /** How long an abandoned socket stays open after its successor has carried all retries. */
     private static final long CUT_DELAY_MILLIS = 1_000;
 
+    /** What a request takes beside its leases. */
+    private static final int ENVELOPE_BYTES = 128;
+
     private final Vertx vertx;
     private final ClientOptions options;
     private final Credentials credentials;
@@ -39,6 +45,13 @@ final class Connection implements MemberSocket.Listener {
 
     private Optional<MemberSocket> current = Optional.empty();
     private boolean up;
+
+    /** False once a proxy has swallowed the subprotocol, if the client can do without it. */
+    private boolean offersSubprotocol = true;
+
+    // What the member of the current socket has announced.
+    private int frame;
+    private boolean renewsInBulk;
     /**
      * The socket that the client has abandoned. When it is cut, its member withdraws the client's
      * waits. If the owner heard of that before the waits arrived through the next member, they
@@ -98,7 +111,7 @@ final class Connection implements MemberSocket.Listener {
         HostNames.resolveAll(vertx.getOrCreateContext(), address.host())
                 .onSuccess(resolved -> {
                     if (isCurrent(socket)) {
-                        socket.connect(rotation.choose(resolved), shown);
+                        socket.connect(rotation.choose(resolved), shown, offersSubprotocol ? List.of(Discovery.SUBPROTOCOL) : List.of());
                     }
                 })
                 .onFailure(unknown -> ended(socket, CloseReason.of(unknown)));
@@ -106,6 +119,10 @@ final class Connection implements MemberSocket.Listener {
 
     boolean isUp() {
         return up;
+    }
+
+    int bulkBytes() {
+        return up && renewsInBulk ? Math.max(0, Math.min(frame, options.frame()) - ENVELOPE_BYTES) : 0;
     }
 
     /** The member at the other end; empty while no socket is open. */
@@ -163,9 +180,10 @@ final class Connection implements MemberSocket.Listener {
             leave("it sent an invalid message: " + garbled.getMessage());
             return;
         }
-        if (options.discovering()
-                && message instanceof ServerMessage.Event event
-                && Discovery.EVENTS.contains(event.name())) {
+        if (message instanceof ServerMessage.Event event && Discovery.EVENTS.contains(event.name())) {
+            if (event.data().getValue("frame") instanceof Integer bytes) {
+                frame = bytes;
+            }
             if (event.name().equals(Discovery.WELCOME)) {
                 welcomed(from, event.data());
             }
@@ -175,6 +193,10 @@ final class Connection implements MemberSocket.Listener {
     }
 
     private void welcomed(MemberSocket from, JsonObject welcome) {
+        renewsInBulk = welcome.getValue("features") instanceof JsonArray features && features.contains(Op.LOCK_RENEW_ALL.label());
+        if (!options.discovering()) {
+            return;
+        }
         if (!discovery.accepts(from.address(), welcome)) {
             leave("it is a member of another cluster");
             return;
@@ -199,6 +221,8 @@ final class Connection implements MemberSocket.Listener {
     private void moveOn(MemberSocket gone, CloseReason closeReason) {
         boolean wasUp = up;
         up = false;
+        renewsInBulk = false;
+        offersSubprotocol &= options.discovering() || !closeReason.toString().contains("Invalid subprotocol");
         current = Optional.empty();
         lastCloseReason = Optional.of(closeReason);
         LOG.log(wasUp ? Level.INFO : Level.DEBUG, "{0}: {1}", gone.address(), closeReason);

@@ -1,5 +1,6 @@
 package dev.carabiner.client;
 
+import java.util.List;
 import dev.carabiner.internal.base.timing.PeerSilence;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.vertx.Channels;
@@ -67,8 +68,10 @@ final class MemberSocket {
     }
 
     /** Begins the handshake with this IP address of the host. */
-    void connect(String ip, ClientOptions options) {
-        socket.connect(handshake(ip, options)).onComplete(done -> {
+    void connect(String ip, ClientOptions options, List<String> subprotocols) {
+        WebSocketConnectOptions handshake = handshake(ip, options);
+        subprotocols.forEach(handshake::addSubProtocol);
+        socket.connect(handshake).onComplete(done -> {
             if (done.failed()) {
                 onRefused(done.cause());
             } else {
@@ -83,9 +86,6 @@ final class MemberSocket {
         handshake.setPort(address.port());
         handshake.setSsl(address.tls());
         handshake.setURI(address.toString()); // With the host, so that the header Host has the name.
-        if (options.discovering()) {
-            handshake.addSubProtocol(Discovery.SUBPROTOCOL);
-        }
         // A page in a browser has an origin; this client has none. The one that Vert.x would send
         // is the address it connects to. Behind a proxy that is not the Host that the member sees.
         handshake.setAllowOriginHeader(false);

@@ -98,13 +98,17 @@ final class Request {
         return op.equals(Op.LOCK_ACQUIRE.label());
     }
 
+    boolean renews() {
+        return op.equals(Op.LOCK_RENEW.label()) || op.equals(Op.LOCK_RENEW_ALL.label());
+    }
+
     boolean cancels() {
         return op.equals(Op.LOCK_CANCEL.label());
     }
 
     /** Whether this call keeps, shares or ends a lease, and so must not queue behind other calls. */
     boolean isUrgent() {
-        return op.equals(Op.LOCK_RENEW.label())
+        return renews()
                 || op.equals(Op.LOCK_RELEASE.label())
                 || op.equals(Op.LOCK_DOWNGRADE.label());
     }

@@ -9,15 +9,15 @@ import java.util.Set;
  * Decides which call goes over the socket next, so that the client stays at most {@link #SIZE}
  * calls ahead of what its member has read. Pure; owned by the context of the link.
  *
- * <p>A member reads a socket in order, and no faster than {@code limits.rate}. Behind thousands of
- * waits, a renewal would come too late, and the member would seem silent. So the backlog stays
- * here, where renewals and releases can pass it.
+ * <p>A member reads only so far ahead of {@code limits.rate}, and one of an older release not at all.
+ * Behind thousands of waits, a renewal would come too late, and the member would seem silent. So the
+ * backlog stays here, where renewals and releases can pass it.
  *
  * <p>A call has been read when it is answered. A wait may not be answered for an hour, so a client
  * whose window is full sends a {@code ping} request: its answer confirms all calls before it.
  */
 final class SendWindow {
-    /** A member with the default rate reads this many calls in 200 ms. */
+    /** A member with a rate of 1,000 reads this many calls in 200 ms. */
     static final int SIZE = 200;
 
     private final Set<Long> urgent = new LinkedHashSet<>();
@@ -65,7 +65,8 @@ final class SendWindow {
 
     /** The call to send now, which counts as sent; empty if there is none, or the window is full. */
     Optional<Long> takeNext() {
-        if (beforePing.size() + afterPing.size() >= SIZE) {
+        // Unread acquires leave room for what keeps a lease.
+        if (beforePing.size() + afterPing.size() >= (urgent.isEmpty() ? SIZE : 2 * SIZE)) {
             return Optional.empty();
         }
         Set<Long> from = urgent.isEmpty() ? ordinary : urgent;

@@ -109,6 +109,11 @@ final class SocketLink {
         return member;
     }
 
+    /** Returns how many bytes of leases one {@code lock.renewAll} may have now; 0 if there is none. */
+    int bulkBytes() {
+        return connection.map(Connection::bulkBytes).orElse(0);
+    }
+
     /** Completes when the link is closed; fails if it cannot continue. */
     Future<Void> closed() {
         return closed.future();

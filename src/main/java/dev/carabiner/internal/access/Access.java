@@ -1,5 +1,6 @@
 package dev.carabiner.internal.access;
 
+import java.util.Optional;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.BadRequests;
@@ -34,6 +35,13 @@ public final class Access {
         }
     }
 
+    /** Returns why the caller may not renew a lease of this lock; empty if it may. */
+    public static Optional<OperationFailure> refusalToRenew(Caller caller, String lock) {
+        return caller.scopes().isAdmin() || caller.scopes().grant(Right.LOCK_WRITE, lock)
+                ? Optional.empty()
+                : Optional.of(forbidden(Op.LOCK_RENEW_ALL, new Need(Right.LOCK_WRITE, lock)));
+    }
+
     /** A right, and the lock name it is needed for, or the common prefix of all such names. */
     record Need(Right right, String names) {}
 
@@ -41,6 +49,7 @@ public final class Access {
         return switch (op) {
             case LOCK_ACQUIRE, LOCK_RENEW, LOCK_RELEASE, LOCK_DOWNGRADE, LOCK_CANCEL ->
                 List.of(onLock(Right.LOCK_WRITE, args));
+            case LOCK_RENEW_ALL -> List.of(); // Each lease is checked by itself.
             case LOCK_GET, LOCK_CHECK -> List.of(onLock(Right.LOCK_READ, args));
             case LOCK_LIST ->
                 List.of(new Need(Right.LOCK_READ, ListArgs.parse(args).prefix()));

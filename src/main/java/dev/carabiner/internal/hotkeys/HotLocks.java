@@ -42,6 +42,12 @@ public final class HotLocks {
         }
 
         @Override
+        public Boolean renewAll(LockCommand.RenewAll command) {
+            command.grants().forEach(grant -> recent.count(grant.key().lock().value()));
+            return true;
+        }
+
+        @Override
         public Boolean confirm(LockCommand.Confirm command) {
             return false;
         }

@@ -1,5 +1,9 @@
 package dev.carabiner.internal.operations;
 
+import dev.carabiner.internal.protocol.RenewedAll;
+import dev.carabiner.internal.protocol.RenewAllArgs;
+import java.util.List;
+import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.Leader;
 import dev.carabiner.Lease;
 import dev.carabiner.OperationFailure;
@@ -85,6 +89,17 @@ public final class CoordinatorLink implements LockLink {
     @Override
     public Future<Long> renew(LeaseKey key, FencingToken token) {
         return call(Op.LOCK_RENEW, here -> renew(here, key, token, Optional.empty()));
+    }
+
+    @Override
+    public int bulkBytes() {
+        return Integer.MAX_VALUE;
+    }
+
+    @Override
+    public Future<RenewedAll> renewAll(List<GrantId> grants) {
+        RenewAllArgs args = new RenewAllArgs(grants.stream().map(grant -> lease(grant.key(), grant.token())).toList());
+        return call(Op.LOCK_RENEW_ALL, here -> here.leases().renewAll(args, principal, lock -> Optional.empty()));
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.carabiner.internal.operations;
 
+import dev.carabiner.internal.lock.rules.GrantId;
+import dev.carabiner.internal.lock.coordinator.Errand;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Member;
 import dev.carabiner.OperationFailure;
@@ -50,6 +52,8 @@ public final class LockOperations {
     /** The first format with minimum holds and downgrades. */
     private static final int KEEPING_FORMAT = 4;
 
+    private static final int BULK_FORMAT = 5;
+
     private final LockMember locks;
     private final SharedRing ring;
 
@@ -69,14 +73,30 @@ public final class LockOperations {
         OptionalLong ttl =
                 args.ttl().map(value -> OptionalLong.of(value.toMillis())).orElse(OptionalLong.empty());
         return ask(
-                () -> locks.call(
-                        locks.shards().of(args.lock()),
-                        LockCoordinator.ANSWER_TIMEOUT,
+                inOrder(new LeaseArgs(args.lock(), args.leaseId(), args.token()), principal, limit -> call(
+                        Errand.keeping(locks.shardOf(key), List.of(key)),
+                        limit,
                         origin -> new LockCommand.Renew(origin, key, args.token(), ttl, principal),
-                        isOpen),
+                        isOpen)),
                 LockReply.Renewed.class,
                 reply -> new Renewed(
                         args.lock(), args.leaseId(), reply.token().value(), Duration.ofMillis(reply.ttlMillis())));
+    }
+
+    /** Whether owners know the command for several renewals. */
+    boolean renewsInBulk() {
+        return ring.view().format() >= BULK_FORMAT;
+    }
+
+    /** Renews leases of one shard with one command, and returns the answer for each. */
+    Future<List<LockReply>> renewAll(int shard, List<GrantId> grants, Principal principal, BooleanSupplier isOpen) {
+        return ask(
+                call(Errand.keeping(shard, grants.stream().map(GrantId::key).toList()),
+                        LockCoordinator.ANSWER_TIMEOUT,
+                        origin -> new LockCommand.RenewAll(origin, grants, principal),
+                        isOpen),
+                LockReply.Each.class,
+                LockReply.Each::replies);
     }
 
     Future<Released> release(ReleaseArgs release, Principal principal) {
@@ -87,13 +107,12 @@ public final class LockOperations {
             requireFormat("after");
         }
         Future<Released> released = ask(
-                args.lock(),
-                origin -> afterMillis > 0
+                about(args, principal, origin -> afterMillis > 0
                         ? new LockCommand.Keep(origin, key, args.token(), afterMillis, principal)
-                        : new LockCommand.Release(origin, key, args.token(), principal),
+                        : new LockCommand.Release(origin, key, args.token(), principal)),
                 LockReply.Released.class,
                 reply -> new Released(args.lock(), args.leaseId(), reply.token().value()));
-        if (afterMillis == 0 && !locks.isBusy()) {
+        if (afterMillis == 0 && !released.failed()) {
             locks.coordinator().releases(args.lock());
         }
         return released;
@@ -103,8 +122,7 @@ public final class LockOperations {
         requireFormat(Op.LOCK_DOWNGRADE.label());
         LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
         return ask(
-                args.lock(),
-                origin -> new LockCommand.Downgrade(origin, key, args.token(), principal),
+about(args, principal, origin -> new LockCommand.Downgrade(origin, key, args.token(), principal)),
                 LockReply.Downgraded.class,
                 reply -> new Downgraded(
                         args.lock(), args.leaseId(), reply.token().value()));
@@ -132,14 +150,14 @@ public final class LockOperations {
 
     Future<Cancelled> cancel(LeaseArgs args, Principal principal) {
         LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
-        return ask(
-                        args.lock(),
-                        origin -> new LockCommand.Cancel(origin, key, args.token(), principal),
+        // The owner hears of it all the same: an earlier copy of the acquire may have come another way.
+        boolean removed = args.token().isEmpty() && locks.coordinator().cancelInBacklog(key, principal);
+        return ask(about(args, principal, origin -> new LockCommand.Cancel(origin, key, args.token(), principal)),
                         LockReply.Cancelled.class,
                         reply -> new Cancelled(
                                 args.lock(),
                                 args.leaseId(),
-                                reply.ended(),
+                                reply.ended() || removed,
                                 reply.token().map(FencingToken::value)))
                 .onSuccess(cancelled -> {
                     if (args.token().isEmpty()) { // With a token, it cancels one grant and no wait.
@@ -243,27 +261,46 @@ public final class LockOperations {
             Function<AttemptId, LockCommand> command,
             Class<T> expected,
             Function<T, R> result) {
-        return ask(() -> locks.call(shard, limit, command), expected, result);
+        return ask(call(Errand.of(shard), limit, command, () -> true), expected, result);
     }
 
-    private <T extends LockReply, R> Future<R> ask(
-            Supplier<LockRouter.Call> call, Class<T> expected, Function<T, R> result) {
-        if (locks.isBusy()) {
-            return Future.failedFuture(new OperationFailure(
-                    ErrorCode.TOO_MANY,
-                    "requests in flight at this member: " + LockMember.CALL_LIMIT + " (expected: below "
-                            + LockMember.CALL_LIMIT + ")"));
+    private static <T extends LockReply, R> Future<R> ask(Future<LockRouter.Answered> call, Class<T> expected, Function<T, R> result) {
+        return call.map(answered -> {
+            if (answered.reply() instanceof LockReply.Refused refused) {
+                // These callers are not told how the lock stands.
+                throw LockFailures.failure(refused, Principal.ANYBODY);
+            }
+            return result.apply(expected.cast(answered.reply()));
+        });
+    }
+
+    private Future<LockRouter.Answered> about(LeaseArgs lease, Principal principal, Function<AttemptId, LockCommand> command) {
+        LeaseKey key = new LeaseKey(lease.lock(), lease.leaseId());
+        return inOrder(lease, principal, limit -> call(Errand.about(locks.shardOf(key), key), limit, command, () -> true));
+    }
+
+    /**
+     * Makes a call once the acquire of its lease has left the backlog, with the time that is left. A
+     * call with a token does not wait: it means a grant that was made before.
+     */
+    private <T> Future<T> inOrder(LeaseArgs lease, Principal principal, Function<Duration, Future<T>> call) {
+        Optional<Future<Void>> turn = lease.token().isPresent()
+                ? Optional.empty()
+                : locks.coordinator().turnOf(new LeaseKey(lease.lock(), lease.leaseId()), principal);
+        if (turn.isEmpty()) {
+            return call.apply(LockCoordinator.ANSWER_TIMEOUT);
         }
-        return call.get()
+        long sinceNanos = locks.ticker().nanoTime();
+        return turn.get().compose(sent -> call.apply(LockCoordinator.ANSWER_TIMEOUT.minusNanos(locks.ticker().nanoTime() - sinceNanos)));
+    }
+
+    private Future<LockRouter.Answered> call(Errand errand, Duration limit, Function<AttemptId, LockCommand> command, BooleanSupplier isWanted) {
+        if (locks.isBusy(errand)) {
+            return Future.failedFuture(LockFailures.saturated("requests in flight at this member: " + LockMember.CALL_LIMIT + " (expected: below " + LockMember.CALL_LIMIT + ")"));
+        }
+        return locks.call(errand, limit, command, isWanted)
                 .future()
                 .recover(unanswered -> Future.failedFuture(
-                        LockFailures.unavailable("the owner of the lock did not respond; the outcome is unknown")))
-                .map(answered -> {
-                    if (answered.reply() instanceof LockReply.Refused refused) {
-                        throw LockFailures.failure(
-                                refused, Principal.ANYBODY); // These callers are not told how the lock stands.
-                    }
-                    return result.apply(expected.cast(answered.reply()));
-                });
+                        LockFailures.unavailable("the owner of the lock did not respond; the outcome is unknown")));
     }
 }

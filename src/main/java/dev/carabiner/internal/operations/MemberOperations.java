@@ -1,5 +1,8 @@
 package dev.carabiner.internal.operations;
 
+import dev.carabiner.internal.protocol.RenewAllArgs;
+import io.vertx.core.json.JsonArray;
+import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.access.Access;
@@ -84,6 +87,7 @@ public final class MemberOperations implements Operations {
     private final MemberDrain drain;
     private final RequestIds requests = new RequestIds();
     private final HotKeyed hotKeys;
+    private final CallIntake intake;
 
     public MemberOperations(
             Vertx vertx,
@@ -105,6 +109,7 @@ public final class MemberOperations implements Operations {
         this.cluster = cluster;
         this.drain = drain;
         this.hotKeys = hotKeys;
+        this.intake = new CallIntake(new ContextTimers(coordination));
     }
 
     @Override
@@ -131,14 +136,14 @@ public final class MemberOperations implements Operations {
     }
 
     void coordinate(Runnable task) {
-        coordination.runOnContext(now -> task.run());
+        coordination.runOnContext(now -> intake.afterCalls(task));
     }
 
     Future<JsonObject> call(MemberSession session, RequestId request, String op, JsonObject args) {
         CallerPromise<JsonObject> answer = CallerPromise.here(vertx);
         return answer.completedBy(
                 coordination,
-                () -> serve(session, request, op, () -> checkAndCarryOut(session, Op.parse(op), args), answer));
+                () -> intake.take(op, args, () -> serve(session, request, op, () -> checkAndCarryOut(session, Op.parse(op), args), answer)));
     }
 
     private <T> void serve(
@@ -184,7 +189,8 @@ public final class MemberOperations implements Operations {
                     .toList();
             return new WelcomeDocument(
                             here.cluster(), here.member(), here.raft().voters(), bounds, others)
-                    .toJson();
+                    .toJson()
+                    .put("features", JsonArray.of(Op.LOCK_RENEW_ALL.label()));
         }));
     }
 
@@ -202,6 +208,7 @@ public final class MemberOperations implements Operations {
                 session.acquire(AcquireArgs.parse(args, bounds)).map(Granted::toJson);
             case LOCK_RENEW ->
                 session.leases().renew(RenewArgs.parse(args, bounds), principal).map(Renewed::toJson);
+            case LOCK_RENEW_ALL -> renewAll(session, RenewAllArgs.parse(args));
             case LOCK_RELEASE ->
                 session.leases()
                         .release(ReleaseArgs.parse(args, bounds), principal)
@@ -226,6 +233,13 @@ public final class MemberOperations implements Operations {
             case WATCH_STOP -> Future.succeededFuture(session.watch().stop(WatchArgs.parse(args)));
             case MEMBERS_DRAIN -> drain.drain(DrainArgs.parse(args));
         };
+    }
+
+    private static Future<JsonObject> renewAll(MemberSession session, RenewAllArgs args) {
+        Caller caller = session.caller();
+        return session.leases()
+                .renewAll(args, caller.principal(), lock -> Access.refusalToRenew(caller, lock.value()))
+                .map(renewed -> renewed.toJson(args));
     }
 
     private static Future<JsonObject> without(JsonObject args, Supplier<Future<JsonObject>> operation) {

@@ -1,5 +1,18 @@
 package dev.carabiner.internal.operations;
 
+import dev.carabiner.internal.protocol.RenewedAll;
+import java.util.function.Function;
+import dev.carabiner.internal.protocol.RenewAllArgs;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.protocol.LockFailures;
+import java.util.List;
+import java.util.Optional;
+import dev.carabiner.internal.lock.rules.GrantId;
+import dev.carabiner.internal.lock.rules.LockReply;
+import java.util.ArrayList;
+import java.util.Arrays;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.coordinator.LossSubscriptions;
@@ -45,8 +58,10 @@ public final class SessionLeases {
     public Future<Grant> acquire(LeaseRequest request, long waitMillis, boolean closes) {
         LeaseKey key = request.key();
         long asked = held.asks(key);
-        return locks.coordinator()
-                .acquire(request, waitMillis)
+        Future<Grant> grant = held.isLive(key)
+                ? locks.coordinator().acquireAgain(request, waitMillis)
+                : locks.coordinator().acquireInTurn(request, waitMillis, this);
+        return grant
                 .onSuccess(granted -> held.granted(key, asked, granted.token(), granted.ttlMillis(), closes))
                 .onFailure(failure -> refused(key, asked, failure));
     }
@@ -62,6 +77,59 @@ public final class SessionLeases {
                         new FencingToken(renewed.token()),
                         renewed.ttl().toMillis()))
                 .onFailure(failure -> refused(key, asked, failure));
+    }
+
+    /**
+     * Renews each lease as {@link #renew} would, with one command for each shard.
+     *
+     * @param access returns why the caller may not renew a lease of that lock, if so
+     */
+    public Future<RenewedAll> renewAll(RenewAllArgs args, Principal principal, Function<LockName, Optional<OperationFailure>> access) {
+        RenewedAll.Outcome[] outcomes = new RenewedAll.Outcome[args.leases().size()];
+        Map<Integer, List<Renewal>> byShard = new LinkedHashMap<>();
+        List<Future<?>> calls = new ArrayList<>();
+        boolean inBulk = operations.renewsInBulk();
+        for (int i = 0; i < outcomes.length; i++) {
+            int index = i;
+            LeaseArgs lease = args.leases().get(i);
+            LeaseKey key = new LeaseKey(lease.lock(), lease.leaseId());
+            Optional<OperationFailure> forbidden = access.apply(lease.lock());
+            if (forbidden.isPresent()) {
+                outcomes[i] = new RenewedAll.Failed(forbidden.get());
+            } else if (inBulk && lease.token().isPresent()) {
+                byShard.computeIfAbsent(locks.shardOf(key), shard -> new ArrayList<>())
+                        .add(new Renewal(i, new GrantId(key, lease.token().get()), held.asks(key)));
+            } else {
+                calls.add(renew(new RenewArgs(lease.lock(), lease.leaseId(), lease.token(), Optional.empty()), principal)
+                        .andThen(one -> outcomes[index] = one.succeeded() ? new RenewedAll.Kept(one.result().ttl().toMillis()) : failed(one.cause())));
+            }
+        }
+        byShard.forEach((shard, some) -> calls.add(operations
+                .renewAll(shard, some.stream().map(Renewal::grant).toList(), principal, () -> !closed)
+                .andThen(replies -> {
+                    for (int i = 0; i < some.size(); i++) {
+                        outcomes[some.get(i).index()] = replies.succeeded() ? answered(some.get(i), replies.result().get(i)) : failed(replies.cause());
+                    }
+                })));
+        return Future.join(calls).transform(all -> Future.succeededFuture(new RenewedAll(Arrays.asList(outcomes))));
+    }
+
+    /** One lease of a request for several: its place there, and the number that {@code held} gave it. */
+    private record Renewal(int index, GrantId grant, long asked) {}
+
+    private RenewedAll.Outcome answered(Renewal renewal, LockReply reply) {
+        LeaseKey key = renewal.grant().key();
+        if (reply instanceof LockReply.Renewed renewed) {
+            held.renewed(key, renewal.asked(), renewed.token(), renewed.ttlMillis());
+            return new RenewedAll.Kept(renewed.ttlMillis());
+        }
+        OperationFailure failure = LockFailures.failure((LockReply.Refused) reply, Principal.ANYBODY);
+        refused(key, renewal.asked(), failure);
+        return failed(failure);
+    }
+
+    private static RenewedAll.Outcome failed(Throwable cause) {
+        return new RenewedAll.Failed((OperationFailure) cause);
     }
 
     private void refused(LeaseKey key, long asked, Throwable failure) {

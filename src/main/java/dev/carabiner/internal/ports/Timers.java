@@ -7,6 +7,9 @@ import java.time.Duration;
  * one. A port.
  */
 public interface Timers {
+    /** The shortest delay that lets the event loop read its sockets and run its timers first. */
+    Duration NEXT_TURN = Duration.ofNanos(1);
+
     /**
      * Runs {@code task} once, {@code delay} from now. A delay of zero or less runs it as soon as
      * the current task has ended.

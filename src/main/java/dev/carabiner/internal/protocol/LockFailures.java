@@ -1,5 +1,6 @@
 package dev.carabiner.internal.protocol;
 
+import java.time.Duration;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.rules.LockReply;
@@ -13,6 +14,8 @@ import java.util.Optional;
 public final class LockFailures {
     /** The field in the details of a failure that names the format which the cluster still writes. */
     private static final String FORMAT = "format";
+
+    private static final String RETRY_AFTER = "retryAfter";
 
     private LockFailures() {}
 
@@ -38,6 +41,20 @@ public final class LockFailures {
 
     public static OperationFailure failure(Refusal reason, String message) {
         return new OperationFailure(code(reason), message);
+    }
+
+    /** The error of a member that has no room for a request now. Nothing was done, and a retry may succeed. */
+    public static OperationFailure saturated(String why) {
+        return new OperationFailure(ErrorCode.TOO_MANY, why, JsonObject.of(RETRY_AFTER, 1));
+    }
+
+    /** Returns when to repeat a request that was refused for load; empty for any other failure. */
+    public static Optional<Duration> retryAfter(Throwable failure) {
+        return failure instanceof OperationFailure refused
+                        && refused.code() == ErrorCode.TOO_MANY
+                        && refused.details().getValue(RETRY_AFTER) instanceof Number seconds
+                ? Optional.of(Duration.ofSeconds(Math.max(1, seconds.intValue())))
+                : Optional.empty();
     }
 
     public static OperationFailure unavailable(String why) {

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 public enum Op {
     LOCK_ACQUIRE("lock.acquire"),
     LOCK_RENEW("lock.renew"),
+    LOCK_RENEW_ALL("lock.renewAll"),
     LOCK_RELEASE("lock.release"),
     LOCK_DOWNGRADE("lock.downgrade"),
     LOCK_CANCEL("lock.cancel"),

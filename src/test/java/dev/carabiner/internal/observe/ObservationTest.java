@@ -37,7 +37,7 @@ final class ObservationTest {
             "gc", "setting");
 
     private static final MemberStats STATS = new MemberStats(
-            Optional.of(new LockStats(7, 3, 2, 31, 1)),
+            Optional.of(new LockStats(7, 3, 2, 31, 1, 0, 0, false)),
             42,
             Map.of(MemberState.ACTIVE, 3L),
             Optional.of(new MemberStats.Raft(3, 3, 1, "whole", 2)),

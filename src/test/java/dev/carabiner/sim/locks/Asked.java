@@ -1,5 +1,7 @@
 package dev.carabiner.sim.locks;
 
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import java.util.Optional;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +20,14 @@ public final class Asked {
         this.shard = shard;
         this.command = command;
         this.sentNanos = sentNanos;
+    }
+
+    /** The lease that the command is about; empty if it is not about one particular lease. */
+    Optional<LeaseKey> key() {
+        if (command instanceof LockCommand.Acquire acquire) {
+            return Optional.of(acquire.request().key());
+        }
+        return command instanceof LockCommand.OfLease one ? Optional.of(one.key()) : Optional.empty();
     }
 
     /** Whether a copy reached any member before that time. */

@@ -23,7 +23,7 @@ public final class CountCheck implements LockCheck {
             Asked asked = history.asked().get(said.to());
             long token = token(said.reply());
             if (asked != null && token > 0 && isForItsCaller(asked.command)) {
-                LeaseKey key = CommandKey.of(asked.command).orElseThrow();
+                LeaseKey key = asked.key().orElseThrow();
                 latest.merge(new Granted(said.to().coordinator(), key, token), asked.sentNanos, Math::max);
             }
         }

@@ -40,7 +40,7 @@ final class GrantAnswers {
         for (LockHistory.Said said : history.said()) {
             Asked asked = history.asked().get(said.to());
             if (asked != null) {
-                CommandKey.of(asked.command).ifPresent(key -> answers.add(asked, key, said));
+                asked.key().ifPresent(key -> answers.add(asked, key, said));
             }
         }
         return answers;

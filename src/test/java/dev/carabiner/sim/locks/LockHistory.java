@@ -257,9 +257,7 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
             told.add(new Told(claimed.shard(), claimed.epoch(), to));
         }
         if (message instanceof MemberMessage.Answer answer) {
-            answer.items()
-                    .forEach(item -> said.add(
-                            new Said(from, new AttemptId(to, item.number()), item.reply(), scheduler.nowNanos())));
+            answer.items().forEach(item -> noteSaid(from, new AttemptId(to, item.number()), item.reply()));
         }
         return () -> {
             scheduler.detail(() -> to + " <- " + from + " " + message);
@@ -269,6 +267,20 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
                 pushed.pushes().forEach(push -> heard.add(new Heard(push, scheduler.nowNanos())));
             }
         };
+    }
+
+    private void noteSaid(String owner, AttemptId to, LockReply reply) {
+        if (!asked.containsKey(partOf(to, 0))) {
+            said.add(new Said(owner, to, reply, now()));
+        }
+        for (int i = 0; asked.containsKey(partOf(to, i)); i++) {
+            said.add(new Said(owner, partOf(to, i), reply instanceof LockReply.Each each ? each.replies().get(i) : reply, now()));
+        }
+    }
+
+    /** The checks see a command for several leases as the renewals that it stands for. */
+    private static AttemptId partOf(AttemptId bulk, int index) {
+        return new AttemptId(bulk.coordinator() + " " + index, bulk.number());
     }
 
     /**
@@ -299,6 +311,14 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
     private Runnable sent(String to, MemberMessage.Ask ask) {
         List<Asked> items = new ArrayList<>();
         for (MemberMessage.Ask.Asked item : ask.items()) {
+            if (item.command() instanceof LockCommand.RenewAll all) {
+                reached("a renewal in bulk");
+                int index = 0;
+                for (LockCommand.Renew one : all.each()) {
+                    items.add(asked.computeIfAbsent(partOf(all.origin(), index++), name -> new Asked(item.shard(), one, now())));
+                }
+                continue;
+            }
             items.add(asked.computeIfAbsent(
                     name(item), name -> new Asked(item.shard(), item.command(), scheduler.nowNanos())));
         }
@@ -459,8 +479,7 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
     Map<LeaseKey, List<Asked>> commandsByKey() {
         Map<LeaseKey, List<Asked>> byKey = new HashMap<>();
         for (Asked command : asked.values()) {
-            CommandKey.of(command.command).ifPresent(key -> byKey.computeIfAbsent(key, one -> new ArrayList<>())
-                    .add(command));
+            command.key().ifPresent(key -> byKey.computeIfAbsent(key, one -> new ArrayList<>()).add(command));
         }
         return byKey;
     }

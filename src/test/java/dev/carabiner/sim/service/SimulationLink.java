@@ -1,5 +1,9 @@
 package dev.carabiner.sim.service;
 
+import dev.carabiner.internal.lock.rules.GrantId;
+import java.util.List;
+import dev.carabiner.internal.protocol.RenewedAll;
+import java.util.ArrayList;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Leader;
 import dev.carabiner.Lease;
@@ -94,6 +98,41 @@ final class SimulationLink implements LockLink {
         Call call = call(Call.Kind.RENEW, key);
         call.token = token.value();
         return send(call, 0, link -> link.renew(key, token), ttl -> Outcome.renewed(token.value(), ttl));
+    }
+
+    @Override
+    public int bulkBytes() {
+        return Integer.MAX_VALUE;
+    }
+
+    /** Records a call for each lease. The first one stands for the request on its route. */
+    @Override
+    public Future<RenewedAll> renewAll(List<GrantId> grants) {
+        List<Call> calls = new ArrayList<>();
+        for (GrantId grant : grants) {
+            Call call = call(Call.Kind.RENEW, grant.key());
+            call.token = grant.token().value();
+            calls.add(call);
+        }
+        Future<RenewedAll> response = route.send(calls.get(0), 0, (node, link) -> {
+            calls.forEach(call -> call.arrivedNanos = history.now());
+            Future<RenewedAll> answer = link.renewAll(grants);
+            for (int i = 0; i < calls.size(); i++) {
+                Call call = calls.get(i);
+                Future<Outcome> unused = node.track(call, 0, ttlOf(answer, i).map(ttl -> Outcome.renewed(call.token, ttl)));
+            }
+            return answer;
+        });
+        for (int i = 0; i < calls.size(); i++) {
+            Call call = calls.get(i);
+            ttlOf(response, i).onComplete((ttl, failure) -> heard(call, failure));
+        }
+        return response;
+    }
+
+    private static Future<Long> ttlOf(Future<RenewedAll> answer, int index) {
+        return answer.map(all -> all.outcomes().get(index))
+                .compose(one -> one instanceof RenewedAll.Kept kept ? Future.succeededFuture(kept.ttlMillis()) : Future.failedFuture(((RenewedAll.Failed) one).why()));
     }
 
     @Override

@@ -45,6 +45,9 @@ public final class LockCoordinator {
     /** The longest time, beyond its {@code wait}, that a caller waits for a reliable answer. */
     public static final Duration ANSWER_TIMEOUT = Duration.ofMillis(1_800);
 
+    /** How long a try waits for its turn. The rest of {@link #ANSWER_TIMEOUT} is for the owner. */
+    private static final Duration TURN_TIMEOUT = Duration.ofMillis(1_200);
+
     /** Pause before the coordinator repeats a withdrawal that the owner was too busy to take. */
     private static final Duration RETRY_DELAY = Duration.ofMillis(100);
     /**
@@ -56,7 +59,8 @@ public final class LockCoordinator {
     private final Ticker ticker;
     private final Timers timers;
     private final Shards shards;
-    private final int bound;
+    private final Capacity capacity;
+    private final AcquireBacklog backlog;
     private final WaitMemory memory;
     private final LockObserver observer;
 
@@ -75,7 +79,8 @@ public final class LockCoordinator {
         this.ticker = ports.ticker();
         this.timers = ports.timers();
         this.shards = shards;
-        this.bound = settings.waitersPerMember();
+        this.capacity = new Capacity(ticker, settings.waitersPerMember(), memory);
+        this.backlog = new AcquireBacklog(timers, settings, this::admitted);
         this.observer = ports.observer();
         this.reclaims = new WaitReclaimer(
                 ports, router, entries.values(), settings.limits().bulk());
@@ -106,7 +111,7 @@ public final class LockCoordinator {
         List<PendingAcquire> left = new ArrayList<>(entries.values());
         entries.clear();
         for (PendingAcquire entry : left) {
-            entry.stop();
+            remove(entry);
             dropNext(entry, closing());
             fail(entry, closing());
         }
@@ -120,6 +125,16 @@ public final class LockCoordinator {
         return entries.size();
     }
 
+    /** Returns how many acquires wait at this member for their turn. */
+    public int backlog() {
+        return backlog.size();
+    }
+
+    /** Whether acquires have lately waited long for their turn, or were refused for want of room. */
+    public boolean isSaturated() {
+        return capacity.isSaturated();
+    }
+
     /**
      * Acquires a lease, and waits for it if necessary.
      *
@@ -127,6 +142,20 @@ public final class LockCoordinator {
      *     latest 2 s after the end of the wait
      */
     public Future<Grant> acquire(LeaseRequest request, long waitMillis) {
+        return acquire(request, waitMillis, Optional.of(this));
+    }
+
+    /** The same, in turns with the acquires of other connections. */
+    public Future<Grant> acquireInTurn(LeaseRequest request, long waitMillis, Object connection) {
+        return acquire(request, waitMillis, Optional.of(connection));
+    }
+
+    /** The same, for a lease that is known to be live. That renews it, so it waits for no turn. */
+    public Future<Grant> acquireAgain(LeaseRequest request, long waitMillis) {
+        return acquire(request, waitMillis, Optional.empty());
+    }
+
+    private Future<Grant> acquire(LeaseRequest request, long waitMillis, Optional<Object> connection) {
         assert timers.isCurrent() : "not on the coordination context";
         if (closed) {
             return Future.failedFuture(closing());
@@ -138,18 +167,14 @@ public final class LockCoordinator {
             return Future.failedFuture(new OperationFailure(
                     ErrorCode.FORBIDDEN, "leaseId: " + request.key().leaseId() + " belongs to another subject"));
         }
-        if (entry == null && entries.size() >= bound) {
-            return Future.failedFuture(new OperationFailure(
-                    ErrorCode.TOO_MANY, "waits at this member: " + bound + " (expected: below " + bound + ")"));
-        }
-        if (entry == null && memory.isFullForCallers()) {
-            LockReply.Refused full = memory.refusal();
-            return Future.failedFuture(LockFailures.failure(full.reason(), full.message()));
+        Optional<OperationFailure> full = entry == null && connection.isPresent() ? capacity.refusal(entries.size()) : Optional.empty();
+        if (full.isPresent()) {
+            return Future.failedFuture(full.get());
         }
         Promise<Grant> caller = Promise.promise();
         long now = ticker.nanoTime();
         if (entry == null) {
-            begin(request, waitMillis, now, caller, router.current().take());
+            begin(newEntry(request, now, caller, router.current().take()), waitMillis, connection);
         } else if (entry.phase == PendingAcquire.Phase.WITHDRAWING) {
             askNext(entry, request, waitMillis, now, caller);
         } else {
@@ -158,18 +183,67 @@ public final class LockCoordinator {
         return caller.future();
     }
 
-    private void begin(
-            LeaseRequest request,
-            long waitMillis,
-            long arrivedNanos,
-            Promise<Grant> caller,
-            CurrentRequest.Taken cause) {
-        PendingAcquire entry = new PendingAcquire(
-                ++lastInvocation, request, shards.of(request.key().lock()), arrivedNanos, caller, cause);
-        entries.put(request.key(), entry);
-        memory.addPending(request);
-        waitUntil(entry, arrivedNanos, waitMillis);
+    private PendingAcquire newEntry(LeaseRequest request, long arrivedNanos, Promise<Grant> caller, CurrentRequest.Taken cause) {
+        return new PendingAcquire(++lastInvocation, request, shards.of(request.key().lock()), arrivedNanos, caller, cause);
+    }
+
+    private void begin(PendingAcquire entry, long waitMillis, Optional<Object> connection) {
+        entries.put(entry.request.key(), entry);
+        memory.addPending(entry.request);
+        if (connection.isPresent()) {
+            entry.connection = connection.get();
+            backlog.enter(entry);
+        }
+        waitUntil(entry, entry.sinceNanos, waitMillis);
+        if (entry.phase == PendingAcquire.Phase.ASKING) {
+            ask(entry);
+        }
+    }
+
+    private void admitted(PendingAcquire entry) {
+        capacity.admitted(entry.sinceNanos);
+        if (!entry.mayWait) {
+            entry.stop();
+        }
         ask(entry);
+        entry.followers.ifPresent(Promise::tryComplete);
+    }
+
+    /**
+     * Tells when a request for this lease id can be sent without passing its acquire; empty if now.
+     * That is soon: an acquire that holds up such a request waits for its turn no longer than a try.
+     */
+    public Optional<Future<Void>> turnOf(LeaseKey key, Principal principal) {
+        return inBacklog(key, principal).map(entry -> {
+            if (entry.followers.isEmpty()) {
+                entry.followers = Optional.of(Promise.promise());
+                Timers.Timer late = timers.after(TURN_TIMEOUT, () -> missedItsTurn(entry));
+                entry.followers.get().future().onComplete(left -> late.cancel());
+            }
+            return entry.followers.get().future();
+        });
+    }
+
+    /** Ends an acquire that has not left this member, and returns whether there was one. */
+    public boolean cancelInBacklog(LeaseKey key, Principal principal) {
+        boolean found = inBacklog(key, principal).isPresent();
+        if (found) {
+            cancelled(key, principal);
+        }
+        return found;
+    }
+
+    private Optional<PendingAcquire> inBacklog(LeaseKey key, Principal principal) {
+        return Optional.ofNullable(backlog.size() == 0 ? null : entries.get(key))
+                .filter(entry -> entry.phase == PendingAcquire.Phase.BACKLOG && principal.speaksFor(entry.request.subject()));
+    }
+
+    /** Ends an acquire that was never sent. The lock may be free, so the caller hears of no time-out. */
+    private void missedItsTurn(PendingAcquire entry) {
+        giveUp(entry, router.isSilent(entry.shard)
+                ? LockFailures.unavailable("the owner of the lock did not respond to earlier requests")
+                : capacity.refuse("acquires waiting for their turn at this member: " + backlog.size()
+                        + " (expected: fewer, or a longer wait)"));
     }
 
     /**
@@ -243,6 +317,8 @@ public final class LockCoordinator {
         if (entry.mayWait) {
             Duration left = Duration.ofNanos(Math.max(0, entry.deadlineNanos - ticker.nanoTime()));
             entry.timer = Optional.of(timers.after(left, () -> waitIsOver(entry)));
+        } else if (entry.phase == PendingAcquire.Phase.BACKLOG) {
+            entry.timer = Optional.of(timers.after(TURN_TIMEOUT.minusNanos(ticker.nanoTime() - now), () -> missedItsTurn(entry)));
         }
     }
 
@@ -269,7 +345,10 @@ public final class LockCoordinator {
     private Future<LockRouter.Answered> send(
             PendingAcquire entry, long deadlineNanos, Function<AttemptId, LockCommand> command) {
         entry.call.ifPresent(LockRouter.Call::abandon);
-        LockRouter.Call call = entry.cause.resume(() -> router.call(entry.shard, command, deadlineNanos));
+        Errand errand = entry.phase == PendingAcquire.Phase.CONFIRMING
+                ? Errand.keeping(entry.shard, List.of(entry.request.key()))
+                : Errand.about(entry.shard, entry.request.key());
+        LockRouter.Call call = entry.cause.resume(() -> router.call(errand, command, deadlineNanos, () -> true));
         entry.call = Optional.of(call);
         return call.future();
     }
@@ -294,6 +373,7 @@ public final class LockCoordinator {
         } else if (reply instanceof LockReply.Renewed renewed) {
             deliver(entry, renewed.token(), renewed.ttlMillis(), answered.sentNanos());
         } else if (reply instanceof LockReply.Queued place) {
+            backlog.leave(entry);
             queued.add(entry);
             entry.ticket = Optional.of(place.ticket());
             entry.phase = PendingAcquire.Phase.QUEUED;
@@ -359,7 +439,9 @@ public final class LockCoordinator {
     }
 
     private void waitIsOver(PendingAcquire entry) {
-        if (entry.phase != PendingAcquire.Phase.CONFIRMING || entry.call.isEmpty()) {
+        if (entry.copies == 0) {
+            missedItsTurn(entry);
+        } else if (entry.phase != PendingAcquire.Phase.CONFIRMING || entry.call.isEmpty()) {
             // Count from the end of the wait, which may be in the past: the caller gets its answer
             // within two seconds of that end.
             withdrawUntil(entry, entry.deadlineNanos + ANSWER_TIMEOUT.toNanos());
@@ -377,7 +459,11 @@ public final class LockCoordinator {
         // invocation of its own.
         noteEnd(entry, WaitEnd.OTHER);
         Optional<Promise<Grant>> caller = entry.takeCaller();
-        withdraw(entry);
+        if (entry.copies == 0) {
+            remove(entry);
+        } else {
+            withdraw(entry);
+        }
         fail(caller, why);
     }
 
@@ -406,7 +492,7 @@ public final class LockCoordinator {
         remove(entry);
         entry.takeNext()
                 .ifPresent(next ->
-                        begin(next.request(), next.waitMillis(), next.arrivedNanos(), next.caller(), next.cause()));
+                        begin(newEntry(next.request(), next.arrivedNanos(), next.caller(), next.cause()), next.waitMillis(), Optional.of(entry.connection)));
         fail(
                 entry,
                 cancelled.stands()
@@ -416,11 +502,13 @@ public final class LockCoordinator {
 
     private void remove(PendingAcquire entry) {
         entry.stop();
+        backlog.leave(entry);
         queued.remove(entry);
         // The map may already hold a later invocation under the same key.
         if (entries.remove(entry.request.key(), entry)) {
             memory.removePending(entry.request);
         }
+        entry.followers.ifPresent(Promise::tryComplete);
     }
 
     private void noteEnd(PendingAcquire entry, WaitEnd end) {
@@ -482,7 +570,7 @@ public final class LockCoordinator {
             return;
         }
         entry.leaving = true;
-        if (entry.isAtRest()) {
+        if (entry.isAtRest() || entry.phase == PendingAcquire.Phase.BACKLOG) {
             drop(entry);
         }
     }

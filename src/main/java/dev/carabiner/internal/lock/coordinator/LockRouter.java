@@ -1,5 +1,9 @@
 package dev.carabiner.internal.lock.coordinator;
 
+import java.util.stream.Stream;
+import java.util.Comparator;
+import java.util.OptionalLong;
+import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.Shards;
@@ -34,13 +38,15 @@ import org.jspecify.annotations.Nullable;
  * shard answers {@code moved}; the router then reads the ring again and sends the command to the
  * owner that it names. Each repeat has a new number. The reply tells which attempt it answers, and
  * so from when a lease counts.
+ *
+ * <p>Only a {@link Window} of calls is in flight. The rest waits here, where renewals pass it.
  */
 public final class LockRouter {
     /**
      * How long a call waits for an answer before its next attempt. A lost message costs this much,
      * unless it was lost with its connection.
      */
-    private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
+    static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
     /**
      * Pause before the next attempt while the ring names no newer owner, or while the connection to
      * the owner closes again and again.
@@ -51,6 +57,9 @@ public final class LockRouter {
      * one in time.
      */
     private static final int OPEN_ATTEMPTS = 4;
+
+    /** The pause after {@code moved} grows to this many times {@link #RETRY_DELAY}. */
+    private static final int MOVED_DELAY_LIMIT = 8;
 
     private final String memberId;
     private final Ticker ticker;
@@ -63,6 +72,14 @@ public final class LockRouter {
     private final Map<Long, Attempt> open = new LinkedHashMap<>();
 
     private final Set<Call> calls = new LinkedHashSet<>();
+    private final Window window;
+    private final List<Line> lines;
+
+    /** The lines that may have something to send. */
+    private final Set<Line> stirred = new LinkedHashSet<>();
+
+    private int urgentRequests;
+    private int otherRequests;
     private final Map<String, List<Ask.Asked>> outbox = new LinkedHashMap<>();
     private final CurrentRequest current = new CurrentRequest();
     private final Map<Integer, Optional<String>> owners = new HashMap<>();
@@ -71,7 +88,9 @@ public final class LockRouter {
     private boolean closed;
     private long lastNumber;
 
-    public LockRouter(LockPorts ports, SharedRing ring, BiConsumer<String, MemberMessage> send) {
+    public LockRouter(LockPorts ports, SharedRing ring, LockSettings settings, BiConsumer<String, MemberMessage> send) {
+        this.window = new Window(settings.limits().batch(), settings.shards());
+        this.lines = Stream.generate(Line::new).limit(settings.shards()).toList();
         this.memberId = ports.memberId();
         this.ticker = ports.ticker();
         this.timers = ports.timers();
@@ -96,9 +115,25 @@ public final class LockRouter {
 
     private record Attempt(Call call, long sentNanos) {}
 
+    /** The way to the owner of one shard. */
+    private static final class Line {
+        final UnsentCalls unsent = new UnsentCalls();
+        final LossProbe upkeep = new LossProbe();
+        final LossProbe others = new LossProbe();
+
+        /** When the first call began that was made after the last answer. */
+        OptionalLong silentNanos = OptionalLong.empty();
+    }
+
     /** One command on its way to its owner, with all its attempts. */
     public final class Call {
+        final Errand errand;
+        long newestAttempt;
         private final int shard;
+        private final Line line;
+        private LossProbe probe;
+        private int moves;
+        private boolean ended;
         private final Function<AttemptId, LockCommand> command;
         private final long deadlineNanos;
         private final BooleanSupplier isWanted;
@@ -109,9 +144,11 @@ public final class LockRouter {
         private long lastSentNanos;
         private Optional<Timers.Timer> timer = Optional.empty();
 
-        private Call(
-                int shard, Function<AttemptId, LockCommand> command, long deadlineNanos, BooleanSupplier isWanted) {
-            this.shard = shard;
+        private Call(Errand errand, Function<AttemptId, LockCommand> command, long deadlineNanos, BooleanSupplier isWanted) {
+            this.errand = errand;
+            this.shard = errand.shard();
+            this.line = lines.get(shard);
+            this.probe = line.others;
             this.command = command;
             this.deadlineNanos = deadlineNanos;
             this.isWanted = isWanted;
@@ -130,24 +167,62 @@ public final class LockRouter {
          * may still take effect.
          */
         void abandon() {
+            if (ended) {
+                return;
+            }
+            ended = true;
+            count(errand, -1);
             timer.ifPresent(Timers.Timer::cancel);
             timer = Optional.empty();
             attempts.forEach(open::remove);
             attempts.clear();
-            calls.remove(this);
+            probe.forget(this);
+            if (calls.remove(this)) {
+                window.leave(shard);
+                stir(line);
+            } else {
+                line.unsent.remove(this);
+            }
+        }
+
+        private void begin() {
+            calls.add(this);
+            window.enter(shard);
+            attempt();
+        }
+
+        private void fail() {
+            abandon();
+            promise.tryFail(new Unanswered());
+        }
+
+        private void timedOut() {
+            long now = ticker.nanoTime();
+            if (now - deadlineNanos >= 0 || !isWanted.getAsBoolean() || probe.repeats(this, now)) {
+                attempt();
+            } else {
+                after(ATTEMPT_TIMEOUT, this::timedOut);
+            }
         }
 
         private void attempt() {
             timer.ifPresent(Timers.Timer::cancel);
             long now = ticker.nanoTime();
             if (closed || now - deadlineNanos >= 0 || !isWanted.getAsBoolean()) {
-                abandon();
-                promise.fail(new Unanswered());
+                fail();
                 return;
             }
+            probe.forget(this);
+            if (line.silentNanos.isEmpty()) {
+                line.silentNanos = OptionalLong.of(now);
+            }
             owner = ownerOf(shard);
-            owner.ifPresent(to -> sendTo(to, now));
-            again(owner.isPresent() ? ATTEMPT_TIMEOUT : RETRY_DELAY);
+            if (owner.isPresent()) {
+                sendTo(owner.get(), now);
+                after(ATTEMPT_TIMEOUT, this::timedOut);
+            } else {
+                again(RETRY_DELAY);
+            }
         }
 
         private void sendTo(String to, long now) {
@@ -158,14 +233,22 @@ public final class LockRouter {
             attempts.add(number);
             lastSentNanos = now;
             open.put(number, new Attempt(this, now));
-            post(to, new Ask.Asked(shard, command.apply(new AttemptId(memberId, number)), request));
+            newestAttempt = number;
+            LockCommand made = command.apply(new AttemptId(memberId, number));
+            probe = made instanceof LockCommand.Upkeep ? line.upkeep : line.others;
+            post(to, new Ask.Asked(shard, made, request));
         }
 
         private void again(Duration pause) {
+            probe.forget(this);
+            after(pause, this::attempt);
+        }
+
+        private void after(Duration pause, Runnable step) {
             timer.ifPresent(Timers.Timer::cancel);
             long leftNanos = Math.max(0, deadlineNanos - ticker.nanoTime());
             Duration left = Duration.ofMillis(leftNanos / 1_000_000 + 1);
-            timer = Optional.of(timers.after(pause.compareTo(left) < 0 ? pause : left, this::attempt));
+            timer = Optional.of(timers.after(pause.compareTo(left) < 0 ? pause : left, step));
         }
 
         private void answered(Long number, long sent, LockReply reply) {
@@ -173,6 +256,8 @@ public final class LockRouter {
             if (reply instanceof LockReply.Moved moved) {
                 moved(moved.ringVersion());
             } else {
+                probe.answered(number);
+                line.silentNanos = OptionalLong.empty();
                 abandon();
                 promise.complete(new Answered(reply, sent));
             }
@@ -191,7 +276,7 @@ public final class LockRouter {
             // A newer ring redirects every call that it concerns, at once. Until it arrives, or if
             // the owner knows an older ring than this member, the call can only ask again.
             ring.hint(version);
-            again(RETRY_DELAY);
+            again(RETRY_DELAY.multipliedBy(Math.min(++moves, MOVED_DELAY_LIMIT)));
         }
     }
 
@@ -199,7 +284,7 @@ public final class LockRouter {
      * Starts a call. {@code command} makes the command of each attempt from the attempt's origin.
      */
     public Call call(int shard, Function<AttemptId, LockCommand> command, long deadlineNanos) {
-        return call(shard, command, deadlineNanos, () -> true);
+        return call(Errand.of(shard), command, deadlineNanos, () -> true);
     }
 
     /**
@@ -207,12 +292,55 @@ public final class LockRouter {
      * {@code isWanted} says no.
      */
     public Call call(
-            int shard, Function<AttemptId, LockCommand> command, long deadlineNanos, BooleanSupplier isWanted) {
+            Errand errand, Function<AttemptId, LockCommand> command, long deadlineNanos, BooleanSupplier isWanted) {
         assert timers.isCurrent() : "not on the coordination context";
-        Call call = new Call(shard, command, deadlineNanos, isWanted);
-        calls.add(call);
-        call.attempt();
+        Call call = new Call(errand, command, deadlineNanos, isWanted);
+        count(errand, 1);
+        if (closed || (call.line.unsent.isEmpty() && window.hasRoom(call.shard))) {
+            call.begin();
+        } else {
+            call.line.unsent.add(call);
+            call.timer = Optional.of(timers.after(Duration.ofNanos(deadlineNanos - ticker.nanoTime()), call::fail));
+        }
         return call;
+    }
+
+    private void count(Errand errand, int sign) {
+        if (errand.urgent()) {
+            urgentRequests += sign * errand.size();
+        } else {
+            otherRequests += sign * errand.size();
+        }
+    }
+
+    /** Sends in a later task: the caller may be in the middle of a change. */
+    private void stir(Line line) {
+        if (!line.unsent.isEmpty() || line.upkeep.hasOverdue() || line.others.hasOverdue()) {
+            stirred.add(line);
+            flushSoon();
+        }
+    }
+
+    private void sendWaiting(Line line) {
+        List<Call> lost = new ArrayList<>(line.upkeep.lost());
+        lost.addAll(line.others.lost());
+        lost.sort(Comparator.comparingLong(call -> call.newestAttempt));
+        for (Call call : lost) {
+            if (!call.ended) {
+                call.attempt();
+            }
+        }
+        while (!line.unsent.isEmpty() && window.hasRoom(line.unsent.first().shard)) {
+            Call next = line.unsent.first();
+            line.unsent.remove(next);
+            next.begin();
+        }
+    }
+
+    /** Whether the shard has no owner, or that has answered nothing for a second although it was asked. */
+    boolean isSilent(int shard) {
+        OptionalLong since = lines.get(shard).silentNanos;
+        return ownerOf(shard).isEmpty() || (since.isPresent() && ticker.nanoTime() - since.getAsLong() >= ATTEMPT_TIMEOUT.toNanos());
     }
 
     /**
@@ -221,10 +349,12 @@ public final class LockRouter {
      */
     public void close() {
         closed = true;
-        for (Call call : new ArrayList<>(calls)) {
-            call.abandon();
-            call.promise.fail(new Unanswered());
+        for (Line line : lines) {
+            while (!line.unsent.isEmpty()) {
+                line.unsent.first().fail();
+            }
         }
+        new ArrayList<>(calls).forEach(Call::fail);
     }
 
     /**
@@ -235,9 +365,9 @@ public final class LockRouter {
         return current;
     }
 
-    /** Returns how many calls are under way. */
-    public int underWay() {
-        return calls.size();
+    /** Returns how many requests are under way that are as urgent as this one, sent or not. */
+    public int underWay(Errand like) {
+        return like.urgent() ? urgentRequests : otherRequests;
     }
 
     public long lastAttempt() {
@@ -305,6 +435,10 @@ public final class LockRouter {
      */
     private void post(String to, Ask.Asked asked) {
         outbox.computeIfAbsent(to, member -> new ArrayList<>()).add(asked);
+        flushSoon();
+    }
+
+    private void flushSoon() {
         if (!flushing) {
             flushing = true;
             Timers.Timer unused = timers.after(Duration.ZERO, this::flush);
@@ -312,6 +446,11 @@ public final class LockRouter {
     }
 
     private void flush() {
+        while (!stirred.isEmpty()) {
+            Line line = stirred.iterator().next();
+            stirred.remove(line);
+            sendWaiting(line);
+        }
         flushing = false;
         Map<String, List<Ask.Asked>> ready = new LinkedHashMap<>(outbox);
         outbox.clear();

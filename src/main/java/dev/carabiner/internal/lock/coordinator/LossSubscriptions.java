@@ -154,6 +154,12 @@ public final class LossSubscriptions {
             return number;
         }
 
+        /** Whether a caller at this member holds the lease, as far as is known here. */
+        public boolean isLive(LeaseKey key) {
+            Subscription subscription = subscriptions.get(key);
+            return subscription != null && ticker.nanoTime() - subscription.countsUntilNanos < 0;
+        }
+
         /** Records that a request was refused because the lease belongs to another principal. */
         public void refused(LeaseKey key, long asked) {
             Subscription subscription = subscriptions.get(key);

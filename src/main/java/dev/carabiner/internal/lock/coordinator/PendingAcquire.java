@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.coordinator;
 
+import org.jspecify.annotations.Nullable;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.Grant;
@@ -18,6 +19,8 @@ import java.util.function.Function;
 final class PendingAcquire {
     /** What the coordinator is doing about the invocation. */
     enum Phase {
+        /** It waits at this member for its turn, and no owner knows of it. */
+        BACKLOG,
         /** An acquire is on its way to the owner. */
         ASKING,
         /** The owner has the acquire in its queue. */
@@ -57,6 +60,20 @@ final class PendingAcquire {
      * The latest request. What the coordinator does about this invocation is logged under its id.
      */
     CurrentRequest.Taken cause;
+
+    /** Equal for the acquires of one connection, which takes turns with the others. */
+    Object connection = this;
+
+    /** Whether it counts against the window of new acquires. */
+    boolean inWindow;
+
+    /** Its neighbours among the acquires of its lock in the backlog. */
+    @Nullable PendingAcquire ahead;
+
+    @Nullable PendingAcquire behind;
+
+    /** Completes when it has left the backlog, if later requests for its lease id wait for that. */
+    Optional<Promise<Void>> followers = Optional.empty();
 
     Optional<Ticket> ticket = Optional.empty();
     /** The token that the owner granted from the queue, while the coordinator confirms it. */

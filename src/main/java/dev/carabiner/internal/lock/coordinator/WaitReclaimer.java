@@ -157,7 +157,7 @@ public final class WaitReclaimer {
                 sent += message.entries().size();
             }
             if (!left.isEmpty() && !closed) {
-                Timers.Timer unused = timers.after(Duration.ZERO, this::send);
+                Timers.Timer unused = timers.after(Timers.NEXT_TURN, this::send);
             }
         }
 

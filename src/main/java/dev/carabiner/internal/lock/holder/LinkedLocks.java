@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.holder;
 
+import dev.carabiner.internal.lock.holder.lease.HolderFlow;
 import dev.carabiner.BlockingLocks;
 import dev.carabiner.Election;
 import dev.carabiner.Lease;
@@ -51,16 +52,13 @@ import java.util.function.Supplier;
 
 /** The locks of one holder, over any {@link LockLink}. May be used from any context. */
 public final class LinkedLocks implements Locks, ScopedLocks {
-    /** The longest wait that members accept by default. */
-    private static final Duration MAX_WAIT = Duration.ofHours(1);
-
     /** How long {@link #beginToClose} waits for singletons. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final HolderContext context;
     private final LockLink link;
     private final String holder;
-    private final MaxWait bound = new MaxWait(MAX_WAIT);
+    private final HolderFlow flow;
     private final LeasedWork work;
     private final LinkedBlockingLocks blocking;
     private final LeaderWatches watches;
@@ -81,6 +79,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         this.context = context;
         this.link = link;
         this.holder = holder;
+        this.flow = new HolderFlow(context, link);
         this.scopes = new CallerScopes(context);
         this.work = new LeasedWork(context, scopes);
         this.blocking = new LinkedBlockingLocks(context, this, work);
@@ -140,7 +139,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
 
     private Acquisition acquisition(String name, LockOptions options, Promise<Lease> caller) {
         LockOptions named = options.holder().isEmpty() ? options.heldBy(holder) : options;
-        return new Acquisition(context, link, name, named, bound, caller);
+        return new Acquisition(context, link, name, named, flow, caller);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.messages;
 
+import dev.carabiner.internal.lock.rules.GrantId;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
@@ -33,6 +34,9 @@ final class BinaryCommands {
     private static final int KEEP = 13;
     private static final int DOWNGRADE = 14;
 
+    // From format 5 on.
+    private static final int RENEW_ALL = 15;
+
     private BinaryCommands() {}
 
     /** @param base a number that is not greater than that of any command in the message */
@@ -60,6 +64,7 @@ final class BinaryCommands {
                         in.optional(BinaryLocks::readToken),
                         in.flag() ? OptionalLong.of(in.number()) : OptionalLong.empty(),
                         readPrincipal(in));
+            case RENEW_ALL -> new LockCommand.RenewAll(origin, in.list(r -> new GrantId(BinaryLocks.readKey(r), BinaryLocks.readToken(r))), readPrincipal(in));
             case CONFIRM ->
                 new LockCommand.Confirm(origin, in.number(), BinaryLocks.readKey(in), BinaryLocks.readToken(in));
             case RELEASE ->
@@ -87,7 +92,7 @@ final class BinaryCommands {
             case CHECK -> new LockCommand.Check(origin, new LockName(in.text()), new FencingToken(in.number()));
             case RECLAIM -> new LockCommand.Reclaim(origin, readPart(in), in.list(BinaryCommands::readWait));
             case NAMES -> new LockCommand.Names(origin, in.text(), in.text(), in.smallNumber());
-            default -> throw new IllegalArgumentException("command: " + kind + " (expected: 1 to 14)");
+            default -> throw new IllegalArgumentException("command: " + kind + " (expected: 1 to 15)");
         };
     }
 
@@ -139,6 +144,15 @@ final class BinaryCommands {
             out.optional(command.token(), BinaryLocks::writeToken);
             out.flag(command.ttlMillis().isPresent());
             command.ttlMillis().ifPresent(out::number);
+            return writePrincipal(out, command.principal());
+        }
+
+        @Override
+        public BinaryWriter renewAll(LockCommand.RenewAll command) {
+            head(RENEW_ALL, command).list(command.grants(), (to, grant) -> {
+                BinaryLocks.writeKey(to, grant.key());
+                BinaryLocks.writeToken(to, grant.token());
+            });
             return writePrincipal(out, command.principal());
         }
 

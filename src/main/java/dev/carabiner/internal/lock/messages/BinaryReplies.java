@@ -24,6 +24,7 @@ final class BinaryReplies {
     private static final int MOVED = 10;
     private static final int NAMES = 11;
     private static final int DOWNGRADED = 12;
+    private static final int EACH = 13;
 
     private static final int GRANTED_FROM_QUEUE = 1;
     private static final int WAIT_ENDED = 2;
@@ -37,6 +38,10 @@ final class BinaryReplies {
 
     static LockReply read(BinaryReader in) {
         int kind = in.tag();
+        return kind == EACH ? new LockReply.Each(in.list(r -> readOne(r.tag(), r))) : readOne(kind, in);
+    }
+
+    private static LockReply readOne(int kind, BinaryReader in) {
         return switch (kind) {
             case GRANTED -> new LockReply.Granted(new FencingToken(in.number()), in.number());
             case QUEUED -> new LockReply.Queued(BinaryLocks.readTicket(in));
@@ -53,7 +58,7 @@ final class BinaryReplies {
                         BinaryLocks.readConstant(in, Refusal.class), in.text(), in.optional(BinaryReplies::readView));
             case MOVED -> new LockReply.Moved(in.number());
             case NAMES -> new LockReply.Names(in.list(r -> new LockName(r.text())), in.flag());
-            default -> throw new IllegalArgumentException("reply: " + kind + " (expected: 1 to 12)");
+            default -> throw new IllegalArgumentException("reply: " + kind + " (expected: 1 to 13)");
         };
     }
 
@@ -150,6 +155,11 @@ final class BinaryReplies {
         @Override
         public BinaryWriter renewed(LockReply.Renewed reply) {
             return out.tag(RENEWED).number(reply.token().value()).number(reply.ttlMillis());
+        }
+
+        @Override
+        public BinaryWriter each(LockReply.Each reply) {
+            return out.tag(EACH).list(reply.replies(), BinaryReplies::write);
         }
 
         @Override

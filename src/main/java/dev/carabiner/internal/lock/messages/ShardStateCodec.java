@@ -1,5 +1,8 @@
 package dev.carabiner.internal.lock.messages;
 
+import dev.carabiner.internal.lock.rules.GrantId;
+import dev.carabiner.internal.lock.rules.Holders;
+import dev.carabiner.internal.lock.rules.Ownership;
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
 import dev.carabiner.internal.lock.rules.FencingToken;
@@ -56,19 +59,15 @@ public final class ShardStateCodec {
     /**
      * Writes what one commit has changed, to stand behind the state before.
      *
-     * @param locks those whose leases are not the same as before
+     * @param changed the leases that are not the same as before
      */
-    static Buffer encodeChange(ShardState next, Set<LockName> locks, int format) {
-        next.verify(locks);
-        return BinaryWriter.within(format, 64 + locks.size() * BYTES_A_LEASE)
+    static Buffer encodeChange(ShardState next, Set<GrantId> changed, int format) {
+        next.verify(changed);
+        BinaryWriter out = BinaryWriter.within(format, 64 + changed.size() * BYTES_A_LEASE)
                 .item(next.commitId(), BinaryLocks::writeCommitId)
-                .number(next.lastToken().value())
-                .list(locks, (out, lock) -> out.text(lock.value())
-                        .list(next.leases().getOrDefault(lock, List.of()), (to, lease) -> {
-                            BinaryLocks.writeLease(to, lease);
-                            to.list(lease.grantedTo(), BinaryLocks::writeInvocation);
-                        }))
-                .toBuffer();
+                .number(next.lastToken().value());
+        ShardChanges.write(out, next, changed);
+        return out.toBuffer();
     }
 
     /** Returns the format in which a shard is written. */
@@ -76,17 +75,16 @@ public final class ShardStateCodec {
         return bytes.getUnsignedByte(0);
     }
 
-    private static Map.Entry<LockName, List<HeldLease>> readLock(BinaryReader in) {
-        LockName lock = new LockName(in.text());
-        return Map.entry(lock, in.list(r -> BinaryLocks.readLease(r, told -> told.list(BinaryLocks::readInvocation))));
-    }
-
-    private static void replace(Map<LockName, List<HeldLease>> leases, LockName lock, List<HeldLease> held) {
-        if (held.isEmpty()) {
-            leases.remove(lock);
-        } else {
-            leases.put(lock, held);
-        }
+    /**
+     * Returns who owns a shard, without reading its leases.
+     *
+     * @throws IllegalArgumentException if the bytes do not begin as a shard of a known format
+     */
+    public static Optional<Ownership.Reign> reignOf(Buffer bytes) {
+        BinaryReader in = new BinaryReader(bytes);
+        in.readFormat("shard");
+        long epoch = in.number();
+        return in.optional(BinaryReader::id).map(owner -> new Ownership.Reign(owner, epoch));
     }
 
     private static InvocationId readInvocation(BinaryReader in, List<String> coordinators) {
@@ -117,6 +115,7 @@ public final class ShardStateCodec {
             leases.computeIfAbsent(lease.key().lock(), lock -> new ArrayList<>(1))
                     .add(lease);
         }
+        leases.replaceAll((lock, held) -> Holders.of(held));
         Map<LeaseKey, Long> remaining = new LinkedHashMap<>();
         for (Map.Entry<LeaseKey, Long> left : in.list(entry -> Map.entry(BinaryLocks.readKey(entry), entry.number()))) {
             remaining.put(left.getKey(), left.getValue());
@@ -124,7 +123,7 @@ public final class ShardStateCodec {
         while (!in.isAtEnd()) {
             commitId = BinaryLocks.readCommitId(in);
             lastToken = new FencingToken(in.number());
-            in.list(ShardStateCodec::readLock).forEach(lock -> replace(leases, lock.getKey(), lock.getValue()));
+            ShardChanges.apply(in, leases);
         }
         in.end();
         try {

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.messages;
 
+import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.base.binary.GrowingBytes;
 import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.ShardState;
@@ -44,18 +45,23 @@ public record StoredShard(ShardState state, GrowingBytes value, int wholeBytes) 
         return ShardStateCodec.formatOf(bytes());
     }
 
+    /** Whether most of the bytes belong to leases that have ended, so that the whole should be written anew. */
+    public boolean isBloated(long liveBytes) {
+        return value.length() > 3 * liveBytes + 2 * LEAST_CHANGES;
+    }
+
     /**
      * Writes the next state behind this one. Empty if the whole has to be written.
      *
-     * @param locks those whose leases are not the same in the two states; all else that may
+     * @param changed the leases that are not the same in the two states; all else that may
      *     differ is the commit id and the last token
      * @param format in which the next state has to be written
      */
-    public Optional<StoredShard> extendedTo(ShardState next, Set<LockName> locks, int format) {
+    public Optional<StoredShard> extendedTo(ShardState next, Set<GrantId> changed, int format) {
         if (format != format()) {
             return Optional.empty();
         }
-        Buffer change = ShardStateCodec.encodeChange(next, locks, format);
+        Buffer change = ShardStateCodec.encodeChange(next, changed, format);
         int changes = value.length() - wholeBytes + change.length();
         if (changes > Math.max(wholeBytes, LEAST_CHANGES)) {
             return Optional.empty();

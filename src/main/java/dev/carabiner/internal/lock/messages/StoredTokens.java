@@ -41,7 +41,7 @@ public final class StoredTokens {
         });
         while (!in.isAtEnd()) {
             last = readCommit(in);
-            in.skipList(StoredTokens::skipLock);
+            ShardChanges.skip(in);
         }
         return last;
     }
@@ -49,14 +49,6 @@ public final class StoredTokens {
     private static FencingToken readCommit(BinaryReader in) {
         String unused = BinaryLocks.readCommitId(in);
         return BinaryLocks.readToken(in);
-    }
-
-    private static void skipLock(BinaryReader in) {
-        in.skipText();
-        in.skipList(lease -> {
-            BinaryLocks.skipLease(lease);
-            var unused = lease.list(BinaryLocks::readInvocation);
-        });
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.owner;
 
+import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.messages.StoredShard;
 import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.ShardState;
@@ -61,16 +62,16 @@ final class Commit {
         this.beganNanos = context.nowNanos();
     }
 
-    /** What stands in the register before the write, and which locks the write changes. */
-    private record Base(StoredShard stored, Set<LockName> changed) {}
+    /** What stands in the register before the write, and which leases the write changes. */
+    private record Base(StoredShard stored, Set<GrantId> changed) {}
 
     /**
      * Says what the content has in common with the expected value, so that not all of it has to be
      * written.
      *
-     * @param changed the locks whose leases are not the same in both
+     * @param changed the leases that are not the same in both
      */
-    Commit changing(StoredShard stored, Set<LockName> changed) {
+    Commit changing(StoredShard stored, Set<GrantId> changed) {
         base = Optional.of(new Base(stored, changed));
         return this;
     }

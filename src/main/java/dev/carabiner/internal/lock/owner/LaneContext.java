@@ -1,5 +1,8 @@
 package dev.carabiner.internal.lock.owner;
 
+import dev.carabiner.internal.base.timing.Pacer;
+import io.vertx.core.buffer.Buffer;
+import org.jspecify.annotations.Nullable;
 import dev.carabiner.internal.base.timing.Deadlines;
 import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.LockPorts;
@@ -20,6 +23,9 @@ import java.time.Duration;
 
 /** What all lanes of one member share. */
 public final class LaneContext {
+    /** How many bytes of registers a member takes over, or hands over, in one turn: some 2,000 leases. */
+    private static final int MOVE_LIMIT = 256 << 10;
+
     private final String memberId;
     private final String commitPrefix;
     private final Ticker ticker;
@@ -36,6 +42,8 @@ public final class LaneContext {
     private final RequestLogContext logContext;
     private final SoftMemory memory;
     private final GroupCommit groupCommit;
+    private final InboxMemory inboxes;
+    private final Pacer moves;
 
     // Owned by the coordination context.
     private long commits;
@@ -64,6 +72,8 @@ public final class LaneContext {
         this.coldStartGrace = settings.coldStartGrace();
         this.deadlines = new Deadlines(timers);
         this.groupCommit = new GroupCommit(settings.durable(), timers, ticker);
+        this.inboxes = new InboxMemory(settings.waitBytes());
+        this.moves = new Pacer(timers, MOVE_LIMIT);
     }
 
     String memberId() {
@@ -94,6 +104,20 @@ public final class LaneContext {
 
     GroupCommit groupCommit() {
         return groupCommit;
+    }
+
+    /** Runs a step that goes through a whole shard. Large shards take turns with all other work. */
+    void inTurn(@Nullable Buffer shard, Runnable step) {
+        moves.run(shard == null ? 0 : shard.length(), step);
+    }
+
+    LaneInbox newInbox() {
+        return new LaneInbox(ackWatermarks, inboxes);
+    }
+
+    /** Returns the size of the commands that wait in all lanes. */
+    public long inboxBytes() {
+        return inboxes.bytes;
     }
 
     SharedRing ring() {

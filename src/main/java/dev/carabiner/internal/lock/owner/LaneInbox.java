@@ -1,30 +1,67 @@
 package dev.carabiner.internal.lock.owner;
 
-import dev.carabiner.internal.lock.rules.AttemptId;
-import dev.carabiner.internal.lock.rules.LockCommand;
-import dev.carabiner.internal.lock.rules.LockReply;
-import dev.carabiner.internal.lock.rules.Refusal;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Collection;
+import dev.carabiner.internal.lock.rules.Refusal;
+import dev.carabiner.internal.lock.rules.LockCommand;
 import java.util.List;
+import dev.carabiner.internal.lock.rules.AttemptId;
+import java.util.ArrayDeque;
 import java.util.Optional;
+import dev.carabiner.internal.lock.rules.LockReply;
+import java.util.ArrayList;
+import java.util.Set;
+import java.util.Collections;
+import java.util.Map;
+import java.util.HashMap;
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import java.util.HashSet;
 
 /**
- * The commands that wait for the next batch of a shard. Bounded, and without those of
- * closed attempts.
+ * The commands that wait for the next batch of a shard. Bounded, without those of closed attempts,
+ * and with only the newest copy of what coordinators repeat while the shard cannot commit.
  */
 final class LaneInbox {
-    /** How many commands may wait; each takes a fraction of a kilobyte. */
+    /** How many commands may wait. */
     static final int COMMAND_LIMIT = 20_000;
 
+    /** So many may wait although the member's memory is full: one stuck shard must not stop the others. */
+    private static final int OWN_COMMANDS = 4;
+
+    /** So many waits of a reclaim make as much work as one command. */
+    private static final int WAITS_A_COMMAND = 4;
+
     private final AckWatermarks ackWatermarks;
+    private final InboxMemory memory;
 
     // Owned by the coordination context.
-    private final ArrayDeque<LockCommand> commands = new ArrayDeque<>();
+    private final ArrayDeque<Slot> slots = new ArrayDeque<>();
+    private final Map<Repeat, Slot> repeats = new HashMap<>();
+    private int weight;
+    private int reclaims;
 
-    LaneInbox(AckWatermarks ackWatermarks) {
+    /** What a command has in common with the later copies that say all that it says. */
+    private sealed interface Repeat {}
+
+    private record SameWait(String coordinator, long invocation) implements Repeat {}
+
+    private record SamePart(String coordinator, int index) implements Repeat {}
+
+    /** A place in the order of arrival. */
+    private static final class Slot {
+        LockCommand command;
+        int bytes;
+        final Optional<Repeat> repeat;
+
+        Slot(LockCommand command) {
+            this.command = command;
+            this.bytes = InboxMemory.bytesOf(command);
+            this.repeat = repeatOf(command);
+        }
+    }
+
+    LaneInbox(AckWatermarks ackWatermarks, InboxMemory memory) {
         this.ackWatermarks = ackWatermarks;
+        this.memory = memory;
     }
 
     /**
@@ -35,47 +72,135 @@ final class LaneInbox {
         if (ackWatermarks.isClosed(command.origin())) {
             return Optional.empty();
         }
-        if (commands.size() >= COMMAND_LIMIT) {
-            String message =
-                    "requests waiting for this shard: " + commands.size() + " (expected: below " + COMMAND_LIMIT + ")";
-            return Optional.of(new LockReply.Refused(Refusal.UNAVAILABLE, message, Optional.empty()));
+        while (!slots.isEmpty() && isClosed(slots.element().command)) {
+            forget(slots.remove());
         }
-        commands.add(command);
+        Slot slot = new Slot(command);
+        Slot earlier = slot.repeat.map(repeats::get).orElse(null);
+        if (earlier != null && earlier.command.origin().number() < command.origin().number()) {
+            count(earlier, -1);
+            earlier.command = command;
+            earlier.bytes = slot.bytes;
+            count(earlier, 1);
+        } else if (slots.size() >= COMMAND_LIMIT) {
+            return refusal("requests waiting for this shard", slots.size(), COMMAND_LIMIT);
+        } else if (slots.size() >= OWN_COMMANDS && !memory.hasRoomFor(command)) {
+            return refusal("bytes of requests waiting at the owner", memory.bytes, memory.limitBytes / 4 * 3);
+        } else {
+            add(slot);
+        }
         return Optional.empty();
+    }
+
+    private static Optional<LockReply> refusal(String what, long found, long limit) {
+        String message = what + ": " + found + " (expected: below " + limit + ")";
+        return Optional.of(new LockReply.Refused(Refusal.UNAVAILABLE, message, Optional.empty()));
+    }
+
+    private static Optional<Repeat> repeatOf(LockCommand command) {
+        String coordinator = command.origin().coordinator();
+        if (command instanceof LockCommand.Reclaim reclaim) {
+            return Optional.of(new SamePart(coordinator, reclaim.part().index()));
+        }
+        // Only acquires that have waited for a while can be repeats by a timer; the rest skip the table.
+        return command instanceof LockCommand.Acquire acquire && acquire.mayWait() && acquire.waitedMillis() >= 1_000
+                ? Optional.of(new SameWait(coordinator, acquire.invocation()))
+                : Optional.empty();
     }
 
     /** Takes back commands that were already in a batch. */
     void putBack(Collection<LockCommand> batch) {
-        commands.addAll(batch);
+        batch.forEach(command -> add(new Slot(command)));
     }
 
     int size() {
-        return commands.size();
+        return slots.size();
+    }
+
+    int reclaims() {
+        return reclaims;
     }
 
     boolean isEmpty() {
-        return commands.isEmpty();
+        return slots.isEmpty();
     }
 
-    /** The next batch, in the order of arrival. */
+    /**
+     * Removes the next batch, in the order of arrival. If not all commands fit, those that keep or end
+     * a lease pass the others, which get half a batch.
+     */
     List<LockCommand> next(int most) {
         List<LockCommand> batch = new ArrayList<>();
-        while (!commands.isEmpty() && batch.size() < most) {
-            LockCommand command = commands.remove();
-            // A reclaim expects no reply, so the watermark may pass its number while it waits here.
-            // It was in time when it arrived, and that is enough.
-            boolean reclaims = command instanceof LockCommand.Reclaim;
-            if (reclaims || !ackWatermarks.isClosed(command.origin())) {
+        ArrayDeque<Slot> passed = new ArrayDeque<>();
+        Set<LeaseKey> passedKeys = new HashSet<>();
+        int room = most;
+        int roomOfOthers = weight <= most ? most : Math.max(1, most / 2);
+        while (!slots.isEmpty() && room > 0) {
+            Slot slot = slots.remove();
+            LockCommand command = slot.command;
+            if (isClosed(command)) {
+                forget(slot);
+            } else if (roomOfOthers > 0 || mayPass(command, passedKeys)) {
+                forget(slot);
                 batch.add(command);
+                room -= weightOf(command);
+                roomOfOthers -= command instanceof LockCommand.Upkeep ? 0 : weightOf(command);
+            } else {
+                passed.push(slot);
+                passedKeys.addAll(keysOf(command));
             }
         }
+        passed.forEach(slots::addFirst);
         return batch;
+    }
+
+    private static boolean mayPass(LockCommand command, Set<LeaseKey> passedKeys) {
+        return command instanceof LockCommand.Upkeep upkeep && Collections.disjoint(passedKeys, upkeep.leases());
+    }
+
+    /** A reclaim needs no order: what ends one of its waits leaves a tombstone. */
+    private static List<LeaseKey> keysOf(LockCommand command) {
+        if (command instanceof LockCommand.Acquire acquire) {
+            return List.of(acquire.request().key());
+        }
+        return command instanceof LockCommand.Upkeep upkeep ? upkeep.leases() : List.of();
+    }
+
+    private boolean isClosed(LockCommand command) {
+        // A reclaim expects no reply, so the watermark may pass its number while it waits here.
+        // It was in time when it arrived, and that is enough.
+        return !(command instanceof LockCommand.Reclaim) && ackWatermarks.isClosed(command.origin());
     }
 
     /** Empties the inbox, and returns the attempts that its commands came from. */
     List<AttemptId> drain() {
-        List<AttemptId> origins = commands.stream().map(LockCommand::origin).toList();
-        commands.clear();
+        List<AttemptId> origins = slots.stream().map(slot -> slot.command.origin()).toList();
+        slots.forEach(this::forget);
+        slots.clear();
         return origins;
+    }
+
+    private void add(Slot slot) {
+        slots.add(slot);
+        slot.repeat.ifPresent(same -> repeats.putIfAbsent(same, slot));
+        count(slot, 1);
+    }
+
+    private void forget(Slot slot) {
+        slot.repeat.ifPresent(same -> repeats.remove(same, slot));
+        count(slot, -1);
+    }
+
+    private void count(Slot slot, int sign) {
+        memory.bytes += (long) sign * slot.bytes;
+        weight += sign * weightOf(slot.command);
+        reclaims += slot.command instanceof LockCommand.Reclaim ? sign : 0;
+    }
+
+    private static int weightOf(LockCommand command) {
+        if (command instanceof LockCommand.RenewAll all) {
+            return all.grants().size();
+        }
+        return command instanceof LockCommand.Reclaim reclaim ? 1 + reclaim.waits().size() / WAITS_A_COMMAND : 1;
     }
 }

@@ -1,5 +1,7 @@
 package dev.carabiner.internal.lock.owner;
 
+import java.util.function.Supplier;
+import java.util.function.Consumer;
 import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.Handed;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
 import dev.carabiner.internal.lock.messages.StoredShard;
@@ -132,22 +134,28 @@ final class ShardClaim {
                 later(this::look);
                 return;
             }
-            Optional<ShardState> state;
-            try {
-                state = Optional.ofNullable(found.result()).map(ShardStateCodec::decode);
-            } catch (IllegalArgumentException | IllegalStateException unreadable) {
-                LOG.log(Level.ERROR, "shard " + shard + " cannot be claimed: " + unreadable.getMessage());
-                later(this::look);
-                return;
-            }
-            Optional<Ownership.Reign> living =
-                    state.flatMap(Ownership.Reign::of).filter(reign -> isAnother(reign.owner(), view));
-            if (living.isPresent() && !asked.equals(living)) {
-                askToHandOver(living.get());
-            } else {
-                claim(found.result(), state);
-            }
+            Buffer bytes = found.result();
+            ifReadable(() -> Optional.ofNullable(bytes).flatMap(ShardStateCodec::reignOf), owner -> {
+                Optional<Ownership.Reign> living = owner.filter(reign -> isAnother(reign.owner(), view));
+                if (living.isPresent() && !asked.equals(living)) {
+                    askToHandOver(living.get());
+                } else {
+                    context.inTurn(bytes, () -> ifReadable(() -> Optional.ofNullable(bytes).map(ShardStateCodec::decode), state -> claim(bytes, state)));
+                }
+            });
         });
+    }
+
+    private <T> void ifReadable(Supplier<T> reading, Consumer<T> next) {
+        T read;
+        try {
+            read = reading.get();
+        } catch (IllegalArgumentException | IllegalStateException unreadable) {
+            LOG.log(Level.ERROR, "shard " + shard + " cannot be claimed: " + unreadable.getMessage());
+            later(this::look);
+            return;
+        }
+        next.accept(read);
     }
 
     private boolean isAnother(String owner, RingView view) {
@@ -189,7 +197,7 @@ final class ShardClaim {
             return;
         }
         ShardState next = Ownership.claim(found, context.memberId(), !context.replicated(), context.now());
-        new Commit(context, register, bytes, next).run().onComplete(outcomeOfWrite -> {
+        new Commit(context, register, bytes, next).run().onComplete(outcomeOfWrite -> context.inTurn(bytes, () -> {
             boolean stands =
                     outcomeOfWrite.succeeded() && outcomeOfWrite.result().isPresent();
             if (stands && !isRingOld()) {
@@ -202,7 +210,7 @@ final class ShardClaim {
                 asked = Optional.empty();
                 later(this::look);
             }
-        });
+        }));
     }
 
     private boolean isRingOld() {

@@ -67,7 +67,7 @@ public final class ShardLane {
         this.context = context;
         this.shard = shard;
         this.register = register;
-        this.inbox = new LaneInbox(context.ackWatermarks());
+        this.inbox = context.newInbox();
     }
 
     /** What a lane has while it owns its shard. */
@@ -274,6 +274,7 @@ public final class ShardLane {
 
     private void runBatch(Serving now) {
         List<LockCommand> commands = inbox.next(context.limits().batch());
+        now.soft().unreadReclaims(inbox.reclaims());
         batchSize = commands.size();
         batchNanos = context.nowNanos();
         LockStep step;
@@ -315,8 +316,10 @@ public final class ShardLane {
         busy = true;
         cancelDue();
         Commit commit = new Commit(context, register, now.bytes(), step.next())
-                .changing(now.stored(), step.changedLocks())
                 .onIndeterminate(() -> warnOfIndeterminate(step));
+        if (!now.stored().isBloated(now.soft().leaseBytes())) {
+            commit = commit.changing(now.stored(), step.changedGrants());
+        }
         context.groupCommit().track(commit.run()).onComplete(outcome -> {
             busy = false;
             if (outcome.failed()) {
@@ -390,6 +393,10 @@ public final class ShardLane {
     private void handOver(Serving now) {
         busy = true;
         cancelDue();
+        context.inTurn(now.bytes(), () -> commitHandover(now));
+    }
+
+    private void commitHandover(Serving now) {
         Now moment = context.now();
         ShardState next = Ownership.handOver(now.state(), now.soft(), moment);
         new Commit(context, register, now.bytes(), next)

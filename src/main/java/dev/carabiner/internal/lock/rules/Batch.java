@@ -1,5 +1,7 @@
 package dev.carabiner.internal.lock.rules;
 
+import java.util.LinkedHashMap;
+import java.util.Objects;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,15 +24,20 @@ final class Batch {
 
     private final ShardState before;
     private PSortedMap<LockName, List<HeldLease>> leases;
-    private final Set<LockName> changedLocks = new LinkedHashSet<>();
+    private final Set<GrantId> changedGrants = new LinkedHashSet<>();
     private int size;
     private FencingToken lastToken;
     private boolean changed;
+    private boolean someEnded;
 
     private final List<LockStep.Answer> answers = new ArrayList<>();
     private final Map<FencingToken, LeaseKey> promised = new HashMap<>();
     private final List<Push> pushes = new ArrayList<>();
     private final List<LockStep.Armed> armed = new ArrayList<>();
+
+    /** The time of each lease that this step has kept. No earlier one of that lease counts. */
+    private final Map<FencingToken, LockStep.Armed> holds = new LinkedHashMap<>();
+
     private final List<LockChange> changes = new ArrayList<>();
 
     Batch(ShardState before, SoftState soft, LockLimits limits, Now now) {
@@ -49,7 +56,11 @@ final class Batch {
                         before.epoch(), before.owner(), before.commitId(), lastToken, leases, before.remainingMillis())
                 : before;
         answers.replaceAll(this::unlessItHasEnded);
-        return new LockStep(next, changed, changedLocks, answers, pushes, armed, changes);
+        if (!holds.isEmpty()) {
+            armed.removeIf(earlier -> holds.containsKey(earlier.token()));
+            armed.addAll(holds.values());
+        }
+        return new LockStep(next, changed, changedGrants, answers, pushes, armed, changes);
     }
 
     /**
@@ -66,6 +77,14 @@ final class Batch {
      * will hold, not only between two commands of the batch.
      */
     private LockStep.Answer unlessItHasEnded(LockStep.Answer answer) {
+        if (!someEnded) {
+            return answer;
+        }
+        if (answer.reply() instanceof LockReply.Each each) {
+            return new LockStep.Answer(answer.to(), new LockReply.Each(each.replies().stream()
+                    .map(reply -> unlessItHasEnded(new LockStep.Answer(answer.to(), reply)).reply())
+                    .toList()));
+        }
         FencingToken token = FencingToken.NONE;
         if (answer.reply() instanceof LockReply.Granted granted) {
             token = granted.token();
@@ -117,7 +136,8 @@ final class Batch {
 
     /** The lease that a holder may speak for. One that is only kept has its tombstone instead. */
     Optional<HeldLease> find(LeaseKey key) {
-        return ShardState.find(held(key.lock()), key).filter(lease -> !lease.isKept());
+        LeaseTimer timer = soft.timers.get(key);
+        return timer == null || timer.lease.isKept() ? Optional.empty() : Optional.of(timer.lease);
     }
 
     boolean isFull() {
@@ -137,9 +157,7 @@ final class Batch {
     HeldLease grant(LeaseRequest request, InvocationId invocation) {
         lastToken = lastToken.next();
         HeldLease lease = new HeldLease(request, lastToken, request.ttlMillis(), now.wallMillis(), List.of(invocation));
-        List<HeldLease> next = new ArrayList<>(held(request.key().lock()));
-        next.add(lease);
-        put(request.key().lock(), next);
+        put(lease, Holders.with(held(request.key().lock()), lease));
         size++;
         happened(lease, LockChange.Cause.GRANTED);
         return lease;
@@ -178,25 +196,23 @@ final class Batch {
     }
 
     void replace(HeldLease lease) {
-        List<HeldLease> next = new ArrayList<>(held(lease.key().lock()));
-        next.replaceAll(old -> old.key().equals(lease.key()) ? lease : old);
-        put(lease.key().lock(), next);
+        Objects.requireNonNull(soft.timers.get(lease.key())).lease = lease;
+        put(lease, Holders.with(held(lease.key().lock()), lease));
     }
 
     /** Lets a released lease keep its lock for so long from this commit, in place of the time that it had. */
     void keep(HeldLease lease, long millis) {
         HeldLease kept = lease.keptFor(millis);
         replace(kept);
+        someEnded = true;
         soft.removeTimer(kept.key());
         LeaseTimer unused = soft.addTimer(kept);
-        armed.removeIf(earlier -> earlier.token().equals(kept.token()));
-        arm(kept, kept.termMillis());
+        holds.put(kept.token(), new LockStep.Armed(kept.key(), kept.token(), kept.termMillis()));
     }
 
     void remove(HeldLease lease, LockChange.Cause cause) {
-        List<HeldLease> next = new ArrayList<>(held(lease.key().lock()));
-        next.removeIf(isOf(lease.token()));
-        put(lease.key().lock(), next);
+        put(lease, Holders.without(held(lease.key().lock()), lease.token()));
+        someEnded = true;
         size--;
         soft.removeTimer(lease.key());
         happened(lease, cause);
@@ -204,13 +220,15 @@ final class Batch {
 
     /** Notes what happened to a lease, for the clients that watch its lock. */
     void happened(HeldLease lease, LockChange.Cause cause) {
-        changes.add(LockChange.of(lease, cause, !held(lease.key().lock()).isEmpty()));
+        boolean held = cause == LockChange.Cause.RENEWED || !held(lease.key().lock()).isEmpty();
+        changes.add(LockChange.of(lease, cause, held));
     }
 
-    private void put(LockName lock, List<HeldLease> held) {
+    private void put(HeldLease lease, List<HeldLease> held) {
+        LockName lock = lease.key().lock();
         changed = true;
-        changedLocks.add(lock);
-        leases = held.isEmpty() ? leases.minus(lock) : leases.plus(lock, List.copyOf(held));
+        changedGrants.add(lease.id());
+        leases = held.isEmpty() ? leases.minus(lock) : leases.plus(lock, held);
     }
 
     LockReply.Names names(LockCommand.Names asked) {

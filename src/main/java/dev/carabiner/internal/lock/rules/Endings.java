@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.rules;
 
+import java.util.HashSet;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,6 +27,9 @@ final class Endings {
      * step: they may contain reclaims that arrived while the owner could not commit.
      */
     void forgetUnreclaimed() {
+        if (soft.hasUnreadReclaims) {
+            return;
+        }
         long nowNanos = batch.now.nanos();
         List<Waiter> stale = new ArrayList<>();
         Optional<Waiter> stalest = soft.waits.leastRecentlyReclaimed();
@@ -66,16 +70,17 @@ final class Endings {
 
     /**
      * Ends each lease whose deadline has passed, whether or not another client waits for the lock.
+     * Many take several steps. A lease may always end later, and can be renewed until it has.
      */
     void expireDue() {
-        while (!soft.deadlines.isEmpty() && batch.now.nanos() - soft.deadlines.first().deadlineNanos >= 0) {
+        int left = batch.limits.piece();
+        while (left-- > 0 && !soft.deadlines.isEmpty() && batch.now.nanos() - soft.deadlines.first().deadlineNanos >= 0) {
             expire(soft.deadlines.first());
         }
     }
 
     private void expire(LeaseTimer timer) {
-        HeldLease lease = ShardState.find(batch.held(timer.key.lock()), timer.key)
-                .orElseThrow(() -> new IllegalStateException("a deadline without a lease: " + timer.key));
+        HeldLease lease = timer.lease;
         if (lease.laterMillis() > 0) {
             batch.keep(lease, lease.laterMillis());
             return;
@@ -307,15 +312,16 @@ final class Endings {
      */
     LockReply breakLeases(LockCommand.Break command) {
         List<LockReply.Broken.Lease> broken = new ArrayList<>();
+        Set<FencingToken> named = new HashSet<>(command.tokens());
         for (HeldLease lease : batch.held(command.lock())) {
-            if (command.tokens().contains(lease.token()) && batch.wasCommitted(lease.token())) {
+            if (named.contains(lease.token()) && batch.wasCommitted(lease.token())) {
                 breakLease(lease, command.reason());
                 broken.add(new LockReply.Broken.Lease(
                         lease.token(), lease.request().holder()));
             }
         }
         if (broken.size() < command.tokens().size()) {
-            broken.addAll(brokenBefore(command));
+            broken.addAll(brokenBefore(command, named));
         }
         grants.grantNext(command.lock());
         return new LockReply.Broken(broken);
@@ -329,12 +335,12 @@ final class Endings {
         remember(lease, LeaseTombstone.End.BROKEN);
     }
 
-    private List<LockReply.Broken.Lease> brokenBefore(LockCommand.Break command) {
+    private List<LockReply.Broken.Lease> brokenBefore(LockCommand.Break command, Set<FencingToken> named) {
         List<LockReply.Broken.Lease> before = new ArrayList<>();
         for (LeaseTombstone ended : soft.tombstones.broken()) {
             if (ended.key().lock().equals(command.lock())) {
                 ended.token()
-                        .filter(command.tokens()::contains)
+                        .filter(named::contains)
                         .ifPresent(token -> before.add(new LockReply.Broken.Lease(token, ended.holder())));
             }
         }

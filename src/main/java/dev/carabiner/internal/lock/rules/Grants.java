@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.rules;
 
+import java.util.Objects;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +11,7 @@ final class Grants {
     private final SoftState soft;
     private final Now now;
     private boolean suspended;
+    private int grantsFromQueue;
 
     Grants(Batch batch) {
         this.batch = batch;
@@ -52,10 +54,8 @@ final class Grants {
         List<HeldLease> held = batch.held(request.key().lock());
         return switch (request.mode()) {
             case EXCLUSIVE -> held.isEmpty();
-            case SHARED -> held.stream().allMatch(lease -> lease.request().mode() == LockMode.SHARED);
-            case PERMIT ->
-                held.stream().mapToLong(lease -> lease.request().permits()).sum() + request.permits()
-                        <= request.limit();
+            case SHARED -> held.isEmpty() || held.get(0).request().mode() == LockMode.SHARED;
+            case PERMIT -> Holders.permits(held) + request.permits() <= request.limit();
         };
     }
 
@@ -66,7 +66,7 @@ final class Grants {
             if (head.isEmpty() || !fits(head.get().request)) {
                 return;
             }
-            if (suspended || batch.isFull()) {
+            if (suspended || batch.isFull() || isSpent() || awaitsConfirmations(lock)) {
                 soft.deferred.add(lock);
                 return;
             }
@@ -74,9 +74,24 @@ final class Grants {
         }
     }
 
+    /** Whether this step has granted as much from the queues as one step may. */
+    boolean isSpent() {
+        return grantsFromQueue >= batch.limits.batch();
+    }
+
+    /**
+     * Whether the grants of a lock are a whole window ahead of their confirmations. Further ones would
+     * lapse while their coordinators work through the first.
+     */
+    private boolean awaitsConfirmations(LockName lock) {
+        List<HeldLease> held = batch.held(lock);
+        int oldest = held.size() - batch.limits.piece();
+        return oldest >= 0 && Objects.requireNonNull(soft.timers.get(held.get(oldest).key())).unconfirmed;
+    }
+
     /** Grants to the waiters that fitted but had to wait, if the shard has room. */
     void grantDeferred() {
-        if (!soft.deferred.isEmpty() && !batch.isFull()) {
+        if (!soft.deferred.isEmpty() && !batch.isFull() && !isSpent()) {
             List<LockName> deferred = List.copyOf(soft.deferred);
             soft.deferred.clear();
             deferred.forEach(this::grantNext);
@@ -84,6 +99,7 @@ final class Grants {
     }
 
     private void grantFromQueue(Waiter waiter) {
+        grantsFromQueue++;
         soft.waits.remove(waiter);
         LeaseRequest request = waiter.request;
         HeldLease lease = batch.grant(request, waiter.reclaimedBy);

@@ -65,6 +65,10 @@ public record HeldLease(
         return request.key();
     }
 
+    public GrantId id() {
+        return new GrantId(request.key(), token);
+    }
+
     HeldLease withTtlMillis(long next) {
         return new HeldLease(request, token, next, acquiredMillis, grantedTo, keptMillis);
     }

@@ -53,7 +53,7 @@ public record LeaseRequest(
     }
 
     /** Returns about how many bytes the lease takes in its register. */
-    int bytes() {
+    public int bytes() {
         return FIXED_BYTES
                 + bytes(key.lock().value())
                 + bytes(key.leaseId().value())

@@ -20,6 +20,9 @@ final class LeaseTimer {
     /** What the lease counts towards {@link LockLimits#leaseBytes}. */
     final int bytes;
 
+    /** The lease as the last step has left it, so that finding it takes no search among the holders. */
+    HeldLease lease;
+
     /** The time to live that the last renewal asked for. The register holds the longest of all. */
     long ttlMillis;
     /** Whether the time of the lease runs. It starts when the register has confirmed the grant. */
@@ -46,6 +49,7 @@ final class LeaseTimer {
     private OptionalLong spokeElsewhereNanos = OptionalLong.empty();
 
     LeaseTimer(HeldLease lease, long serial) {
+        this.lease = lease;
         this.key = lease.key();
         this.token = lease.token();
         this.serial = serial;

@@ -17,11 +17,28 @@ public sealed interface LockCommand {
     @CanIgnoreReturnValue
     <R> R match(Cases<R> cases);
 
+    /** A command that keeps or ends leases. It may pass all commands but those for the same leases. */
+    sealed interface Upkeep extends LockCommand {
+        List<LeaseKey> leases();
+    }
+
+    /** The upkeep of one lease. */
+    sealed interface OfLease extends Upkeep {
+        LeaseKey key();
+
+        @Override
+        default List<LeaseKey> leases() {
+            return List.of(key());
+        }
+    }
+
     /** One case per kind of command. */
     interface Cases<R> {
         R acquire(Acquire command);
 
         R renew(Renew command);
+
+        R renewAll(RenewAll command);
 
         R confirm(Confirm command);
 
@@ -86,11 +103,35 @@ public sealed interface LockCommand {
      */
     record Renew(
             AttemptId origin, LeaseKey key, Optional<FencingToken> token, OptionalLong ttlMillis, Principal principal)
-            implements LockCommand {
+            implements OfLease {
 
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.renew(this);
+        }
+    }
+
+    /** Renews several leases of the shard, each as {@link Renew} would. Needs format 5. */
+    record RenewAll(AttemptId origin, List<GrantId> grants, Principal principal) implements Upkeep {
+        public RenewAll {
+            grants = List.copyOf(grants);
+        }
+
+        /** Returns the renewals that this command stands for. */
+        public List<Renew> each() {
+            return grants.stream()
+                    .map(grant -> new Renew(origin, grant.key(), Optional.of(grant.token()), OptionalLong.empty(), principal))
+                    .toList();
+        }
+
+        @Override
+        public List<LeaseKey> leases() {
+            return grants.stream().map(GrantId::key).toList();
+        }
+
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.renewAll(this);
         }
     }
 
@@ -102,7 +143,7 @@ public sealed interface LockCommand {
      * @param token {@link FencingToken#NONE} for the grant of this invocation, if there is one by
      *     now. A coordinator sends that behind a release, so that one commit hands the lock over
      */
-    record Confirm(AttemptId origin, long invocation, LeaseKey key, FencingToken token) implements LockCommand {
+    record Confirm(AttemptId origin, long invocation, LeaseKey key, FencingToken token) implements OfLease {
         InvocationId invocationId() {
             return new InvocationId(origin.coordinator(), invocation);
         }
@@ -119,7 +160,7 @@ public sealed interface LockCommand {
      * @param token the grant to end; empty for the newest of that lease id
      */
     record Release(AttemptId origin, LeaseKey key, Optional<FencingToken> token, Principal principal)
-            implements LockCommand {
+            implements OfLease {
 
         @Override
         public <R> R match(Cases<R> cases) {
@@ -134,7 +175,7 @@ public sealed interface LockCommand {
      * @param afterMillis at least 1
      */
     record Keep(AttemptId origin, LeaseKey key, Optional<FencingToken> token, long afterMillis, Principal principal)
-            implements LockCommand {
+            implements OfLease {
         public Keep {
             if (afterMillis < 1) {
                 throw new IllegalArgumentException("after: " + afterMillis + " ms (expected: at least 1)");
@@ -153,7 +194,7 @@ public sealed interface LockCommand {
      * @param token the grant to change; empty for the newest of that lease id
      */
     record Downgrade(AttemptId origin, LeaseKey key, Optional<FencingToken> token, Principal principal)
-            implements LockCommand {
+            implements OfLease {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.downgrade(this);
@@ -166,7 +207,7 @@ public sealed interface LockCommand {
      * @param lastAttempt the coordinator's newest attempt when the socket was closed; later
      *     attempts belong to other sockets
      */
-    record Close(AttemptId origin, LeaseKey key, FencingToken token, long lastAttempt) implements LockCommand {
+    record Close(AttemptId origin, LeaseKey key, FencingToken token, long lastAttempt) implements OfLease {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.close(this);
@@ -179,7 +220,7 @@ public sealed interface LockCommand {
      * @param token the grant to end, and no other; empty for whatever stands under that lease id
      */
     record Cancel(AttemptId origin, LeaseKey key, Optional<FencingToken> token, Principal principal)
-            implements LockCommand {
+            implements OfLease {
 
         @Override
         public <R> R match(Cases<R> cases) {
@@ -191,7 +232,7 @@ public sealed interface LockCommand {
      * Undoes an invocation that its coordinator has not delivered and never will. This ends its
      * wait or its grant, but nothing that another invocation has reclaimed or renewed since.
      */
-    record Withdraw(AttemptId origin, long invocation, LeaseKey key) implements LockCommand {
+    record Withdraw(AttemptId origin, long invocation, LeaseKey key) implements OfLease {
         InvocationId invocationId() {
             return new InvocationId(origin.coordinator(), invocation);
         }

@@ -57,6 +57,14 @@ public record LockLimits(
         this(waitersPerLock, waitersPerShard, leasesPerShard, batch, bulk, 16L << 20, Integer.MAX_VALUE);
     }
 
+    /**
+     * Returns how much work goes into one piece: expiries in a step, unconfirmed grants of a lock,
+     * and the new acquires that a member has in flight.
+     */
+    public int piece() {
+        return Math.max(1, batch / 4);
+    }
+
     public LockLimits withBulk(int items) {
         return new LockLimits(
                 waitersPerLock, waitersPerShard, leasesPerShard, batch, items, tombstoneBytes, leaseBytes);

@@ -20,6 +20,8 @@ public sealed interface LockReply {
 
         R renewed(Renewed reply);
 
+        R each(Each reply);
+
         R released(Released reply);
 
         R downgraded(Downgraded reply);
@@ -60,6 +62,18 @@ public sealed interface LockReply {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.renewed(this);
+        }
+    }
+
+    /** The answer for each lease of a {@link LockCommand.RenewAll}, in its order. */
+    record Each(List<LockReply> replies) implements LockReply {
+        public Each {
+            replies = List.copyOf(replies);
+        }
+
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.each(this);
         }
     }
 

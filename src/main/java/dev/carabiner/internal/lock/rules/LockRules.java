@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.rules;
 
+import java.util.OptionalLong;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -64,6 +65,7 @@ public final class LockRules {
         endings.forgetUnreclaimed();
         endReclaimPeriod(batch, admission);
         grants.grantDeferred();
+        soft.unfinishedNanos = grants.isSpent() ? OptionalLong.of(now.nanos()) : OptionalLong.empty();
         // Reads come last: only now is the state what the register will hold. It never holds a
         // state between two commands.
         looks.forEach(look -> carryOut(look, cases, batch));
@@ -130,6 +132,11 @@ public final class LockRules {
         }
 
         @Override
+        public Optional<LockReply> renewAll(LockCommand.RenewAll command) {
+            return Optional.of(new LockReply.Each(command.each().stream().map(renewals::renew).toList()));
+        }
+
+        @Override
         public Optional<LockReply> confirm(LockCommand.Confirm command) {
             return Optional.of(renewals.confirm(command));
         }
@@ -176,10 +183,10 @@ public final class LockRules {
 
         @Override
         public Optional<LockReply> check(LockCommand.Check command) {
-            LockView view = batch.view(command.lock());
-            boolean current = view.holders().stream()
-                    .filter(holder -> !holder.lease().isKept())
-                    .anyMatch(holder -> holder.lease().token().equals(command.token()));
+            LockView view = batch.view(command.lock(), 0);
+            boolean current = Holders.find(batch.held(command.lock()), command.token())
+                    .filter(lease -> !lease.isKept())
+                    .isPresent();
             if (current && batch.soft.isInGrace()) {
                 return Optional.of(Refusing.inGrace());
             }

@@ -10,7 +10,7 @@ import java.util.Set;
  *
  * @param changed whether {@code next} must be committed; if not, a read that shows the same commit
  *     id confirms the step
- * @param changedLocks the locks whose leases are not the same as before
+ * @param changedGrants the leases that are new, have changed or have ended
  * @param armed the leases whose time starts with the confirmation
  * @param changes what happened to leases, in order, for the clients that watch; each comes with a
  *     change of the state or with an armed lease, so it never requires a confirmation by itself
@@ -18,14 +18,14 @@ import java.util.Set;
 public record LockStep(
         ShardState next,
         boolean changed,
-        Set<LockName> changedLocks,
+        Set<GrantId> changedGrants,
         List<Answer> answers,
         List<Push> pushes,
         List<Armed> armed,
         List<LockChange> changes) {
     public LockStep {
         // Not Set.copyOf: its order differs from run to run.
-        changedLocks = Collections.unmodifiableSet(changedLocks);
+        changedGrants = Collections.unmodifiableSet(changedGrants);
         answers = List.copyOf(answers);
         pushes = List.copyOf(pushes);
         armed = List.copyOf(armed);

@@ -17,12 +17,7 @@ public final class Ownership {
     private Ownership() {}
 
     /** One ownership of a shard. No two have the same epoch. */
-    public record Reign(String owner, long epoch) {
-        /** The ownership that a state belongs to; empty if the shard was handed over. */
-        public static Optional<Reign> of(ShardState state) {
-            return state.owner().map(owner -> new Reign(owner, state.epoch()));
-        }
-    }
+    public record Reign(String owner, long epoch) {}
 
     /**
      * The state that a claim commits.

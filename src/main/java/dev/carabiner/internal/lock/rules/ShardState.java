@@ -68,11 +68,7 @@ public record ShardState(
     }
 
     Optional<HeldLease> find(LeaseKey key) {
-        return find(leases.getOrDefault(key.lock(), List.of()), key);
-    }
-
-    static Optional<HeldLease> find(List<HeldLease> held, LeaseKey key) {
-        for (HeldLease lease : held) {
+        for (HeldLease lease : leases.getOrDefault(key.lock(), List.of())) {
             if (lease.key().equals(key)) {
                 return Optional.of(lease);
             }
@@ -88,37 +84,40 @@ public record ShardState(
         leases.forEach(this::verify);
     }
 
-    /** As {@link #verify()}, for a state in which only these locks have changed. */
-    public void verify(Collection<LockName> changed) {
-        for (LockName lock : changed) {
+    /** As {@link #verify()}, for a state in which only these grants have changed. */
+    public void verify(Collection<GrantId> changed) {
+        for (GrantId grant : changed) {
+            LockName lock = grant.key().lock();
             List<HeldLease> held = leases.get(lock);
             if (held != null) {
-                verify(lock, held);
+                verifyCount(held);
+                verify(lock, held, Math.max(0, Holders.search(held, grant.token())));
             }
         }
     }
 
     private void verify(LockName lock, List<HeldLease> held) {
+        verifyCount(held);
+        for (int at = 0; at < held.size(); at++) {
+            verify(lock, held, at);
+        }
+    }
+
+    private void verify(LockName lock, List<HeldLease> held, int at) {
+        HeldLease lease = held.get(at);
+        FencingToken before = at == 0 ? FencingToken.NONE : held.get(at - 1).token();
+        check(lease.key().lock().equals(lock), "a lease stands under its own lock");
+        check(lease.token().compareTo(before) > 0, "tokens of a lock rise");
+        check(lease.token().compareTo(lastToken) <= 0, "no token beyond the last");
+        check(lease.request().fitsBeside(held.get(0).request()), "modes of a lock fit");
+        check(at == 0 || lease.request().mode() != LockMode.EXCLUSIVE, "no exclusive holder beside shared ones");
+    }
+
+    private static void verifyCount(List<HeldLease> held) {
         check(!held.isEmpty(), "no empty list of leases");
-        long permits = 0;
-        FencingToken before = new FencingToken(0);
-        for (HeldLease lease : held) {
-            check(lease.key().lock().equals(lock), "a lease stands under its own lock");
-            check(lease.token().compareTo(before) > 0, "tokens of a lock rise");
-            check(lease.token().compareTo(lastToken) <= 0, "no token beyond the last");
-            check(lease.request().fitsBeside(held.get(0).request()), "modes of a lock fit");
-            before = lease.token();
-            permits += lease.request().permits();
-        }
         LeaseRequest first = held.get(0).request();
-        switch (first.mode()) {
-            case PERMIT -> check(permits <= first.limit(), "permits within the limit");
-            case EXCLUSIVE -> check(held.size() == 1, "an exclusive holder is alone");
-            case SHARED ->
-                check(
-                        held.stream().allMatch(lease -> lease.request().mode() == LockMode.SHARED),
-                        "no exclusive holder beside shared ones");
-        }
+        check(first.mode() != LockMode.PERMIT || Holders.permits(held) <= first.limit(), "permits within the limit");
+        check(first.mode() != LockMode.EXCLUSIVE || held.size() == 1, "an exclusive holder is alone");
     }
 
     private static void check(boolean holds, String invariant) {

@@ -31,9 +31,13 @@ public final class SoftState {
      */
     final LinkedHashMap<LeaseKey, LockCommand.Acquire> tries = new LinkedHashMap<>();
 
-    /** Locks whose next waiter fits, but found the shard full or its grants suspended. */
+    /** Locks whose next waiter fits, but has to wait: for room in the shard, for confirmations, or for a step. */
     final LinkedHashSet<LockName> deferred = new LinkedHashSet<>();
 
+    /** When the last step was taken, if it left grants to the next one. */
+    OptionalLong unfinishedNanos = OptionalLong.empty();
+
+    boolean hasUnreadReclaims;
     final long epoch;
     private long sequence;
     private long serial;
@@ -89,7 +93,8 @@ public final class SoftState {
         }
     }
 
-    long leaseBytes() {
+    /** Returns about how many bytes the live leases take in the register. */
+    public long leaseBytes() {
         return leaseBytes;
     }
 
@@ -142,6 +147,14 @@ public final class SoftState {
         }
     }
 
+    /**
+     * Notes how many reclaims have arrived that the next step has no room for. They were in time, so
+     * neither a wait nor the reclaim period times out before they are read.
+     */
+    public void unreadReclaims(int count) {
+        hasUnreadReclaims = count > 0;
+    }
+
     void coordinatorGone(String coordinator) {
         awaitedCoordinators.remove(coordinator);
     }
@@ -180,7 +193,7 @@ public final class SoftState {
     boolean endReclaiming(long nowNanos) {
         boolean before = isReclaiming();
         if (reclaimEndNanos.isPresent()
-                && (awaitedCoordinators.isEmpty() || nowNanos - reclaimEndNanos.getAsLong() >= 0)) {
+                && (awaitedCoordinators.isEmpty() || (nowNanos - reclaimEndNanos.getAsLong() >= 0 && !hasUnreadReclaims))) {
             reclaimEndNanos = OptionalLong.empty();
         }
         if (graceEndNanos.isPresent() && nowNanos - graceEndNanos.getAsLong() >= 0) {
@@ -191,7 +204,7 @@ public final class SoftState {
 
     /** When the lane must take a step even if no command arrives. */
     public OptionalLong nextDueNanos() {
-        OptionalLong due = OptionalLong.empty();
+        OptionalLong due = unfinishedNanos;
         if (!deadlines.isEmpty()) {
             due = earlier(due, deadlines.first().deadlineNanos);
         }

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.service;
 
+import dev.carabiner.internal.lock.coordinator.Errand;
 import dev.carabiner.Member;
 import dev.carabiner.MemberState;
 import dev.carabiner.internal.hotkeys.HotLocks;
@@ -62,6 +63,7 @@ public final class LockMember {
     private final Shards shards;
     private final AckWatermarks ackWatermarks = new AckWatermarks();
     private final List<ShardLane> lanes = new ArrayList<>();
+    private final LaneContext context;
     private final LockRouter router;
     private final LockCoordinator coordinator;
     private final InterestedCoordinators interested;
@@ -91,12 +93,12 @@ public final class LockMember {
                 logContext,
                 this::send,
                 settings.limits().bulk());
-        LaneContext context = new LaneContext(ports, ring, settings, ackWatermarks, outbox, logContext);
+        this.context = new LaneContext(ports, ring, settings, ackWatermarks, outbox, logContext);
         this.hotLocks = new HotLocks(ports.ticker());
         for (int shard = 0; shard < settings.shards(); shard++) {
             lanes.add(new ShardLane(context, shard, ports.registers().apply(shard)));
         }
-        this.router = new LockRouter(ports, ring, this::send);
+        this.router = new LockRouter(ports, ring, settings, this::send);
         this.coordinator = new LockCoordinator(ports, router, shards, settings, context.waits());
         this.closedConnections = new ClosedConnections(ports, router, coordinator.reclaims(), watches);
     }
@@ -133,7 +135,7 @@ public final class LockMember {
             queued += lane.queued();
         }
         int idle = (int) lanes.stream().filter(ShardLane::isIdle).count();
-        return new LockStats(leases, queued, coordinator.waiting(), serving(), lanes.size() - serving() - idle);
+        return new LockStats(leases, queued, coordinator.waiting(), serving(), lanes.size() - serving() - idle, coordinator.backlog(), context.inboxBytes(), coordinator.isSaturated());
     }
 
     /**
@@ -198,9 +200,9 @@ public final class LockMember {
         return ports.ticker();
     }
 
-    /** Returns whether as many calls are under way as one member allows. */
-    public boolean isBusy() {
-        return router.underWay() >= CALL_LIMIT;
+    /** Returns whether as many calls of this kind are under way as one member allows. Renewals count apart. */
+    public boolean isBusy(Errand errand) {
+        return router.underWay(errand) >= CALL_LIMIT;
     }
 
     /** Returns the number of the last attempt that this member has sent to any owner. */
@@ -214,12 +216,12 @@ public final class LockMember {
     }
 
     /**
-     * Asks the owner of {@code shard} to carry out one command, within {@code limit} and for as
+     * Asks the owner of a shard to carry out one command, within {@code limit} and for as
      * long as {@code isWanted} says yes.
      */
     public LockRouter.Call call(
-            int shard, Duration limit, Function<AttemptId, LockCommand> command, BooleanSupplier isWanted) {
-        return router.call(shard, command, ports.ticker().nanoTime() + limit.toNanos(), isWanted);
+            Errand errand, Duration limit, Function<AttemptId, LockCommand> command, BooleanSupplier isWanted) {
+        return router.call(errand, command, ports.ticker().nanoTime() + limit.toNanos(), isWanted);
     }
 
     /** Handles the end of the connection to a member, or that it could not be made. */

@@ -8,5 +8,9 @@ package dev.carabiner.internal.lock.service;
  * @param callers callers of this member that wait, whichever member serves their locks
  * @param serving how many shards this member serves
  * @param claiming how many shards this member is about to serve
+ * @param backlog acquires that wait at this member for their turn
+ * @param inboxBytes the size of the commands that wait for a batch of a shard here
+ * @param saturated whether, in the last 10 s, an acquire waited over a second for its turn, or was
+ *     refused for want of room
  */
-public record LockStats(int leases, int queued, int callers, int serving, int claiming) {}
+public record LockStats(int leases, int queued, int callers, int serving, int claiming, int backlog, long inboxBytes, boolean saturated) {}

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.shareddata;
 
+import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.rules.LockName;
@@ -255,6 +256,8 @@ public final class QueueingLockProvider implements LockProvider {
         boolean young = System.nanoTime() - begunNanos < START_TIMEOUT.toNanos();
         if (late) {
             fail(caller, timedOut(caller, ""));
+        } else if (LockFailures.retryAfter(cause).isPresent()) {
+            fail(caller, timedOut(caller, ": this member is saturated: " + cause.getMessage()));
         } else if (young
                 && unanswered.contains(caller)
                 && code.filter(is -> is == ErrorCode.UNAVAILABLE).isPresent()) {

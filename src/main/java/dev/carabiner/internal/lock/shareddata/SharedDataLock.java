@@ -1,10 +1,11 @@
 package dev.carabiner.internal.lock.shareddata;
 
+import dev.carabiner.internal.lock.rules.GrantId;
+import dev.carabiner.internal.lock.holder.lease.RenewalSchedule;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.holder.lease.HolderContext;
 import dev.carabiner.internal.lock.holder.lease.LockLink;
-import dev.carabiner.internal.lock.holder.lease.RenewalLoop;
 import dev.carabiner.internal.lock.holder.lease.RetriedRelease;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.Grant;
@@ -29,7 +30,7 @@ import java.util.function.Consumer;
  * under way when the release was sent, and arrives after it, finds a lease that has ended, and
  * revives nothing.
  */
-final class SharedDataLock implements Lock {
+final class SharedDataLock implements Lock, RenewalSchedule.Listener {
     /** All log messages about such locks share one logger. */
     private static final Logger LOG = System.getLogger(SharedDataLocks.class.getName());
 
@@ -39,7 +40,7 @@ final class SharedDataLock implements Lock {
     private final LeaseKey key;
     private final FencingToken token;
     private final Duration ttl;
-    private final RenewalLoop renewals;
+    private final RenewalSchedule.Entry renewals;
     private final Promise<Void> freed = Promise.promise();
 
     // Owned by the coordination context.
@@ -54,7 +55,7 @@ final class SharedDataLock implements Lock {
     }
 
     /** @param ended called once, when the lock is no longer held */
-    SharedDataLock(HolderContext context, LockLink link, Grant grant, Consumer<SharedDataLock> ended) {
+    SharedDataLock(HolderContext context, LockLink link, RenewalSchedule schedule, Grant grant, Consumer<SharedDataLock> ended) {
         this.context = context;
         this.link = link;
         this.ended = ended;
@@ -63,7 +64,7 @@ final class SharedDataLock implements Lock {
         this.ttl = Duration.ofMillis(grant.ttlMillis());
         long now = context.nanoTime();
         this.renewedUntilNanos = now + ttl.toNanos();
-        this.renewals = new RenewalLoop(context, this::renew);
+        this.renewals = schedule.entry(new GrantId(key, token), this);
         renewals.renewed(now, grant.ttlMillis());
     }
 
@@ -118,20 +119,17 @@ final class SharedDataLock implements Lock {
         freed.complete();
     }
 
-    private Future<Long> renew() {
-        long sentNanos = context.nanoTime();
-        return link.renew(key, token)
-                .onSuccess(ttlMillis -> {
-                    if (state == State.HELD) {
-                        renewals.renewed(sentNanos, ttlMillis);
-                        renewedUntilNanos = sentNanos + ttl.toNanos();
-                        overdue = false;
-                    }
-                })
-                .onFailure(this::notRenewed);
+    @Override
+    public void renewed(long sentNanos, long ttlMillis) {
+        if (state == State.HELD) {
+            renewals.renewed(sentNanos, ttlMillis);
+            renewedUntilNanos = sentNanos + ttl.toNanos();
+            overdue = false;
+        }
     }
 
-    private void notRenewed(Throwable failure) {
+    @Override
+    public void notRenewed(Throwable failure) {
         if (failure instanceof OperationFailure refused && refused.code() == ErrorCode.LOST) {
             lost(String.valueOf(refused.getMessage()));
         } else if (state == State.HELD) {

@@ -1,5 +1,8 @@
 package dev.carabiner.internal.lock.shareddata;
 
+import dev.carabiner.internal.lock.holder.lease.HolderFlow;
+import io.vertx.core.AsyncResult;
+import java.util.Optional;
 import dev.carabiner.Lease;
 import dev.carabiner.internal.base.timing.Deadlines;
 import dev.carabiner.internal.lock.holder.lease.HolderContext;
@@ -50,6 +53,7 @@ public final class SharedDataLocks implements MemberLocks {
     private final HolderContext context;
     private final LockLink link;
     private final String holder;
+    private final HolderFlow flow;
 
     // Owned by the coordination context.
     private final Map<LeaseRequest, Promise<Lock>> asking = new LinkedHashMap<>();
@@ -61,17 +65,30 @@ public final class SharedDataLocks implements MemberLocks {
         this.context = context;
         this.link = link;
         this.holder = memberName;
+        this.flow = new HolderFlow(context, link);
         link.listen(this::lost);
     }
 
     @Override
     public Future<Lock> acquire(LockName lock, long waitMillis, Future<Void> gone) {
         Promise<Lock> caller = Promise.promise();
-        context.run(() -> ask(lock, Math.min(waitMillis, MAX_WAIT.toMillis()), caller, gone));
+        Wait wait = new Wait(context.nanoTime(), Math.min(waitMillis, MAX_WAIT.toMillis()));
+        context.run(() -> flow.start(() -> ask(lock, wait, caller, gone)));
         return caller.future();
     }
 
-    private void ask(LockName lock, long waitMillis, Promise<Lock> caller, Future<Void> gone) {
+    private record Wait(long sinceNanos, long millis) {
+        long deadlineNanos() {
+            return sinceNanos + millis * 1_000_000;
+        }
+
+        /** Returns 0 when it is over: a last try can still find the lock free. */
+        long leftMillis(long nowNanos) {
+            return Math.max(0, millis - (nowNanos - sinceNanos) / 1_000_000);
+        }
+    }
+
+    private void ask(LockName lock, Wait wait, Promise<Lock> caller, Future<Void> gone) {
         if (closed) {
             caller.fail(left(lock));
             return;
@@ -83,21 +100,37 @@ public final class SharedDataLocks implements MemberLocks {
         gone.onSuccess(undeployed -> context.run(() -> {
             Future<?> unused = withdraw(request, "the verticle that asked for the lock is undeployed");
         }));
-        link.acquire(request, waitMillis).onComplete(answer -> {
-            boolean wanted = asking.remove(request) != null;
-            if (answer.failed()) {
-                caller.tryFail(answer.cause());
-            } else if (wanted) {
-                caller.complete(take(answer.result()));
+        send(request, wait, caller);
+    }
+
+    private void send(LeaseRequest request, Wait wait, Promise<Lock> caller) {
+        if (!asking.containsKey(request)) {
+            return;
+        }
+        link.acquire(request, wait.leftMillis(context.nanoTime())).onComplete(answer -> {
+            Optional<Duration> pause = answer.failed() ? LockFailures.retryAfter(answer.cause()) : Optional.empty();
+            if (pause.isPresent()) {
+                var unused = flow.retries().add(pause.get(), wait.sinceNanos(), wait.deadlineNanos(), () -> send(request, wait, caller), () -> answered(request, caller, answer));
             } else {
-                Future<Void> unused = take(answer.result()).giveBack();
+                answered(request, caller, answer);
             }
         });
     }
 
+    private void answered(LeaseRequest request, Promise<Lock> caller, AsyncResult<Grant> answer) {
+        boolean wanted = asking.remove(request) != null;
+        if (answer.failed()) {
+            caller.tryFail(answer.cause());
+        } else if (wanted) {
+            caller.complete(take(answer.result()));
+        } else {
+            Future<Void> unused = take(answer.result()).giveBack();
+        }
+    }
+
     private SharedDataLock take(Grant grant) {
         String id = grant.request().key().leaseId().value();
-        SharedDataLock lock = new SharedDataLock(context, link, grant, ended -> held.remove(id));
+        SharedDataLock lock = new SharedDataLock(context, link, flow.renewals(), grant, ended -> held.remove(id));
         held.put(id, lock);
         return lock;
     }

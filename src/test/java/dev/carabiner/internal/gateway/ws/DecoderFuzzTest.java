@@ -1,5 +1,6 @@
 package dev.carabiner.internal.gateway.ws;
 
+import dev.carabiner.internal.protocol.RenewAllArgs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ErrorCode;
@@ -202,6 +203,7 @@ class DecoderFuzzTest {
                     case LOCK_ACQUIRE -> AcquireArgs.parse(args, BOUNDS);
                     case LOCK_RENEW -> RenewArgs.parse(args, BOUNDS);
                     case LOCK_RELEASE -> ReleaseArgs.parse(args, BOUNDS);
+                    case LOCK_RENEW_ALL -> RenewAllArgs.parse(args);
                     case LOCK_DOWNGRADE, LOCK_CANCEL -> LeaseArgs.parse(args);
                     case LOCK_GET -> LockArgs.parse(args);
                     case LOCK_LIST -> ListArgs.parse(args);

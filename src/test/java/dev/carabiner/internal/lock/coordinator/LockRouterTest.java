@@ -1,5 +1,8 @@
 package dev.carabiner.internal.lock.coordinator;
 
+import dev.carabiner.internal.lock.rules.LockLimits;
+import java.time.Duration;
+import dev.carabiner.internal.lock.LockSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.lock.LockPorts;
@@ -28,7 +31,7 @@ final class LockRouterTest {
     private final List<String> receivers = new ArrayList<>();
     private final List<Ask> asks = new ArrayList<>();
     private final LockRouter router = new LockRouter(
-            new LockPorts("me", time, time, new ScriptedBus(), shard -> new ScriptedRegister(time)), ring, this::sent);
+            new LockPorts("me", time, time, new ScriptedBus(), shard -> new ScriptedRegister(time)), ring, new LockSettings(2, true, false, Duration.ZERO, LockLimits.DEFAULT, 1, 1), this::sent);
 
     private void sent(String to, MemberMessage message) {
         receivers.add(to);
@@ -82,7 +85,7 @@ final class LockRouterTest {
         assertThat(asks).hasSize(2);
         answer(number(0), REPLY);
         assertThat(call.future().result()).isEqualTo(new LockRouter.Answered(REPLY, first));
-        assertThat(router.underWay()).isZero();
+        assertThat(router.underWay(Errand.of(0))).isZero();
         answer(number(1), REPLY);
         time.passMillis(5_000);
         assertThat(asks).hasSize(2);
@@ -109,7 +112,7 @@ final class LockRouterTest {
 
         assertThat(calls).allSatisfy(call -> assertThat(call.cause()).isInstanceOf(LockRouter.Unanswered.class));
         assertThat(later.cause()).isInstanceOf(LockRouter.Unanswered.class);
-        assertThat(router.underWay()).isZero();
+        assertThat(router.underWay(Errand.of(0))).isZero();
         time.passMillis(5_000);
         assertThat(asks).as("no more than one of each").hasSize(2);
     }
@@ -215,7 +218,7 @@ final class LockRouterTest {
     void connectionClosed_oneCallsEndAbandonsAnother_whichIsNotAskedAgain() {
         owner(1, "m1");
         LockRouter.Call unwanted = router.call(
-                0,
+                Errand.of(0),
                 from -> new LockCommand.Get(from, LockTestCluster.LOCK),
                 time.nanoTime() + 5_000_000_000L,
                 asks::isEmpty);
@@ -225,7 +228,7 @@ final class LockRouterTest {
         close("m1");
         assertThat(unwanted.future().failed()).isTrue();
         assertThat(asks).hasSize(1);
-        assertThat(router.underWay()).isZero();
+        assertThat(router.underWay(Errand.of(0))).isZero();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.carabiner.internal.lock.messages;
 
+import dev.carabiner.internal.lock.rules.GrantId;
+import net.jqwik.api.constraints.IntRange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
@@ -30,15 +32,16 @@ final class StoredShardTest {
         return state;
     }
 
-    /** Takes some locks from another state, and returns the names of all that differ now. */
-    private static ShardState mixed(ShardState state, ShardState other, LockValues values, Set<LockName> changed) {
+    /** Takes some locks from another state, and notes all leases that differ now. */
+    private static ShardState mixed(ShardState state, ShardState other, LockValues values, Set<GrantId> changed) {
         Map<LockName, List<HeldLease>> leases = new TreeMap<>(state.leases());
         Set<LockName> all = new HashSet<>(leases.keySet());
         all.addAll(other.leases().keySet());
         for (LockName lock : all) {
             List<HeldLease> next = other.leases().get(lock);
             if (values.random().nextBoolean() && !(next == null && !leases.containsKey(lock))) {
-                changed.add(lock);
+                leases.getOrDefault(lock, List.of()).forEach(lease -> changed.add(lease.id()));
+                other.leases().getOrDefault(lock, List.of()).forEach(lease -> changed.add(lease.id()));
                 if (next == null) {
                     leases.remove(lock);
                 } else {
@@ -56,15 +59,15 @@ final class StoredShardTest {
     }
 
     @Property(tries = 300)
-    void extendedTo_manyChanges_readsBackAsTheLastState(@ForAll long seed) {
+    void extendedTo_manyChanges_readsBackAsTheLastState(@ForAll long seed, @ForAll @IntRange(min = 3, max = Format.NEWEST) int format) {
         LockValues values = new LockValues(seed);
         ShardState state = owned(values);
-        StoredShard stored = StoredShard.whole(state, Format.NEWEST);
+        StoredShard stored = StoredShard.whole(state, format);
         for (int i = 0; i < 20; i++) {
-            Set<LockName> changed = new HashSet<>();
+            Set<GrantId> changed = new HashSet<>();
             ShardState next = mixed(state, owned(values), values, changed);
-            stored = stored.extendedTo(next, changed, Format.NEWEST)
-                    .orElseGet(() -> StoredShard.whole(next, Format.NEWEST));
+            stored = stored.extendedTo(next, changed, format)
+                    .orElseGet(() -> StoredShard.whole(next, format));
             state = next;
             assertThat(stored.state()).isEqualTo(state);
             assertThat(StoredShard.read(stored.bytes()).state()).isEqualTo(state);
@@ -122,6 +125,7 @@ final class StoredShardTest {
             state = owned(values);
         }
         LockName lock = state.leases().firstKey();
+        GrantId grant = state.leases().firstEntry().getValue().get(0).id();
         ShardState unsound = new ShardState(
                 state.epoch(),
                 state.owner(),
@@ -131,7 +135,7 @@ final class StoredShardTest {
                 Map.of());
         StoredShard stored = StoredShard.whole(state, Format.NEWEST);
         assertThatIllegalStateException()
-                .isThrownBy(() -> stored.extendedTo(unsound, Set.of(lock), Format.NEWEST))
+                .isThrownBy(() -> stored.extendedTo(unsound, Set.of(grant), Format.NEWEST))
                 .withMessage("shard state: a lease stands under its own lock");
     }
 }

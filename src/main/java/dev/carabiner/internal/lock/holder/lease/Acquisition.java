@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.holder.lease;
 
+import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
 import dev.carabiner.LockException;
@@ -39,7 +40,9 @@ public final class Acquisition implements LockRequest {
     private final LockLink link;
     private final String lock;
     private final LockOptions options;
+    private final HolderFlow flow;
     private final MaxWait bound;
+    private final long sinceNanos;
     private final long deadlineNanos;
     private final long graceNanos;
     private final Promise<Lease> caller;
@@ -65,15 +68,17 @@ public final class Acquisition implements LockRequest {
             LockLink link,
             String lock,
             LockOptions options,
-            MaxWait bound,
+            HolderFlow flow,
             Promise<Lease> caller) {
         this.context = context;
         this.link = link;
         this.lock = lock;
         this.options = options;
-        this.bound = bound;
+        this.flow = flow;
+        this.bound = flow.maxWait();
         this.caller = caller;
         long now = context.nanoTime();
+        this.sinceNanos = now;
         long waitingNanos = LeaseClock.nanos(options.waiting());
         this.deadlineNanos = now + waitingNanos;
         this.graceNanos = now + Math.max(waitingNanos, ANSWER_TIMEOUT.toNanos());
@@ -122,13 +127,21 @@ public final class Acquisition implements LockRequest {
     }
 
     /**
-     * Sends the first request.
+     * Sends the first request, in its turn.
      *
      * @param asking holds this acquire under its current lease id, until it is over
      * @param keeper gets the lease before the caller does
      */
     public void begin(Map<String, Acquisition> asking, Consumer<LinkedLease> keeper) {
         byLeaseId = asking;
+        flow.start(() -> {
+            if (!over) {
+                askFirst(keeper);
+            }
+        });
+    }
+
+    private void askFirst(Consumer<LinkedLease> keeper) {
         outcome.future().onSuccess(keeper::accept).onSuccess(this::give);
         try {
             drawLeaseId();
@@ -219,7 +232,8 @@ public final class Acquisition implements LockRequest {
 
     private void deliver(LinkedLease.Terms terms) {
         over = true;
-        outcome.complete(new LinkedLease(context, link, request.key(), terms, options.renewing()));
+        Optional<RenewalSchedule> renewals = options.renewing() ? Optional.of(flow.renewals()) : Optional.empty();
+        outcome.complete(new LinkedLease(context, link, request.key(), terms, renewals));
         settled.complete();
     }
 
@@ -286,6 +300,7 @@ public final class Acquisition implements LockRequest {
         // The link may have sent the request to another member before, which granted it.
         unknown |= ServiceErrors.isRepeated(failure);
         boolean waiting = context.nanoTime() - deadlineNanos < 0;
+        Optional<Duration> retryAfter = LockFailures.retryAfter(failure);
         if (code == ErrorCode.UNAVAILABLE) {
             unknown = true;
             again(ServiceErrors.forCaller(failure));
@@ -301,6 +316,8 @@ public final class Acquisition implements LockRequest {
             ask();
         } else if (code == ErrorCode.HELD && !options.waiting().isZero()) {
             fail(ServiceErrors.timeout("the lock was not granted in time"));
+        } else if (waiting && retryAfter.isPresent()) {
+            replaceTimer(flow.retries().add(retryAfter.get(), sinceNanos, deadlineNanos, this::ask, () -> fail(ServiceErrors.forCaller(failure))));
         } else {
             fail(ServiceErrors.forCaller(failure));
         }
@@ -323,7 +340,7 @@ public final class Acquisition implements LockRequest {
     /** Gives up the acquire, unless it has ended. */
     public void giveUp(LockException why) {
         if (!over) {
-            unknown = true;
+            unknown = lastAttempt > 0;
             fail(why);
         }
     }

@@ -1,5 +1,9 @@
 package dev.carabiner.internal.lock.holder.lease;
 
+import dev.carabiner.internal.lock.rules.GrantId;
+import dev.carabiner.internal.protocol.RenewedAll;
+import java.util.List;
+import java.util.function.IntSupplier;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Leader;
 import dev.carabiner.Lease;
@@ -24,12 +28,19 @@ public final class JsonLink implements LockLink {
     private static final Pattern TTL_BOUNDS = Pattern.compile("ttl: .* to (\\d{1,18})\\)");
 
     private final BiFunction<String, JsonObject, Future<JsonObject>> calls;
+    private final IntSupplier bulkBytes;
     private volatile long acceptedHoldMillis;
     private volatile Listener listener = (leaseId, token, how, reason) -> {};
 
     /** @param calls sends an operation with its arguments to a member */
     public JsonLink(BiFunction<String, JsonObject, Future<JsonObject>> calls) {
+        this(calls, () -> 0);
+    }
+
+    /** @param bulkBytes tells what {@link #bulkBytes} returns, for the connection of that moment */
+    public JsonLink(BiFunction<String, JsonObject, Future<JsonObject>> calls, IntSupplier bulkBytes) {
         this.calls = calls;
+        this.bulkBytes = bulkBytes;
     }
 
     @Override
@@ -55,6 +66,18 @@ public final class JsonLink implements LockLink {
     @Override
     public Future<Long> renew(LeaseKey key, FencingToken token) {
         return call(Op.LOCK_RENEW, lease(key).put("token", token.value())).map(json -> json.getLong("ttl"));
+    }
+
+    @Override
+    public int bulkBytes() {
+        return bulkBytes.getAsInt();
+    }
+
+    @Override
+    public Future<RenewedAll> renewAll(List<GrantId> grants) {
+        JsonArray leases = new JsonArray();
+        grants.forEach(grant -> leases.add(lease(grant.key()).put("token", grant.token().value())));
+        return call(Op.LOCK_RENEW_ALL, JsonObject.of("leases", leases)).map(json -> RenewedAll.parse(json, grants.size()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.holder.lease;
 
+import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
 import dev.carabiner.internal.base.timing.Deadlines;
@@ -37,7 +38,7 @@ public final class LinkedLease implements Lease, Holding {
     private final LockLink link;
     private final LeaseKey key;
     private final Terms granted;
-    private final Optional<RenewalLoop> renewals;
+    private final Optional<RenewalSchedule.Entry> renewals;
     private final Promise<Loss> lost = Promise.promise();
     /**
      * One future for each calling context, however often it asks: listeners stay registered for as
@@ -90,14 +91,14 @@ public final class LinkedLease implements Lease, Holding {
         }
     }
 
-    LinkedLease(HolderContext context, LockLink link, LeaseKey key, Terms terms, boolean renewing) {
+    LinkedLease(HolderContext context, LockLink link, LeaseKey key, Terms terms, Optional<RenewalSchedule> schedule) {
         this.context = context;
         this.link = link;
         this.key = key;
         this.granted = terms;
-        this.renewals = renewing ? Optional.of(new RenewalLoop(context, this::sendRenewal)) : Optional.empty();
+        this.renewals = schedule.map(all -> all.entry(new GrantId(key, terms.token()), new Renewals()));
         this.latest = terms;
-        this.renewing = renewing;
+        this.renewing = schedule.isPresent();
         this.untilNanos = terms.untilNanos();
     }
 
@@ -202,7 +203,7 @@ public final class LinkedLease implements Lease, Holding {
      * Begins to watch the clock and to renew. Runs on the holder's context, like all methods below.
      */
     void begin() {
-        renewals.ifPresent(loop -> loop.renewed(granted.countsFromNanos(), granted.ttlMillis()));
+        renewals.ifPresent(entry -> entry.renewed(granted.countsFromNanos(), granted.ttlMillis()));
         watchTheClock();
     }
 
@@ -226,11 +227,11 @@ public final class LinkedLease implements Lease, Holding {
     /** Ends the automatic renewal, so that the lease runs out. */
     public void stopRenewing() {
         renewing = false;
-        renewals.ifPresent(RenewalLoop::stop);
+        renewals.ifPresent(RenewalSchedule.Entry::stop);
     }
 
     public Future<Void> renewHere(long ttlMillis) {
-        // Later renewals keep the new time, and the loop would find out too late that it is shorter.
+        // Later renewals keep the new time, and the schedule would find out too late that it is shorter.
         long asked = renewing ? Math.max(ttlMillis, latest.ttlMillis()) : ttlMillis;
         return ifHeld(() -> sendRenewal(() -> link.renewFor(key, granted.token(), asked)));
     }
@@ -293,13 +294,13 @@ public final class LinkedLease implements Lease, Holding {
         if (stage == Stage.HELD && until - untilNanos > 0) {
             latest = new Terms(granted.token(), sentNanos, ttl);
             untilNanos = until;
-            renewals.ifPresent(loop -> loop.renewed(sentNanos, ttl));
+            renewals.ifPresent(entry -> entry.renewed(sentNanos, ttl));
         }
     }
 
     /** Requests go over another connection now. */
     public void reconnected() {
-        renewals.ifPresent(RenewalLoop::renew);
+        renewals.ifPresent(RenewalSchedule.Entry::renew);
     }
 
     /** The lease has expired, or the service reports that it has ended. */
@@ -344,7 +345,7 @@ public final class LinkedLease implements Lease, Holding {
     private void stop(Stage next) {
         assert context.isCurrent() : "not on the holder's context";
         stage = next;
-        renewals.ifPresent(RenewalLoop::stop);
+        renewals.ifPresent(RenewalSchedule.Entry::stop);
         expiry.ifPresent(Timers.Timer::cancel);
         ended.complete();
     }
@@ -384,5 +385,19 @@ public final class LinkedLease implements Lease, Holding {
         return kept.isPresent()
                 ? Optional.of(new MinimumHold(context, link, key, latest, kept.getAsLong()))
                 : Optional.empty();
+    }
+
+    private final class Renewals implements RenewalSchedule.Listener {
+        @Override
+        public void renewed(long sentNanos, long ttlMillis) {
+            LinkedLease.this.renewed(sentNanos, ttlMillis);
+        }
+
+        @Override
+        public void notRenewed(Throwable failure) {
+            if (ServiceErrors.code(failure) == ErrorCode.LOST) {
+                lose(Loss.GONE);
+            }
+        }
     }
 }

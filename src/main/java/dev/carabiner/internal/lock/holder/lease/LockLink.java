@@ -1,5 +1,8 @@
 package dev.carabiner.internal.lock.holder.lease;
 
+import dev.carabiner.internal.lock.rules.GrantId;
+import dev.carabiner.internal.protocol.RenewedAll;
+import java.util.List;
 import dev.carabiner.Leader;
 import dev.carabiner.Lease;
 import dev.carabiner.internal.lock.rules.FencingToken;
@@ -31,6 +34,11 @@ public interface LockLink {
 
     /** Returns the time to live, in milliseconds. */
     Future<Long> renew(LeaseKey key, FencingToken token);
+
+    /** Returns how many bytes the leases of one {@link #renewAll} may take now; 0 if the member does not offer it. */
+    int bulkBytes();
+
+    Future<RenewedAll> renewAll(List<GrantId> grants);
 
     /** Renews a lease with another time to live, which later renewals keep. Returns that time. */
     Future<Long> renewFor(LeaseKey key, FencingToken token, long ttlMillis);

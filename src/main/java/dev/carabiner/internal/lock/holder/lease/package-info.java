@@ -5,7 +5,7 @@
  * {@code vertx}, {@code ports} and Vert.x.
  *
  * <p>Entry classes: an {@link Acquisition} asks over a {@link LockLink}, and ends with a
- * {@link LinkedLease}. {@link RenewalLoop} and {@link RetriedRelease} also serve the locks of
+ * {@link LinkedLease}. {@link HolderFlow} and {@link RetriedRelease} also serve the locks of
  * {@code getLock}.
  */
 @NullMarked

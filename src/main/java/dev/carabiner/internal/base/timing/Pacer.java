@@ -1,0 +1,65 @@
+package dev.carabiner.internal.base.timing;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+import dev.carabiner.internal.ports.Timers;
+
+/**
+ * Spreads a burst of tasks over several turns of the event loop, in order, so that the loop reads
+ * its sockets and runs its timers in between. Without a burst, a task runs at once. It delays tasks
+ * and never drops one; its users bound their number.
+ */
+public final class Pacer {
+    private final Timers timers;
+    private final long budget;
+
+    // Owned by the context of the timers.
+    private final Queue<Task> waiting = new ArrayDeque<>();
+    private long spent;
+    private boolean scheduled;
+
+    private record Task(long cost, Runnable work) {}
+
+    /** @param budget the cost after which a turn takes no further task */
+    public Pacer(Timers timers, long budget) {
+        this.timers = timers;
+        this.budget = budget;
+    }
+
+    public void run(long cost, Runnable work) {
+        if (isFree()) {
+            spend(cost);
+            work.run();
+        } else {
+            waiting.add(new Task(cost, work));
+        }
+    }
+
+    /** Whether the next task would run at once. */
+    public boolean isFree() {
+        return waiting.isEmpty() && spent < budget;
+    }
+
+    public int waiting() {
+        return waiting.size();
+    }
+
+    private void spend(long cost) {
+        spent += cost;
+        // From half on, so that a steady trickle has a new budget before it needs one.
+        if (!scheduled && (2 * spent >= budget || !waiting.isEmpty())) {
+            scheduled = true;
+            Timers.Timer unused = timers.after(Timers.NEXT_TURN, this::nextTurn);
+        }
+    }
+
+    private void nextTurn() {
+        scheduled = false;
+        spent = 0;
+        while (!waiting.isEmpty() && spent < budget) {
+            Task next = waiting.remove();
+            spend(next.cost());
+            next.work().run();
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package dev.carabiner.internal.lock.coordinator;
+
+import java.util.Set;
+import java.util.LinkedHashSet;
+import dev.carabiner.internal.lock.LockSettings;
+import java.util.Map;
+import dev.carabiner.internal.lock.rules.LockName;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.HashMap;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.Consumer;
+import dev.carabiner.internal.ports.Timers;
+import java.util.ArrayList;
+
+/**
+ * Keeps new acquires at the member where they entered, until the {@link Window} has room for them.
+ * Connections take turns, but the acquires of one lock keep their order of arrival: only the first of
+ * each lock stands in the line of its connection.
+ */
+final class AcquireBacklog {
+    private final Timers timers;
+    private final Window window;
+    private final Consumer<PendingAcquire> send;
+
+    // Owned by the coordination context.
+    private final Map<LockName, PendingAcquire> lastOfLock = new HashMap<>();
+
+    /** For each shard, the lines of the connections. The first one has the next turn. */
+    private final List<Map<Object, Set<PendingAcquire>>> turns = new ArrayList<>();
+
+    private final BitSet stirred = new BitSet();
+    private int size;
+
+    /** @param send gets each acquire of the backlog when it has its place in the window */
+    AcquireBacklog(Timers timers, LockSettings settings, Consumer<PendingAcquire> send) {
+        this.timers = timers;
+        this.window = new Window(settings.limits().piece(), settings.shards());
+        this.send = send;
+        for (int shard = 0; shard < settings.shards(); shard++) {
+            turns.add(new LinkedHashMap<>());
+        }
+    }
+
+    int size() {
+        return size;
+    }
+
+    /** Gives a new acquire a place in the window or, with the phase {@code BACKLOG}, in the backlog. */
+    void enter(PendingAcquire entry) {
+        if (turns.get(entry.shard).isEmpty() && window.hasRoom(entry.shard)) {
+            occupy(entry);
+            return;
+        }
+        entry.phase = PendingAcquire.Phase.BACKLOG;
+        size++;
+        PendingAcquire ahead = lastOfLock.put(entry.request.key().lock(), entry);
+        entry.ahead = ahead;
+        if (ahead == null) {
+            lineUp(entry);
+        } else {
+            ahead.behind = entry;
+        }
+    }
+
+    /** Takes back the place of an acquire that has ended, or that the owner has queued. */
+    void leave(PendingAcquire entry) {
+        if (entry.phase == PendingAcquire.Phase.BACKLOG) {
+            unlink(entry);
+        } else if (entry.inWindow) {
+            entry.inWindow = false;
+            window.leave(entry.shard);
+            if (!turns.get(entry.shard).isEmpty()) {
+                if (stirred.isEmpty()) {
+                    Timers.Timer unused = timers.after(Duration.ZERO, this::admit);
+                }
+                stirred.set(entry.shard);
+            }
+        }
+    }
+
+    private void admit() {
+        int[] shards = stirred.stream().toArray();
+        stirred.clear();
+        for (int shard : shards) {
+            Map<Object, Set<PendingAcquire>> lines = turns.get(shard);
+            while (!lines.isEmpty() && window.hasRoom(shard)) {
+                Set<PendingAcquire> line = lines.values().iterator().next();
+                PendingAcquire next = line.iterator().next();
+                lines.remove(next.connection);
+                lines.put(next.connection, line);
+                unlink(next);
+                occupy(next);
+                send.accept(next);
+            }
+        }
+    }
+
+    private void occupy(PendingAcquire entry) {
+        entry.inWindow = true;
+        window.enter(entry.shard);
+    }
+
+    private void lineUp(PendingAcquire entry) {
+        turns.get(entry.shard).computeIfAbsent(entry.connection, first -> new LinkedHashSet<>()).add(entry);
+    }
+
+    private void unlink(PendingAcquire entry) {
+        PendingAcquire ahead = entry.ahead;
+        PendingAcquire behind = entry.behind;
+        entry.ahead = null;
+        entry.behind = null;
+        entry.phase = PendingAcquire.Phase.ASKING;
+        size--;
+        if (behind == null) {
+            lastOfLock.compute(entry.request.key().lock(), (lock, last) -> ahead);
+        } else {
+            behind.ahead = ahead;
+        }
+        if (ahead != null) {
+            ahead.behind = behind;
+            return;
+        }
+        if (behind != null) {
+            lineUp(behind);
+        }
+        turns.get(entry.shard).computeIfPresent(entry.connection, (same, line) -> line.remove(entry) && line.isEmpty() ? null : line);
+    }
+}

@@ -1,0 +1,56 @@
+package dev.carabiner.internal.lock.coordinator;
+
+import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.protocol.LockFailures;
+import java.util.Optional;
+import java.util.OptionalLong;
+import dev.carabiner.internal.lock.rules.WaitMemory;
+import dev.carabiner.internal.ports.Ticker;
+import java.time.Duration;
+
+/** Decides whether a member takes another acquire, and knows whether it has lately been at its limits. */
+final class Capacity {
+    /** A member whose acquires wait so long for their turn is saturated. */
+    private static final Duration SLOW_TURN = Duration.ofSeconds(1);
+
+    /** How long a member counts as saturated after the last sign of it. */
+    private static final Duration SATURATION_TIMEOUT = Duration.ofSeconds(10);
+
+    private final Ticker ticker;
+    private final int bound;
+    private final WaitMemory memory;
+
+    // Owned by the coordination context.
+    private OptionalLong saturatedNanos = OptionalLong.empty();
+
+    Capacity(Ticker ticker, int bound, WaitMemory memory) {
+        this.ticker = ticker;
+        this.bound = bound;
+        this.memory = memory;
+    }
+
+    /** Returns why there is no room for an acquire beside so many pending ones; empty if there is. */
+    Optional<OperationFailure> refusal(int pending) {
+        if (pending >= bound) {
+            return Optional.of(refuse("waits at this member: " + bound + " (expected: below " + bound + ")"));
+        }
+        return memory.isFullForCallers() ? Optional.of(refuse(memory.refusal().message())) : Optional.empty();
+    }
+
+    OperationFailure refuse(String why) {
+        saturatedNanos = OptionalLong.of(ticker.nanoTime());
+        return LockFailures.saturated(why);
+    }
+
+    /** Notes that an acquire which arrived then has its turn now. */
+    void admitted(long arrivedNanos) {
+        long now = ticker.nanoTime();
+        if (now - arrivedNanos > SLOW_TURN.toNanos()) {
+            saturatedNanos = OptionalLong.of(now);
+        }
+    }
+
+    boolean isSaturated() {
+        return saturatedNanos.isPresent() && ticker.nanoTime() - saturatedNanos.getAsLong() < SATURATION_TIMEOUT.toNanos();
+    }
+}

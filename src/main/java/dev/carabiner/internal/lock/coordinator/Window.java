@@ -1,0 +1,35 @@
+package dev.carabiner.internal.lock.coordinator;
+
+/**
+ * Bounds what a member has in flight. All shards draw on one pool, and each also has a share of its
+ * own, so that a slow owner holds up only its own shards. Whatever finds no room has something in
+ * flight before it in its shard, whose end makes room.
+ */
+final class Window {
+    private final int pool;
+    private final int share;
+
+    // Owned by the coordination context.
+    private final int[] byShard;
+    private int all;
+
+    Window(int pool, int shards) {
+        this.pool = pool;
+        this.share = Math.max(1, pool / shards);
+        this.byShard = new int[shards];
+    }
+
+    boolean hasRoom(int shard) {
+        return all < pool || byShard[shard] < share;
+    }
+
+    void enter(int shard) {
+        byShard[shard]++;
+        all++;
+    }
+
+    void leave(int shard) {
+        byShard[shard]--;
+        all--;
+    }
+}

@@ -1,0 +1,46 @@
+package dev.carabiner.internal.lock.owner;
+
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LockCommand;
+
+/** Counts the bytes of the commands that wait in all lanes of a member. */
+final class InboxMemory {
+    private static final long LEAST_LIMIT = 16 << 20;
+    private static final long MOST_LIMIT = 128 << 20;
+
+    /** About what a command takes in the heap beside its texts. */
+    private static final int COMMAND_BYTES = 250;
+
+    final long limitBytes;
+
+    // Owned by the coordination context.
+    long bytes;
+
+    /** @param waitBytes what the member spends on waits. Their reclaims are most of what gathers in an outage */
+    InboxMemory(long waitBytes) {
+        this.limitBytes = Math.min(MOST_LIMIT, Math.max(LEAST_LIMIT, waitBytes / 4));
+    }
+
+    /** The last quarter is for what keeps or ends leases. */
+    boolean hasRoomFor(LockCommand command) {
+        return bytes < (command instanceof LockCommand.Upkeep ? limitBytes : limitBytes / 4 * 3);
+    }
+
+    static int bytesOf(LockCommand command) {
+        int bytes = COMMAND_BYTES;
+        if (command instanceof LockCommand.Acquire acquire) {
+            bytes += acquire.request().bytes();
+        } else if (command instanceof LockCommand.Upkeep upkeep) {
+            for (LeaseKey key : upkeep.leases()) {
+                bytes += COMMAND_BYTES + key.lock().value().length();
+            }
+        } else if (command instanceof LockCommand.Reclaim reclaim) {
+            for (LockCommand.Wait wait : reclaim.waits()) {
+                bytes += COMMAND_BYTES + wait.request().bytes();
+            }
+        } else if (command instanceof LockCommand.Break broken) {
+            bytes += 3 * Long.BYTES * broken.tokens().size();
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,115 @@
+package dev.carabiner.internal.lock.rules;
+
+import org.pcollections.TreePVector;
+import java.util.Iterator;
+import java.util.List;
+import java.util.AbstractList;
+import java.util.Optional;
+import java.util.ArrayList;
+import org.pcollections.PVector;
+
+/**
+ * The leases of one lock, in the order of their tokens. Immutable. A few are a plain list. Many are
+ * a tree that shares its nodes with the one before, so that a change does not cost by their number.
+ */
+public final class Holders extends AbstractList<HeldLease> {
+    /** Up to this many, copying is cheaper than a tree. */
+    private static final int COPY_LIMIT = 8;
+
+    private final PVector<HeldLease> leases;
+    private final long permits;
+
+    private Holders(PVector<HeldLease> leases, long permits) {
+        this.leases = leases;
+        this.permits = permits;
+    }
+
+    /** Returns these leases in the form that suits their number. */
+    public static List<HeldLease> of(List<HeldLease> held) {
+        if (held.size() <= COPY_LIMIT) {
+            return List.copyOf(held);
+        }
+        return held instanceof Holders ? held : new Holders(TreePVector.from(held), permits(held));
+    }
+
+    /** Returns the leases with this one, in place of the one that has its token. */
+    public static List<HeldLease> with(List<HeldLease> held, HeldLease lease) {
+        int at = search(held, lease.token());
+        if (held instanceof Holders many) {
+            long permits = many.permits + lease.request().permits();
+            return at < 0
+                    ? new Holders(many.leases.plus(-at - 1, lease), permits)
+                    : new Holders(many.leases.with(at, lease), permits - held.get(at).request().permits());
+        }
+        List<HeldLease> next = new ArrayList<>(held);
+        if (at < 0) {
+            next.add(-at - 1, lease);
+        } else {
+            next.set(at, lease);
+        }
+        return of(next);
+    }
+
+    /** Returns the leases without the one that has this token. */
+    public static List<HeldLease> without(List<HeldLease> held, FencingToken token) {
+        int at = search(held, token);
+        if (at < 0) {
+            return held;
+        }
+        if (held instanceof Holders many) {
+            return of(new Holders(many.leases.minus(at), many.permits - held.get(at).request().permits()));
+        }
+        List<HeldLease> next = new ArrayList<>(held);
+        next.remove(at);
+        return of(next);
+    }
+
+    public static Optional<HeldLease> find(List<HeldLease> held, FencingToken token) {
+        int at = search(held, token);
+        return at < 0 ? Optional.empty() : Optional.of(held.get(at));
+    }
+
+    static long permits(List<HeldLease> held) {
+        if (held instanceof Holders many) {
+            return many.permits;
+        }
+        long sum = 0;
+        for (HeldLease lease : held) {
+            sum += lease.request().permits();
+        }
+        return sum;
+    }
+
+    /** Returns the index of a token, as {@link java.util.Collections#binarySearch} does. */
+    static int search(List<HeldLease> held, FencingToken token) {
+        int low = 0;
+        int high = held.size() - 1;
+        while (low <= high) {
+            int middle = (low + high) >>> 1;
+            int order = held.get(middle).token().compareTo(token);
+            if (order == 0) {
+                return middle;
+            } else if (order < 0) {
+                low = middle + 1;
+            } else {
+                high = middle - 1;
+            }
+        }
+        return -low - 1;
+    }
+
+    @Override
+    public HeldLease get(int index) {
+        return leases.get(index);
+    }
+
+    @Override
+    public int size() {
+        return leases.size();
+    }
+
+    @Override
+    public Iterator<HeldLease> iterator() {
+        return leases.iterator();
+    }
+}

@@ -1,0 +1,81 @@
+package dev.carabiner.internal.protocol;
+
+import io.vertx.core.json.JsonArray;
+import java.util.Collections;
+import java.util.Optional;
+import dev.carabiner.ErrorCode;
+import io.vertx.core.json.JsonObject;
+import dev.carabiner.OperationFailure;
+import java.util.List;
+import java.util.ArrayList;
+import java.util.Arrays;
+
+/**
+ * The result of {@code lock.renewAll}. As JSON it lists only the leases that differ from the first
+ * one that was renewed.
+ *
+ * @param outcomes for each lease its time to live in milliseconds, or why it was not renewed
+ */
+public record RenewedAll(List<Outcome> outcomes) {
+    /** What came of the renewal of one lease. */
+    public sealed interface Outcome {}
+
+    /** The lease lives for so long. */
+    public record Kept(long ttlMillis) implements Outcome {}
+
+    /** The lease was not renewed, or that is not known. */
+    public record Failed(OperationFailure why) implements Outcome {}
+
+    public RenewedAll {
+        outcomes = List.copyOf(outcomes);
+    }
+
+    /**
+     * Returns the response to these arguments.
+     *
+     * @throws OperationFailure {@code unavailable} if that is the outcome for each lease. A client
+     *     then knows that it may be better off at another member
+     */
+    public JsonObject toJson(RenewAllArgs asked) {
+        if (outcomes.stream().allMatch(one -> one instanceof Failed failed && failed.why().code() == ErrorCode.UNAVAILABLE)) {
+            throw ((Failed) outcomes.get(0)).why();
+        }
+        Optional<Kept> usual = outcomes.stream().filter(Kept.class::isInstance).map(Kept.class::cast).findFirst();
+        JsonArray others = new JsonArray();
+        JsonArray failures = new JsonArray();
+        for (int i = 0; i < outcomes.size(); i++) {
+            if (outcomes.get(i) instanceof Failed failed) {
+                failures.add(entry(asked, i).put("error", failed.why().toJson()));
+            } else if (outcomes.get(i) instanceof Kept kept && kept.ttlMillis() != usual.orElseThrow().ttlMillis()) {
+                others.add(entry(asked, i).put("ttl", kept.ttlMillis()));
+            }
+        }
+        JsonObject json = new JsonObject().put("renewed", outcomes.size() - failures.size());
+        usual.ifPresent(kept -> json.put("ttl", kept.ttlMillis()));
+        return json.put("otherTtl", others).put("failed", failures);
+    }
+
+    private static JsonObject entry(RenewAllArgs asked, int index) {
+        LeaseArgs lease = asked.leases().get(index);
+        return JsonObject.of("index", index, "lock", lease.lock().value(), "leaseId", lease.leaseId().value());
+    }
+
+    /** Reads the response to a request for so many leases. */
+    public static RenewedAll parse(JsonObject json, int count) {
+        List<Outcome> outcomes = new ArrayList<>(Collections.nCopies(count, new Kept(json.getLong("ttl", 0L))));
+        for (Object item : json.getJsonArray("otherTtl")) {
+            JsonObject other = (JsonObject) item;
+            outcomes.set(other.getInteger("index"), new Kept(other.getLong("ttl")));
+        }
+        for (Object item : json.getJsonArray("failed")) {
+            JsonObject failed = (JsonObject) item;
+            JsonObject error = failed.getJsonObject("error");
+            ErrorCode code = Arrays.stream(ErrorCode.values())
+                    .filter(known -> known.label().equals(error.getString("code")))
+                    .findFirst()
+                    .orElse(ErrorCode.INTERNAL);
+            outcomes.set(failed.getInteger("index"), new Failed(new OperationFailure(code, error.getString("message"))));
+        }
+        return new RenewedAll(outcomes);
+    }
+}
