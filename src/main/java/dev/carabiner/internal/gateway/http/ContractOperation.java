@@ -113,12 +113,14 @@ final class ContractOperation {
     /**
      * The schema of the arguments that the gateway validates. {@link RequestSchema} itself checks for
      * unknown and missing ones. Those whose bounds are settings are left to the operation, because
-     * only its refusal can give the bounds in force.
+     * only its refusal can give the bounds in force. So are lists of objects, because only its refusal
+     * names the entry.
      */
     JsonObject checkedSchema() {
         JsonObject schema = argumentsSchema();
         arguments.forEach((name, argument) -> {
-            if (resolved(argument).getBoolean("x-member-bounds", false)) {
+            JsonObject marks = resolved(argument);
+            if (marks.getBoolean("x-member-bounds", false) || marks.getBoolean("x-member-checks", false)) {
                 schema.getJsonObject("properties").remove(name);
             }
         });

@@ -183,6 +183,12 @@ channels:
                   properties:
                     max: {$ref: '#/components/schemas/Millis'}
                 members: {type: array, description: The URLs of the other members., items: {type: string}}
+                features:
+                  type: array
+                  description: |
+                    The optional operations that this member serves: `lock.renewAll`. Read it anew on each socket, and
+                    ignore unknown entries. Members of older releases omit the field.
+                  items: {type: string}
       ping.event:
         summary: Sent to a silent client, along with the WebSocket ping frame. Needs no response
         payload:

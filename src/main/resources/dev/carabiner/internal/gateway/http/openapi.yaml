@@ -284,6 +284,67 @@ paths:
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /v1/leases/renew:
+    post:
+      operationId: lock.renewAll
+      tags: [locks]
+      summary: Extends several leases from now, each by its own time to live
+      description: |
+        Each lease is renewed or refused by itself, as by `lock.renew`, so read `failed` even if the status is 200. The
+        whole request fails if an entry is malformed, or if the outcome for every lease is `unavailable`. Safe to retry.
+
+        The response waits for the slowest owner, up to 2 s. Renew leases with a `ttl` under 5 s one by one.
+      security: [{}, {token: ['lock:write']}]
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [leases]
+              properties:
+                leases:
+                  type: array
+                  title: a list of 1 to 1000 leases
+                  x-member-checks: true
+                  minItems: 1
+                  maxItems: 1000
+                  items: {$ref: '#/components/schemas/LeaseToRenew'}
+            examples:
+              three:
+                value:
+                  leases:
+                    - {lock: orders/42, leaseId: billing-7/0193, token: 1843772417835009}
+                    - {lock: orders/43, leaseId: billing-7/0194, token: 1843772417835010}
+                    - {lock: orders/44, leaseId: billing-7/0195}
+      responses:
+        '200':
+          description: The outcomes. A lease that is in neither list was renewed for `ttl`.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/RenewedAll'}
+              examples:
+                all: {value: {renewed: 3, ttl: 30000, otherTtl: [], failed: []}}
+                some:
+                  value:
+                    renewed: 2
+                    ttl: 30000
+                    otherTtl: [{index: 1, lock: orders/43, leaseId: billing-7/0194, ttl: 5000}]
+                    failed:
+                      - index: 2
+                        lock: orders/44
+                        leaseId: billing-7/0195
+                        error: {code: lost, message: 'leaseId: not held (expected: a live lease)', details: {}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/Unsupported'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /v1/locks/{lock}/release:
     parameters:
       - {$ref: '#/components/parameters/Lock'}
@@ -924,8 +985,8 @@ components:
         An API token or a JWT, in the header `Authorization: Bearer …`, never in a query string. The setting `auth.mode`
         of the member decides which of them it needs. With `none`, the default, every client that reaches the gateway may
         do everything; this mode needs a loopback `http.host`. Each operation lists the scopes that it needs. `lock:*`
-        scopes can be narrowed to names with a prefix. `renew`, `release`, `downgrade` and `cancel` also need the subject that took the
-        lease, or `admin`.
+        scopes can be narrowed to names with a prefix. `renew`, `renewAll`, `release`, `downgrade` and `cancel` also need the
+        subject that took the lease, or `admin`.
 
   parameters:
     Lock:
@@ -1134,6 +1195,58 @@ components:
         waited:
           $ref: '#/components/schemas/Millis'
           description: The milliseconds between the arrival of the request and the grant.
+    LeaseToRenew:
+      type: object
+      additionalProperties: false
+      required: [lock, leaseId]
+      properties:
+        lock: {$ref: '#/components/schemas/LockName'}
+        leaseId: {$ref: '#/components/schemas/LeaseId'}
+        token: {$ref: '#/components/schemas/MeantToken'}
+    LeaseIndex:
+      type: integer
+      description: The position of the lease in the request, from 0.
+      minimum: 0
+    RenewedAll:
+      type: object
+      additionalProperties: true
+      required: [renewed, otherTtl, failed]
+      properties:
+        renewed: {type: integer, minimum: 0, description: The number of leases that were renewed.}
+        ttl:
+          $ref: '#/components/schemas/Ttl'
+          description: The time to live of the leases that are in neither list. Absent if none was renewed.
+        otherTtl:
+          type: array
+          description: The leases that were renewed for another time than `ttl`.
+          items:
+            type: object
+            additionalProperties: true
+            required: [index, lock, leaseId, ttl]
+            properties:
+              index: {$ref: '#/components/schemas/LeaseIndex'}
+              lock: {$ref: '#/components/schemas/LockName'}
+              leaseId: {$ref: '#/components/schemas/LeaseId'}
+              ttl: {$ref: '#/components/schemas/Ttl'}
+        failed:
+          type: array
+          description: The leases whose renewal failed, each with the error that `lock.renew` would give.
+          items:
+            type: object
+            additionalProperties: true
+            required: [index, lock, leaseId, error]
+            properties:
+              index: {$ref: '#/components/schemas/LeaseIndex'}
+              lock: {$ref: '#/components/schemas/LockName'}
+              leaseId: {$ref: '#/components/schemas/LeaseId'}
+              error:
+                type: object
+                additionalProperties: true
+                required: [code, message, details]
+                properties:
+                  code: {type: string, description: 'A code of `Error`, such as `lost`, `forbidden` or `unavailable`.'}
+                  message: {type: string, description: Human-readable text.}
+                  details: {type: object, additionalProperties: true}
     LockDocument:
       type: object
       additionalProperties: true
@@ -1433,7 +1546,9 @@ components:
                 scope: {type: string, description: 'With `forbidden`, the scope that the caller lacks.'}
                 retryAfter:
                   type: integer
-                  description: With `too_many` from `limits.rate`, the number of seconds to wait before retrying.
+                  description: |
+                    With `too_many` from `limits.rate` or from a saturated member, the number of seconds to wait before
+                    retrying. The request had no effect.
 
   responses:
     NotModified:
@@ -1573,7 +1688,9 @@ components:
                   message: 'Content-Encoding: gzip (expected: a body that is not compressed)'
                   details: {}
     TooMany:
-      description: '`too_many`: the request exceeds a limit of waiters, leases, requests in flight or requests per second.'
+      description: |
+        `too_many`: the request exceeds a limit of waiters, leases, requests in flight or requests per second, or the
+        member is saturated.
       headers:
         Retry-After: {$ref: '#/components/headers/Retry-After'}
       content:

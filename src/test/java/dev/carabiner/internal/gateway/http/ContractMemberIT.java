@@ -107,6 +107,41 @@ class ContractMemberIT {
                 .hasSize(1);
     }
 
+    @Test
+    void renewAll_listsOnlyWhatDiffers() throws Exception {
+        JsonObject usual = take("usual", 60_000);
+        JsonObject longer = take("longer", 90_000).putNull("token");
+        JsonObject outdated = take("outdated", 60_000).put("token", 1);
+
+        JsonObject answer = renewAll(200, usual, longer, outdated);
+
+        assertThat(answer.getInteger("renewed")).isEqualTo(2);
+        assertThat(answer.getInteger("ttl")).isEqualTo(60_000);
+        assertThat(answer.getJsonArray("otherTtl"))
+                .containsExactly(JsonObject.of("index", 1, "lock", "longer", "leaseId", "bulk", "ttl", 90_000));
+        assertThat(answer.getJsonArray("failed").encode()).contains("\"index\":2", "\"lost\"");
+        assertThat(renewAll(200, outdated).fieldNames()).doesNotContain("ttl");
+    }
+
+    @Test
+    void renewAll_malformed_namesTheEntry() throws Exception {
+        JsonObject good = JsonObject.of("lock", "a", "leaseId", "b");
+
+        assertThat(renewAll(400, good, JsonObject.of("lock", "a")).encode()).contains("leases[1].leaseId: missing");
+        assertThat(renewAll(400, good.copy().put("ttl", 5)).encode()).contains("leases[0].ttl: unknown field");
+        assertThat(renewAll(400).encode()).contains("1 to 1000 leases");
+    }
+
+    private static JsonObject take(String lock, int ttl) throws Exception {
+        JsonObject granted = post(200, lock, "acquire", "{\"leaseId\":\"bulk\",\"ttl\":" + ttl + "}");
+        return JsonObject.of("lock", lock, "leaseId", "bulk", "token", granted.getLong("token"));
+    }
+
+    private static JsonObject renewAll(int status, JsonObject... leases) throws Exception {
+        String body = JsonObject.of("leases", List.of(leases)).encode();
+        return ask(status, "lock.renewAll", "POST", "/v1/leases/renew", body);
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
                     acquire | "ttl":"30s"          | ttl: "30s" (expected: an integer, milliseconds, 100 to 86400000)

@@ -24,6 +24,7 @@ import dev.carabiner.internal.protocol.LockDocument;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.OwnerArgs;
 import dev.carabiner.internal.protocol.ReleaseArgs;
+import dev.carabiner.internal.protocol.RenewAllArgs;
 import dev.carabiner.internal.protocol.RenewArgs;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -77,6 +78,7 @@ class ContractTest {
                     switch (op) {
                         case LOCK_ACQUIRE -> AcquireArgs.parse(args, WIDEST);
                         case LOCK_RENEW -> RenewArgs.parse(args, WIDEST);
+                        case LOCK_RENEW_ALL -> RenewAllArgs.parse(args);
                         case LOCK_RELEASE -> ReleaseArgs.parse(args, WIDEST);
                         case LOCK_DOWNGRADE, LOCK_CANCEL -> LeaseArgs.parse(args);
                         case LOCK_GET -> LockArgs.parse(args);

@@ -24,6 +24,7 @@ import dev.carabiner.internal.protocol.Checked;
 import dev.carabiner.internal.protocol.ClusterDocument;
 import dev.carabiner.internal.protocol.Downgraded;
 import dev.carabiner.internal.protocol.Granted;
+import dev.carabiner.internal.protocol.LeaseArgs;
 import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockDocument;
 import dev.carabiner.internal.protocol.LockPage;
@@ -31,7 +32,9 @@ import dev.carabiner.internal.protocol.MemberDocuments;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.OwnerArgs;
 import dev.carabiner.internal.protocol.Released;
+import dev.carabiner.internal.protocol.RenewAllArgs;
 import dev.carabiner.internal.protocol.Renewed;
+import dev.carabiner.internal.protocol.RenewedAll;
 import dev.carabiner.internal.protocol.RingDocuments;
 import dev.carabiner.internal.protocol.WelcomeDocument;
 import dev.carabiner.ring.HashRing;
@@ -89,7 +92,8 @@ public final class WireOperations implements Operations {
                                 List.of("node-1", "node-2", "node-3"),
                                 new LockBounds(TTL, Duration.ofMillis(100), TTL, TTL),
                                 List.of("http://10.0.0.5:8080"))
-                        .toJson());
+                        .toJson()
+                        .put("features", JsonArray.of(Op.LOCK_RENEW_ALL.label())));
             }
 
             @Override
@@ -132,6 +136,7 @@ public final class WireOperations implements Operations {
                         TTL.toMillis(),
                         3));
             case LOCK_RENEW -> new Renewed(LOCK, LEASE, TOKEN, TTL).toJson();
+            case LOCK_RENEW_ALL -> renewedAll();
             case LOCK_RELEASE -> new Released(LOCK, LEASE, TOKEN).toJson();
             case LOCK_DOWNGRADE -> new Downgraded(LOCK, LEASE, TOKEN).toJson();
             case LOCK_CANCEL -> new Cancelled(LOCK, LEASE, true, Optional.of(TOKEN)).toJson();
@@ -173,6 +178,15 @@ public final class WireOperations implements Operations {
             case MEMBERS_LIST -> MemberDocuments.listAt(7, List.of(member("node-1", true)));
             case WATCH_STOP -> new JsonObject().put("watching", new JsonArray());
         };
+    }
+
+    private static JsonObject renewedAll() {
+        LeaseArgs lease = new LeaseArgs(LOCK, LEASE, Optional.empty());
+        return new RenewedAll(List.of(
+                        new RenewedAll.Kept(TTL.toMillis()),
+                        new RenewedAll.Kept(5_000),
+                        new RenewedAll.Failed(failed(ErrorCode.LOST))))
+                .toJson(new RenewAllArgs(List.of(lease, lease, lease)));
     }
 
     private static JsonObject watching(JsonArray topics) {
