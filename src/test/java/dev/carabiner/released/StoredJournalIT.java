@@ -38,7 +38,7 @@ class StoredJournalIT {
     /** A shard keeps its format until it is written again, which may be after its voters got directories. */
     @Test
     void registers_ofFormat3_stayReadable() {
-        assertThat(Format.isKnown(3)).isTrue();
+        assertThat(Format.OLDEST_STORED).isEqualTo(3);
     }
 
     @Test

@@ -34,14 +34,16 @@ final class CommonFormat {
     int of(RingDescriptor found, RingDescriptor seen, long nowNanos) {
         List<Member> members = found.members().isEmpty() ? seen.members() : found.members();
         int common = members.stream().mapToInt(Member::format).reduce(own, Math::min);
-        if (common <= found.format()) {
+        if (common <= found.formatInUse()) {
             sinceNanos = OptionalLong.empty();
-            return found.format();
+            return found.formatInUse();
         }
         if (sinceNanos.isEmpty()) {
             sinceNanos = OptionalLong.of(nowNanos);
         }
-        boolean over = members.isEmpty() || nowNanos - sinceNanos.getAsLong() >= delay.toNanos();
-        return over ? common : found.format();
+        // A stored ring has no members either after all have left, and its cluster may still roll back.
+        boolean fresh = members.isEmpty() && found.version() == 0;
+        boolean over = fresh || nowNanos - sinceNanos.getAsLong() >= delay.toNanos();
+        return over ? common : found.formatInUse();
     }
 }

@@ -66,7 +66,7 @@ final class MembershipViews {
         try {
             return new RingView(
                     descriptor.version(),
-                    descriptor.format(),
+                    descriptor.formatInUse(),
                     descriptor.members(),
                     draw(descriptor, descriptor.ringMembers()),
                     descriptor.lockOwner().flatMap(descriptor::life));

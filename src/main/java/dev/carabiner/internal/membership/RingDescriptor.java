@@ -72,6 +72,11 @@ record RingDescriptor(
         return RingDescriptorCodec.decode(bytes);
     }
 
+    /** The format in which members write. A ring from a journal may state an older one than they can. */
+    int formatInUse() {
+        return Math.max(format, Format.OLDEST);
+    }
+
     Buffer toBuffer() {
         return RingDescriptorCodec.encode(this);
     }

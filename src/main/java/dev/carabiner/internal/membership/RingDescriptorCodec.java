@@ -60,7 +60,7 @@ final class RingDescriptorCodec {
                 .put("commitId", descriptor.commitId())
                 .put("members", encodeMembers(descriptor))
                 .put("history", history);
-        descriptor.lockOwner().ifPresent(id -> json.put("lockOwner", id)); // Format 3 refuses even a null.
+        descriptor.lockOwner().ifPresent(id -> json.put("lockOwner", id));
         return json.toBuffer();
     }
 
@@ -69,8 +69,9 @@ final class RingDescriptorCodec {
         // Check the format first: a newer one may have other fields, and the error should name
         // the format.
         Object format = json.getValue("format");
-        if (!(format instanceof Integer known) || !Format.isKnown(known)) {
-            throw new RingDescriptorException("format of the ring: " + format + " (expected: " + Format.range()
+        if (!(format instanceof Integer known) || known < Format.OLDEST_STORED || known > Format.NEWEST) {
+            throw new RingDescriptorException("format of the ring: " + format + " (expected: "
+                    + Format.rangeFrom(Format.OLDEST_STORED)
                     + "; the running members use a release that is too far from this one)");
         }
         RingDescriptorFields fields = new RingDescriptorFields("", json, DESCRIPTOR);
@@ -113,7 +114,7 @@ final class RingDescriptorCodec {
 
     private static RingDescriptor decode(RingDescriptorFields fields) {
         RingDescriptor now = new RingDescriptor(
-                (int) fields.whole("format", Format.OLDEST, Format.NEWEST),
+                (int) fields.whole("format", Format.OLDEST_STORED, Format.NEWEST),
                 fields.whole("version", 1, Long.MAX_VALUE),
                 fields.parsed("hash", "a hash that this release knows", RingHash::ofLabel),
                 (int) fields.whole("virtualNodes", 1, HashRing.MAX_VIRTUAL_NODES),

@@ -129,7 +129,7 @@ class RingDescriptorTest {
 
     @Test
     void from_otherFormat_isRefusedAsWhatItIs() {
-        String expected = " (expected: " + Format.range() + ";";
+        String expected = " (expected: " + Format.rangeFrom(Format.OLDEST_STORED) + ";";
         assertRefused(json -> json.put("format", 99).put("novelty", true), "format of the ring: 99" + expected);
         assertRefused(json -> json.remove("format"), "format of the ring: null" + expected);
         assertRefused(json -> json.put("format", "x"), "format of the ring: x" + expected);

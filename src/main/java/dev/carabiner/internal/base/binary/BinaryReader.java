@@ -25,7 +25,7 @@ public final class BinaryReader {
     private final int end;
 
     private int position;
-    private int format = Format.NEWEST;
+    private int format = Format.OLDEST;
 
     public BinaryReader(Buffer buffer) {
         this.buffer = buffer;
@@ -42,18 +42,19 @@ public final class BinaryReader {
      *     not lose data that it cannot read
      */
     public void readFormat(String what) {
-        use(tag(), what);
+        use(tag(), Format.OLDEST_STORED, what);
     }
 
-    /** As {@link #readFormat}, for what {@link BinaryWriter#marked} has begun. */
+    /** As {@link #readFormat}, for what {@link BinaryWriter#marked} has begun. No journal holds that. */
     public void readMark(String what) {
-        use(tag() - Format.MARK, what);
+        use(tag() - Format.MARK, Format.OLDEST, what);
     }
 
-    private void use(int number, String what) {
+    private void use(int number, int oldest, String what) {
         format = number;
-        if (!Format.isKnown(format)) {
-            throw new IllegalArgumentException(what + " format: " + format + " (expected: " + Format.range() + ")");
+        if (format < oldest || format > Format.NEWEST) {
+            throw new IllegalArgumentException(
+                    what + " format: " + format + " (expected: " + Format.rangeFrom(oldest) + ")");
         }
     }
 

@@ -35,8 +35,9 @@ public final class BinaryWriter {
     private int length;
     private boolean finished;
 
+    /** Begins something that states no format, such as a log entry. The release before must read it. */
     public BinaryWriter(int expectedBytes) {
-        this(expectedBytes, Format.NEWEST);
+        this(expectedBytes, Format.OLDEST);
     }
 
     private BinaryWriter(int expectedBytes, int format) {

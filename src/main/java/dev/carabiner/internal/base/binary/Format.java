@@ -6,8 +6,9 @@ package dev.carabiner.internal.base.binary;
  * can read and write.
  *
  * <p>Each release knows its own format and the one of the release before, so that members can be
- * replaced one after the other. To change a format, increase both numbers here, write the new form
- * only if {@link BinaryWriter#format} allows it, and delete what no release in the new range needs.
+ * replaced one after the other. To change a format, increase {@link #NEWEST} and {@link #OLDEST},
+ * write the new form only if {@link BinaryWriter#format} allows it, and delete what no release in the
+ * new range needs.
  *
  * <p>Journals hold registers and entries in the formats from 3 on, and every release opens them. So
  * the decoders of shards, of the ring and of entries stay for good, and a format only gains tags.
@@ -17,22 +18,19 @@ package dev.carabiner.internal.base.binary;
  */
 public final class Format {
     /** The newest format that this release reads and writes. */
-    public static final int NEWEST = 4;
+    public static final int NEWEST = 5;
     /** The oldest one: that of the release before. */
-    public static final int OLDEST = 3;
+    public static final int OLDEST = 4;
+    /** The oldest one that a journal may hold. This number never changes. */
+    public static final int OLDEST_STORED = 3;
 
     /** Packets of the consensus and keyed messages begin with this plus the number of their format. */
     static final int MARK = 0x80;
 
     private Format() {}
 
-    /** Whether this release reads and writes a format. */
-    public static boolean isKnown(int format) {
-        return format >= OLDEST && format <= NEWEST;
-    }
-
-    /** Returns what this release expects, for messages about other formats. */
-    public static String range() {
-        return OLDEST == NEWEST ? "" + NEWEST : OLDEST + " or " + NEWEST;
+    /** Returns the formats from this one on, for messages about other formats. */
+    public static String rangeFrom(int oldest) {
+        return oldest + " to " + NEWEST;
     }
 }

@@ -137,7 +137,7 @@ final class MemberMessageCodecTest {
     void decode_unknownFormatOrKind_isRefusedByItsNumber() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> MemberMessageCodec.decode(Buffer.buffer(new byte[] {99, 1, 0})))
-                .withMessage("message format: 99 (expected: " + Format.range() + ")");
+                .withMessage("message format: 99 (expected: " + Format.rangeFrom(Format.OLDEST_STORED) + ")");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> MemberMessageCodec.decode(Buffer.buffer(new byte[] {Format.NEWEST, 9, 0})))
                 .withMessage("message: 9 (expected: 1 to 8)");

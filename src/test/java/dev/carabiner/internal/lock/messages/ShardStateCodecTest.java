@@ -20,7 +20,7 @@ final class ShardStateCodecTest {
     @Property(tries = 500)
     void decode_encoded_isTheSame(@ForAll long seed) {
         ShardState shard = new LockValues(seed).shard();
-        for (int format = Format.OLDEST; format <= Format.NEWEST; format++) {
+        for (int format = Format.OLDEST_STORED; format <= Format.NEWEST; format++) {
             ShardState read = ShardStateCodec.decode(ShardStateCodec.encode(shard, format));
             assertThat(read).isEqualTo(shard);
             assertThat(read.leases().keySet())
@@ -63,7 +63,7 @@ final class ShardStateCodecTest {
     void decode_unknownFormat_isRefusedByItsNumber() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> ShardStateCodec.decode(Buffer.buffer(new byte[] {99, 0, 0})))
-                .withMessage("shard format: 99 (expected: " + Format.range() + ")");
+                .withMessage("shard format: 99 (expected: " + Format.rangeFrom(Format.OLDEST_STORED) + ")");
     }
 
     @Test
