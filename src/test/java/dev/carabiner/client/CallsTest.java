@@ -115,4 +115,14 @@ final class CallsTest {
         assertThat(calls.removeLongest()).contains(requests.get(0));
         assertThat(calls.removeLongest()).isEmpty();
     }
+
+    @Test
+    void renewal_behindOtherCalls_findsRoomInTheBoundAndInTheWindow() {
+        Calls many = new Calls(SendWindow.SIZE);
+        for (int i = 0; i < SendWindow.SIZE; i++) {
+            assertThat(many.add(request("lock.get"))).isEqualTo(many.takeNext().orElseThrow().getKey());
+        }
+
+        assertThat(many.add(request("lock.renewAll"))).isEqualTo(many.takeNext().orElseThrow().getKey());
+    }
 }

@@ -76,7 +76,11 @@ class AccessTest {
         Caller nobody = caller("lock:read:nothing-of-that-name");
         JsonObject asked = args;
 
-        if (op == Op.WATCH_STOP) {
+        if (op == Op.LOCK_RENEW_ALL) {
+            assertThat(Access.refusalToRenew(nobody, "a").orElseThrow().code()).isEqualTo(ErrorCode.FORBIDDEN);
+            assertThat(Access.refusalToRenew(caller("lock:read"), "a")).isPresent();
+            assertThat(Access.refusalToRenew(caller("lock:write:a"), "a")).isEmpty();
+        } else if (op == Op.WATCH_STOP) {
             assertThatCode(() -> Access.check(nobody, op, asked)).doesNotThrowAnyException();
         } else {
             assertThat(catchThrowableOfType(OperationFailure.class, () -> Access.check(nobody, op, asked))

@@ -20,6 +20,7 @@ final class Mutants {
                         SetMutants.ALL,
                         KeepingMutants.ALL,
                         DowngradeMutants.ALL,
+                        LoadMutants.ALL,
                         MemberMutants.ALL,
                         ConsensusMutants.ALL,
                         GroupMutants.ALL,

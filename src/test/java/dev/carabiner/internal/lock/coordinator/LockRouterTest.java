@@ -1,5 +1,8 @@
 package dev.carabiner.internal.lock.coordinator;
 
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import java.time.Duration;
 import dev.carabiner.internal.lock.LockSettings;
@@ -265,5 +268,55 @@ final class LockRouterTest {
         time.settle();
         assertThat(asks).hasSize(1);
         assertThat(asks.get(0).items()).hasSize(10);
+    }
+
+    private List<LockCommand> commands() {
+        return asks.stream().flatMap(ask -> ask.items().stream()).map(Ask.Asked::command).toList();
+    }
+
+    private void call(Errand errand, String name) {
+        var unused = router.call(errand, from -> new LockCommand.Get(from, new LockName(name)), time.nanoTime() + 60_000_000_000L, () -> true);
+        time.settle();
+    }
+
+    @Test
+    void calls_toASlowOwner_areNotRepeatedButForOneProbeASecond() {
+        owner(1, "m1");
+        IntStream.range(0, 100).forEach(i -> call(Errand.of(0), "a"));
+        time.passMillis(3_000);
+        assertThat(commands()).hasSize(103);
+
+        LongStream.rangeClosed(1, 103).forEach(number -> answer(number, REPLY));
+        time.passMillis(3_000);
+        assertThat(commands()).hasSize(103);
+    }
+
+    @Test
+    void calls_thatWereLost_areRepeatedWhenTheProbeIsAnswered() {
+        owner(1, "m1");
+        IntStream.range(0, 100).forEach(i -> call(Errand.of(0), "a"));
+        time.passMillis(1_000);
+
+        answer(101, REPLY);
+        time.settle();
+
+        assertThat(commands()).hasSize(200);
+    }
+
+    @Test
+    void calls_beyondTheWindow_waitAndLetRenewalsOfOtherLeasesPass() {
+        owner(1, "m1");
+        IntStream.range(0, LockLimits.DEFAULT.batch()).forEach(i -> call(Errand.of(0), "a"));
+        asks.clear();
+        call(Errand.about(0, LockTestCluster.key("x")), "release x");
+        call(Errand.keeping(0, List.of(LockTestCluster.key("x"))), "renew x");
+        call(Errand.keeping(0, List.of(LockTestCluster.key("y"))), "renew y");
+        call(Errand.of(1), "another shard");
+
+        LongStream.rangeClosed(1, 4).forEach(number -> answer(number, REPLY));
+        time.settle();
+
+        assertThat(commands()).extracting(command -> ((LockCommand.Get) command).lock().value())
+                .containsExactly("another shard", "renew y", "release x", "renew x");
     }
 }

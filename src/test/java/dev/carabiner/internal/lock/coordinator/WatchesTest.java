@@ -90,7 +90,7 @@ final class WatchesTest {
         assertThat(heard).isEmpty();
         cluster.time.passMillis(1_000);
         // The coordinator has repeated the request meanwhile, and a repeat counts as a renewal.
-        assertThat(heard).containsExactly("granted a held", "renewed a held", "renewed a held");
+        assertThat(heard).containsExactly("granted a held", "renewed a held");
     }
 
     @Test

@@ -37,7 +37,7 @@ final class MemberMessageCodecTest {
                                 4,
                                 () -> new MemberMessage.Ask.Asked(
                                         values.small(),
-                                        values.command(values.random().nextInt(14), coordinator),
+                                        values.command(values.random().nextInt(15), coordinator),
                                         values.maybe(() -> new RequestId("r-" + values.number())))));
             }
             case 1 ->
@@ -47,7 +47,7 @@ final class MemberMessageCodecTest {
                                 4,
                                 () -> new MemberMessage.Answer.Answered(
                                         values.number(),
-                                        values.reply(values.random().nextInt(12)))));
+                                        values.reply(values.random().nextInt(13)))));
             case 2 ->
                 new MemberMessage.Pushed(
                         version,
@@ -81,13 +81,13 @@ final class MemberMessageCodecTest {
     }
 
     @Property(tries = 300)
-    void decode_everyKindOfCommand_isTheSame(@ForAll long seed, @ForAll @IntRange(max = 13) int kind) {
+    void decode_everyKindOfCommand_isTheSame(@ForAll long seed, @ForAll @IntRange(max = 14) int kind) {
         LockCommand command = new LockValues(seed).command(kind, "coordinator");
         assertSame(new MemberMessage.Ask(1, "coordinator", 1, List.of(new MemberMessage.Ask.Asked(0, command))));
     }
 
     @Property(tries = 300)
-    void decode_everyKindOfReply_isTheSame(@ForAll long seed, @ForAll @IntRange(max = 11) int kind) {
+    void decode_everyKindOfReply_isTheSame(@ForAll long seed, @ForAll @IntRange(max = 12) int kind) {
         assertSame(new MemberMessage.Answer(
                 1, List.of(new MemberMessage.Answer.Answered(1, new LockValues(seed).reply(kind)))));
     }

@@ -273,15 +273,16 @@ final class ShardLaneTest {
         cluster.register.write(Mishap.SILENT);
         cluster.acquire("m1", "a", 0).onComplete(ignored -> {});
         cluster.time.passMillis(5);
-        List<Future<LockReply>> looks = new ArrayList<>();
+        List<MemberMessage.Ask.Asked> looks = new ArrayList<>();
         for (int i = 0; i < LaneInbox.COMMAND_LIMIT + 5; i++) {
-            looks.add(cluster.call("m1", from -> new LockCommand.Get(from, LockTestCluster.LOCK)));
+            looks.add(new MemberMessage.Ask.Asked(0, new LockCommand.Get(new AttemptId("m9", i), LockTestCluster.LOCK)));
         }
+        cluster.sent.clear();
+        cluster.replay("m1", new MemberMessage.Ask(1, "m9", 0, looks));
         cluster.time.passMillis(10);
-        List<Future<LockReply>> refused =
-                looks.stream().filter(Future::isComplete).toList();
+        List<MemberMessage.Answer.Answered> refused = ((MemberMessage.Answer) cluster.sent.get(0)).items();
         assertThat(refused).hasSize(5);
-        LockReply.Refused refusal = (LockReply.Refused) refused.get(0).result();
+        LockReply.Refused refusal = (LockReply.Refused) refused.get(0).reply();
         assertThat(refusal.reason()).isEqualTo(Refusal.UNAVAILABLE);
         assertThat(refusal.message()).contains("20000");
     }

@@ -353,14 +353,15 @@ final class LockRulesEndTest {
     }
 
     @Test
-    void expiry_manyAtOnce_movesEveryQueueInOneStep() {
+    void expiry_manyAtOnce_movesEveryQueueInPieces() {
         ShardBench many = ShardBench.open();
         for (int i = 0; i < 1_000; i++) {
             LockName lock = new LockName("lock-" + i);
             many.step(tryFor(exclusive(lock, "a", 5_000)), waitFor(exclusive(lock, "b", 5_000)));
         }
         LockStep step = many.after(Duration.ofSeconds(5)).step();
-        assertThat(step.pushes()).hasSize(2_000);
+        assertThat(step.pushes()).hasSize(2 * LockLimits.DEFAULT.piece());
+        many.run(Duration.ZERO);
         assertThat(many.soft().waiting()).isZero();
         assertThat(many.state().leases()).hasSize(1_000);
     }

@@ -159,6 +159,7 @@ public final class LockValues {
             case 10 -> new LockCommand.Close(from, key(), token(), number());
             case 11 -> new LockCommand.Keep(from, key(), maybe(this::token), Math.max(1, positive()), principal());
             case 12 -> new LockCommand.Downgrade(from, key(), maybe(this::token), principal());
+            case 13 -> new LockCommand.RenewAll(from, List.of(new GrantId(key(), token()), new GrantId(key(), token())), principal());
             default -> new LockCommand.Confirm(from, number(), key(), token());
         };
     }
@@ -185,6 +186,7 @@ public final class LockValues {
             case 8 -> new LockReply.Refused(oneOf(List.of(Refusal.values())), text(), maybe(this::view));
             case 9 -> new LockReply.Names(list(3, this::lock), random.nextBoolean());
             case 10 -> new LockReply.Downgraded(token());
+            case 11 -> new LockReply.Each(List.of(reply(random().nextInt(11)), reply(random().nextInt(11))));
             default -> new LockReply.Moved(number());
         };
     }

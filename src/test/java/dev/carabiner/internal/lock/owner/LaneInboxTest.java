@@ -1,0 +1,82 @@
+package dev.carabiner.internal.lock.owner;
+
+import dev.carabiner.internal.lock.rules.LockMode;
+import java.util.stream.IntStream;
+import dev.carabiner.internal.lock.rules.Part;
+import dev.carabiner.internal.lock.rules.AttemptId;
+import java.util.Optional;
+import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.lock.rules.Principal;
+import org.junit.jupiter.api.Test;
+import java.util.List;
+import dev.carabiner.internal.lock.service.LockTestCluster;
+import dev.carabiner.internal.lock.rules.LockCommand;
+import static org.assertj.core.api.Assertions.assertThat;
+
+final class LaneInboxTest {
+    private final InboxMemory memory = new InboxMemory(0);
+    private final LaneInbox inbox = new LaneInbox(new AckWatermarks(), memory);
+    private long attempts;
+
+    private AttemptId next() {
+        return new AttemptId("c", ++attempts);
+    }
+
+    private LockCommand acquire(int number, long waitedMillis) {
+        LeaseRequest large = new LeaseRequest(LockTestCluster.key("a" + number), LockMode.SHARED, 1, 1, 1, "", "x".repeat(1_000), "");
+        return new LockCommand.Acquire(next(), number, large, true, Optional.empty(), waitedMillis);
+    }
+
+    private LockCommand release(String id) {
+        return new LockCommand.Release(next(), LockTestCluster.key(id), Optional.empty(), Principal.ANYBODY);
+    }
+
+    private void offer(LockCommand command) {
+        assertThat(inbox.offer(command)).isEmpty();
+    }
+
+    @Test
+    void next_ofMoreThanFits_letsAReleasePassAllButItsOwnAcquire() {
+        List<LockCommand> acquires = IntStream.range(0, 5).mapToObj(i -> acquire(i, 0)).toList();
+        LockCommand own = release("a4");
+        LockCommand other = release("other");
+        acquires.forEach(this::offer);
+        offer(own);
+        offer(other);
+
+        assertThat(inbox.next(4)).containsExactly(acquires.get(0), acquires.get(1), other);
+        assertThat(inbox.next(4)).containsExactly(acquires.get(2), acquires.get(3), acquires.get(4), own);
+        assertThat(memory.bytes).isZero();
+    }
+
+    @Test
+    void offer_ofRepeatsInAnOutage_keepsOnlyTheNewest() {
+        List<LockCommand> round = List.of();
+        for (int second = 1; second <= 100; second++) {
+            AttemptId origin = next();
+            round = List.of(
+                    new LockCommand.Reclaim(origin, new Part(0, 2), List.of()),
+                    new LockCommand.Reclaim(origin, new Part(1, 2), List.of()),
+                    acquire(1, second * 1_000L));
+            round.forEach(this::offer);
+        }
+
+        assertThat(inbox.reclaims()).isEqualTo(2);
+        assertThat(inbox.next(1_000)).isEqualTo(round);
+        assertThat(inbox.reclaims()).isZero();
+    }
+
+    @Test
+    void offer_beyondTheBytesOfTheMember_refusesAcquiresButNeitherReleasesNorOtherShards() {
+        int taken = 0;
+        while (inbox.offer(acquire(taken, 0)).isEmpty()) {
+            taken++;
+        }
+        assertThat(taken * 1_000L).isBetween(memory.limitBytes / 2, memory.limitBytes);
+
+        offer(release("other"));
+        assertThat(new LaneInbox(new AckWatermarks(), memory).offer(acquire(0, 0))).isEmpty();
+        assertThat(inbox.drain()).hasSize(taken + 1);
+        assertThat(memory.bytes).isLessThan(2_000);
+    }
+}

@@ -1,0 +1,165 @@
+package dev.carabiner.internal.operations;
+
+import dev.carabiner.internal.lock.rules.LeaseId;
+import dev.carabiner.internal.protocol.LockFailures;
+import dev.carabiner.internal.protocol.Released;
+import dev.carabiner.internal.lock.rules.LockMode;
+import java.util.stream.IntStream;
+import dev.carabiner.ErrorCode;
+import io.vertx.core.Future;
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.service.LockMember;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.carabiner.internal.protocol.LeaseArgs;
+import dev.carabiner.internal.lock.rules.LockLimits;
+import java.util.Optional;
+import dev.carabiner.internal.lock.rules.LeaseRequest;
+import java.util.stream.Stream;
+import dev.carabiner.internal.lock.messages.MemberMessage;
+import java.time.Duration;
+import dev.carabiner.internal.protocol.ReleaseArgs;
+import dev.carabiner.internal.lock.rules.Principal;
+import org.junit.jupiter.api.Test;
+import java.util.List;
+import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.lock.service.LockTestCluster;
+import dev.carabiner.internal.lock.rules.LockCommand;
+import dev.carabiner.internal.lock.rules.Grant;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests bursts of acquires at {@code m2}, whose window has four places, while {@code m1} owns the shard. */
+final class BacklogTest {
+    private static final LeaseArgs LAST = new LeaseArgs(LockTestCluster.LOCK, new LeaseId("last"), Optional.empty());
+
+    private final LockTestCluster cluster = cluster();
+    private final LockMember member = cluster.member("m2");
+    private final SessionLeases crowd = session();
+
+    private static LockTestCluster cluster() {
+        LockTestCluster cluster = LockTestCluster.of("m1");
+        cluster.add("m2", new LockLimits(1_000, 1_000, 1_000, 16, 250), Duration.ZERO);
+        cluster.ring(1, List.of("m1"), List.of("m2"));
+        cluster.time.passMillis(1_000);
+        cluster.delay(Duration.ofMillis(10));
+        return cluster;
+    }
+
+    private SessionLeases session() {
+        return new SessionLeases(member, new LockOperations(member, cluster.ringOf("m2")), loss -> {});
+    }
+
+    @CanIgnoreReturnValue
+    private List<Future<Grant>> burst(int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> new LeaseKey(new LockName("order/" + i), new LeaseId("a")))
+                .map(key -> crowd.acquire(new LeaseRequest(key, LockMode.EXCLUSIVE, 1, 1, 60_000, "", "{}", ""), 60_000, false))
+                .toList();
+    }
+
+    private long sent(Class<? extends LockCommand> kind) {
+        return cluster.sent.stream()
+                .flatMap(message -> message instanceof MemberMessage.Ask ask ? ask.items().stream() : Stream.empty())
+                .filter(item -> kind.isInstance(item.command()))
+                .count();
+    }
+
+    @Test
+    void burst_isSentOnce_andHoldsUpNoOtherConnection() {
+        List<Future<Grant>> grants = burst(400);
+        assertThat(member.stats().backlog()).isEqualTo(396);
+
+        cluster.now(session().acquire(LockTestCluster.request("bystander"), 0, false));
+        assertThat(member.stats().saturated()).isFalse();
+
+        cluster.time.passMillis(5_000);
+        assertThat(grants).allMatch(Future::succeeded);
+        assertThat(sent(LockCommand.Acquire.class)).isEqualTo(401);
+        assertThat(member.stats().saturated()).isTrue();
+        cluster.time.passMillis(10_000);
+        assertThat(member.stats().saturated()).isFalse();
+    }
+
+    @Test
+    void acquires_ofOneLock_keepTheirOrderAcrossConnections() {
+        burst(100);
+        Future<Grant> first = crowd.acquire(LockTestCluster.request("first"), 60_000, false);
+        Future<Grant> second = session().acquire(LockTestCluster.request("second"), 60_000, false);
+
+        cluster.time.passMillis(2_000);
+
+        assertThat(first.succeeded()).isTrue();
+        assertThat(second.isComplete()).isFalse();
+    }
+
+    @Test
+    void waits_thatTheOwnerHasQueued_takeNoPlaceInTheWindow() {
+        for (int i = 0; i < 40; i++) {
+            var unused = crowd.acquire(LockTestCluster.request("w" + i), 60_000, false);
+        }
+        cluster.time.passMillis(1_000);
+
+        assertThat(cluster.member("m1").stats().queued()).isEqualTo(39);
+    }
+
+    @Test
+    void repeat_ofALiveLease_passesAFullBacklog() {
+        Grant held = cluster.now(crowd.acquire(LockTestCluster.request("a"), 0, false));
+        burst(1_000);
+
+        assertThat(cluster.now(crowd.acquire(LockTestCluster.request("a"), 0, false)).token()).isEqualTo(held.token());
+    }
+
+    @Test
+    void cancel_removesTheAcquire_andStillReachesTheOwner() {
+        burst(100);
+        Future<Grant> last = crowd.acquire(LockTestCluster.request("last"), 60_000, false);
+
+        assertThat(cluster.now(crowd.cancel(LAST, Principal.ANYBODY)).cancelled()).isTrue();
+
+        cluster.time.passMillis(2_000);
+        assertThat(LockTestCluster.code(last)).isEqualTo(ErrorCode.LOST);
+        assertThat(sent(LockCommand.Acquire.class)).isEqualTo(100);
+        assertThat(sent(LockCommand.Cancel.class)).isOne();
+    }
+
+    @Test
+    void release_behindItsAcquire_doesNotPassIt() {
+        burst(100);
+        var unused = crowd.acquire(LockTestCluster.request("last"), 60_000, false);
+        Future<Released> release = crowd.release(new ReleaseArgs(LAST, Duration.ZERO), Principal.ANYBODY);
+
+        cluster.time.passMillis(2_000);
+
+        assertThat(release.succeeded()).isTrue();
+        assertThat(cluster.holders()).isEmpty();
+    }
+
+    @Test
+    void acquire_thatMissesItsTurn_isRefusedForLoadAndNeverSent() {
+        burst(400);
+        List<Future<Grant>> late = List.of(
+                crowd.acquire(LockTestCluster.request("try"), 0, false),
+                crowd.acquire(LockTestCluster.request("wait"), 100, false));
+
+        cluster.time.passMillis(1_300);
+        assertThat(late).allSatisfy(one -> assertThat(LockFailures.retryAfter(one.cause())).isPresent());
+
+        cluster.time.passMillis(5_000);
+        assertThat(sent(LockCommand.Acquire.class)).isEqualTo(400);
+        assertThat(sent(LockCommand.Withdraw.class)).isZero();
+        assertThat(member.stats().callers()).isZero();
+    }
+
+    @Test
+    void try_behindASilentOwner_isUnavailable() {
+        cluster.kill("m1");
+        List<Future<Grant>> waits = burst(100);
+        Future<Grant> late = crowd.acquire(LockTestCluster.request("try"), 0, false);
+
+        cluster.time.passMillis(1_800);
+        assertThat(LockTestCluster.code(late)).isEqualTo(ErrorCode.UNAVAILABLE);
+
+        member.close();
+        assertThat(waits).allMatch(Future::failed);
+    }
+}

@@ -1,0 +1,37 @@
+package dev.carabiner.internal.operations;
+
+import io.vertx.core.json.JsonObject;
+import java.util.stream.IntStream;
+import dev.carabiner.internal.ports.Timers;
+import org.junit.jupiter.api.Test;
+import java.util.List;
+import java.util.ArrayList;
+import dev.carabiner.internal.ports.ManualTime;
+import static org.assertj.core.api.Assertions.assertThat;
+
+final class CallIntakeTest {
+    private final ManualTime time = new ManualTime();
+    private final CallIntake intake = new CallIntake(time);
+    private final List<String> run = new ArrayList<>();
+
+    private void take(String op, String id) {
+        intake.take("lock." + op, JsonObject.of("lock", "L", "leaseId", id), () -> run.add(op + " " + id));
+    }
+
+    @Test
+    void burst_takesSeveralTurns_andOnlyTheUpkeepOfOtherLeasesPassesIt() {
+        IntStream.range(0, 2_000).forEach(i -> take("acquire", "a" + i));
+        take("release", "a1999");
+        take("renew", "other");
+        intake.afterCalls(() -> run.add("close"));
+        time.settle();
+        assertThat(run).hasSize(513).endsWith("acquire a511", "renew other");
+
+        time.pass(Timers.NEXT_TURN);
+        assertThat(run).hasSize(1_025);
+
+        time.passMillis(1);
+        assertThat(run).hasSize(2_003).endsWith("acquire a1999", "release a1999", "close");
+        assertThat(time.pendingMillis()).isEmpty();
+    }
+}
