@@ -113,8 +113,8 @@ final class CoordinatorMutants {
                     "A lost message costs a moment: each request is sent again until its deadline.",
                     edit(
                             ROUTER,
-                            "again(owner.isPresent() ? ATTEMPT_TIMEOUT : RETRY_DELAY);",
-                            "if (owner.isEmpty()) again(RETRY_DELAY);")),
+                            "sendTo(owner.get(), now); after(ATTEMPT_TIMEOUT, this::timedOut);",
+                            "sendTo(owner.get(), now);")),
             Mutant.of(
                     "a closed router goes on asking",
                     "A request that comes after the end of its member is answered all the same.",

@@ -79,7 +79,7 @@ final class EndingMutants {
                     "A break ends the grants that it names, and not their successors.",
                     edit(
                             ENDINGS,
-                            "if (command.tokens().contains(lease.token()) && batch.wasCommitted(lease.token()))",
+                            "if (named.contains(lease.token()) && batch.wasCommitted(lease.token()))",
                             "if (command.tokens().size() > 0)")),
             Mutant.of(
                     "a closed socket ends whatever stands",
@@ -132,7 +132,7 @@ final class EndingMutants {
                     "a renewal is repeated after its socket has closed",
                     "A lease that ends with its socket ends when that socket closes.",
                     failing("SessionLeasesTest#closedByClient_whileARenewalIsUnanswered_endsTheLease"),
-                    edit("SessionLeases", "() -> !closed", "() -> true")),
+                    edit("SessionLeases", "args, principal, () -> !closed", "args, principal, () -> true")),
             Mutant.of(
                     "a release ends the newest grant of its id",
                     "A command that names a grant ends no other.",

@@ -106,7 +106,7 @@ final class HolderMutants {
             Mutant.of(
                     "holder cancels no wait",
                     "A cancel withdraws the wait at the service.",
-                    edit(ACQUISITION, "if (!over) { unknown = true;", "if (!over) {")),
+                    edit(ACQUISITION, "if (!over) { unknown = lastAttempt > 0;", "if (!over) {")),
             Mutant.of(
                     "holder keeps a grant that crossed its cancel",
                     "A cancel releases what has been granted meanwhile.",

@@ -24,11 +24,11 @@ final class KeepingMutants {
             Mutant.of(
                     "kept: still in use",
                     "A kept lease is released to every command of its holder.",
-                    edit(BATCH, ".filter(lease -> !lease.isKept())", "")),
+                    edit(BATCH, "|| timer.lease.isKept()", "")),
             Mutant.of(
                     "kept: its token is current",
                     "The holder of a kept lease works no more.",
-                    edit("LockRules", ".filter(holder -> !holder.lease().isKept())", "")),
+                    edit("LockRules", ".filter(lease -> !lease.isKept())", "")),
             Mutant.of(
                     "kept: for one term only",
                     "A long minimum hold goes on after its first term.",

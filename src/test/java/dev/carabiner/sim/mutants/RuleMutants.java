@@ -29,7 +29,7 @@ final class RuleMutants {
             Mutant.of(
                     "permits are counted by leases",
                     "Permits never exceed the limit.",
-                    edit(GRANTS, "mapToLong(lease -> lease.request().permits())", "mapToLong(lease -> 1)")),
+                    edit(GRANTS, "Holders.permits(held)", "held.size()")),
             Mutant.of(
                     "writers beside readers",
                     "An exclusive holder is alone.",

@@ -18,6 +18,10 @@
  *   <li>The coordinator repeats a request until its owner has answered or its time is over. If the
  *       owner says {@code moved}, the coordinator looks at the ring and asks the next one. If
  *       the connection to the owner ends, the coordinator asks again at once.
+ *   <li>Load costs no lease. New acquires wait in the {@link AcquireBacklog}, and only a {@link Window}
+ *       of them is in flight. Renewals pass all that waits, except requests for the same lease. While
+ *       an owner is slow, only a {@link LossProbe} is repeated.
+ *   <li>An acquire that was never sent is never answered {@code held} or {@code timeout}.
  *   <li>Only a message that was sent after a caller arrived can answer that caller; an answer to an
  *       earlier message does not.
  *   <li>{@link CurrentRequest} carries the id of a request beside the work, to the owner and

@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests holders with many leases at {@code m2}, which takes 1,000 acquires, while {@code m1} owns the shard. */
 final class ManyLeasesTest {
-    private static final LockOptions OPTIONS = LockOptions.ttl(Duration.ofSeconds(10)).waitingUpTo(Duration.ofMinutes(1));
+    private static final LockOptions OPTIONS = LockOptions.defaults().withTtl(Duration.ofSeconds(10)).waitingFor(Duration.ofMinutes(1));
 
     private final LockTestCluster cluster = LockTestCluster.served("m2");
     private final TestHolder holder = new TestHolder(cluster.time, cluster.time::nanoTime);
@@ -97,7 +97,7 @@ final class ManyLeasesTest {
 
     @Test
     void renewals_ofShortLeases_goAlone() {
-        List<Lease> leases = hold(10, LockOptions.ttl(Duration.ofSeconds(1)));
+        List<Lease> leases = hold(10, LockOptions.defaults().withTtl(Duration.ofSeconds(1)));
 
         cluster.time.passMillis(3_000);
 
@@ -122,7 +122,7 @@ final class ManyLeasesTest {
     void acquires_beyondCapacity_areRetriedWithoutAStorm() {
         cluster.lose((to, message) -> true);
         List<Future<Lease>> leases = ask(3_000, OPTIONS);
-        Future<Lease> brief = locks.acquire("brief", OPTIONS.waitingUpTo(Duration.ofSeconds(2)));
+        Future<Lease> brief = locks.acquire("brief", OPTIONS.waitingFor(Duration.ofSeconds(2)));
 
         cluster.time.passMillis(5_500);
         assertThat(requests).hasSizeBetween(3_001, 4_000);
