@@ -88,7 +88,8 @@ public final class ChildProcess implements AutoCloseable {
         return start(directory, builder.command(command));
     }
 
-    private static ChildProcess start(Path directory, ProcessBuilder command) {
+    /** Starts any command as it is, and keeps its output in the directory. */
+    public static ChildProcess start(Path directory, ProcessBuilder command) {
         try {
             Path out = Files.createTempFile(directory, "child", ".out");
             Path err = Files.createTempFile(directory, "child", ".err");
@@ -125,7 +126,7 @@ public final class ChildProcess implements AutoCloseable {
         return lines(out);
     }
 
-    List<String> err() {
+    public List<String> err() {
         return lines(err);
     }
 
@@ -197,6 +198,10 @@ public final class ChildProcess implements AutoCloseable {
             Thread.sleep(50); // No event tells when another process starts one.
         }
         throw new AssertionError("not " + count + " children within " + bound + "; err: " + err());
+    }
+
+    public Process process() {
+        return process;
     }
 
     long pid() {
