@@ -215,6 +215,8 @@ export interface Welcome {
   ttl: { default: number; min: number; max: number };
   wait: { max: number };
   members: string[];
+  /** The optional operations that the member serves. Members of older releases omit it. */
+  features?: string[];
 }
 
 /** A client of a Carabiner cluster. */

@@ -17,6 +17,8 @@ import { Alarms, Clock, defaultHolder, DISPOSE, newLeaseId, tell, unavailable } 
 import { Ending } from './lease.js';
 import { Link, MOVED } from './link.js';
 import { Locks } from './locks.js';
+import { RenewalSchedule } from './renewals.js';
+import { RetryQueue } from './retries.js';
 import { Election, ELECTIONS, Watches } from './watch.js';
 
 export { CarabinerError } from './base.js';
@@ -48,6 +50,8 @@ export class Client {
       works: new Map(),
       watchesForSleep: false,
       acquisitions: new Set(),
+      lastSerial: 0,
+      retries: new RetryQueue(this.#alarms),
       endings: new Set(),
       longestWait: 3_600_000,
       longestHold: Infinity,
@@ -74,6 +78,7 @@ export class Client {
       state: (state, error) => this.#enter(state, error),
     });
     this.#context.link = this.#link;
+    this.#context.renewals = new RenewalSchedule(this.#link, clock, this.#alarms);
     this.#listenToPage('addEventListener');
   }
 
@@ -180,8 +185,7 @@ export class Client {
     this.welcome = welcome;
     this.#context.longestWait = welcome.wait?.max ?? this.#context.longestWait;
     this.#context.longestHold = welcome.ttl?.max ?? Infinity;
-    // At once: the member tells of a loss only over the socket that spoke for the lease last [R2].
-    this.#context.leases.forEach(lease => lease.reconnected());
+    this.#context.renewals.reconnected(welcome);
     this.#watches.startAgain();
   }
 

@@ -91,7 +91,7 @@ export class Lease {
   /** For how long the lock stays taken although the lease is released, and from when. */
   #hold = { atLeast: 0, from: 0 };
   #abort = new AbortController();
-  #cancelRenewal = () => {};
+  #renewable;
   #cancelExpiry = () => {};
   #released = null;
 
@@ -105,11 +105,17 @@ export class Lease {
     this.leaseId = granted.leaseId;
     this.token = granted.token;
     this.mode = granted.mode;
+    this.#renewable = {
+      args: this.#args(),
+      lives: () => this.#lives(),
+      renewed: (sentAt, ttl) => this.#renewed(sentAt, ttl),
+      gone: () => this.lose('gone'),
+    };
     context.leases.add(this);
     if (!context.watchesForSleep) {
       watchForSleep(context);
     }
-    this.#renewAt(from + granted.ttl / 3);
+    context.renewals.schedule(this.#renewable, from, granted.ttl);
     this.#watchClock();
   }
 
@@ -157,12 +163,7 @@ export class Lease {
     const sentAt = this.#context.clock.now();
     try {
       const { ttl } = await this.#context.link.call('lock.renew', this.#args());
-      const until = untilOf(sentAt, ttl); // It counts from the sending [H1].
-      if (this.#state === 'held' && until > this.#until) {
-        this.#ttl = ttl;
-        this.#until = until;
-        this.#renewAt(sentAt + ttl / 3);
-      }
+      this.#renewed(sentAt, ttl);
     } catch (failure) {
       if (failure.code === 'lost') {
         this.lose('gone');
@@ -264,18 +265,15 @@ export class Lease {
     return new CarabinerError('lost', `the lease of ${this.lock} is not held any more`);
   }
 
-  #renewAt(time) {
-    this.#cancelRenewal();
-    if (this.#renews && this.#state === 'held') {
-      const delay = time - this.#context.clock.now();
-      this.#cancelRenewal = this.#context.alarms.after(delay, () => this.#renewAgain());
+  #renewed(sentAt, ttl) {
+    const until = untilOf(sentAt, ttl); // It counts from the sending [H1].
+    if (this.#state === 'held' && until > this.#until) {
+      this.#ttl = ttl;
+      this.#until = until;
+      if (this.#renews) {
+        this.#context.renewals.schedule(this.#renewable, sentAt, ttl);
+      }
     }
-  }
-
-  #renewAgain() {
-    const now = this.#context.clock.now();
-    this.#renewAt(now + Math.min(Math.max(this.#ttl / 6, 20), 3_000)); // The answer may be lost on its way.
-    this.#renew().catch(() => this.#renewAt(now + Math.min(Math.max(this.#ttl / 20, 10), 500)));
   }
 
   #watchClock() {
@@ -293,7 +291,7 @@ export class Lease {
     this.#hold = { atLeast, from: this.#context.clock.now() };
     this.#renews = renew;
     if (!renew) {
-      this.#cancelRenewal();
+      this.#context.renewals.stop(this.#renewable);
     }
   }
 
@@ -317,13 +315,6 @@ export class Lease {
     this.#abort.abort(new CarabinerError('lost', `the lease of ${this.lock} was lost: ${reason}`, { reason }));
   }
 
-  /** Not for applications: requests go over another socket now. */
-  reconnected() {
-    if (this.#renews) {
-      this.#renewAgain();
-    }
-  }
-
   /** Not for applications: the browser closes the socket, which may release the lease. */
   leavePage() {
     if (this.#endsWithSocket) {
@@ -333,7 +324,7 @@ export class Lease {
 
   #stop(state) {
     this.#state = this.#state === 'held' ? state : this.#state;
-    this.#cancelRenewal();
+    this.#context.renewals.stop(this.#renewable);
     this.#cancelExpiry();
     this.#context.leases.delete(this);
   }
@@ -364,6 +355,7 @@ export class Acquisition {
   #options;
   #lock;
   #leaseId = newLeaseId();
+  #serial;
   #deadline;
   #graceEnd;
   #attempt = 0;
@@ -379,6 +371,7 @@ export class Acquisition {
     this.#context = context;
     this.#lock = lock;
     this.#options = options;
+    this.#serial = ++context.lastSerial;
     const now = context.clock.now();
     this.#deadline = now + options.wait;
     this.#graceEnd = now + Math.max(options.wait, ACQUIRE_TIMEOUT);
@@ -497,6 +490,9 @@ export class Acquisition {
       this.#again(failure);
     } else if (failure.code === 'lost') {
       this.#lapsed();
+    } else if (failure.code === 'too_many' && failure.details.retryAfter > 0) {
+      this.#unknown ||= failure.details.repeated === true;
+      this.#askInTurn(failure);
     } else if (failure.code === 'timeout' && waiting) {
       this.#leaseId = newLeaseId(); // The request to prolong the wait came too late.
       this.#unknown = false;
@@ -506,6 +502,24 @@ export class Acquisition {
     } else {
       this.#fail(failure);
     }
+  }
+
+  /** The member has no room now. If the wait ends first, the caller gets that refusal: the lock may be free. */
+  #askInTurn(refusal) {
+    const { alarms, clock, retries } = this.#context;
+    const pause = refusal.details.retryAfter * 1_000;
+    const left = this.#deadline - clock.now();
+    if (left <= pause) {
+      this.#fail(refusal);
+      return;
+    }
+    this.#cancelTimer();
+    const cancelRetry = retries.add(pause, { serial: this.#serial, run: () => this.#ask() });
+    const cancelDeadline = alarms.after(left, () => this.#fail(refusal));
+    this.#cancelTimer = () => {
+      cancelRetry();
+      cancelDeadline();
+    };
   }
 
   #again(otherwise) {

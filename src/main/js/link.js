@@ -1,6 +1,7 @@
 /** The connection to the members, over one WebSocket after another. */
 
 import { Backoff, badRequest, CarabinerError, unavailable } from './base.js';
+import { SendWindow } from './window.js';
 
 const SUBPROTOCOL = 'carabiner.v1';
 
@@ -24,13 +25,16 @@ export const MOVED = 4000;
 /** How many requests may be in flight, waits included. */
 const UNANSWERED_LIMIT = 20_000;
 
-/** Operations that may be sent again although a member may have carried them out. */
+/**
+ * Operations that may be sent again although a member may have carried them out. Not `lock.renewAll`: the next member
+ * may not know it, or accept less, so its leases are bundled anew.
+ */
 const REPEATABLE = new Set(['lock.acquire', 'lock.renew', 'lock.release', 'lock.downgrade', 'lock.cancel', 'lock.get',
   'lock.list', 'lock.check', 'ring.get', 'ring.owner', 'ring.diff', 'members.list', 'cluster.get', 'watch.start',
   'watch.stop']);
 
-/** Operations that get as much room again, so that waits never keep a lease from being renewed or ended. */
-const UPKEEP = new Set(['lock.renew', 'lock.release', 'lock.downgrade', 'lock.cancel']);
+/** Operations that go first and get as much room again, so that waits never keep a lease from being renewed or ended. */
+const UPKEEP = new Set(['lock.renew', 'lock.renewAll', 'lock.release', 'lock.downgrade', 'lock.cancel']);
 
 /** The WebSocket URL of a member, from that of its gateway. */
 function socketUrl(url) {
@@ -133,6 +137,8 @@ export class Link {
   #left = null;
   #nextId = 1;
   #calls = new Map();
+  /** That of the present socket, while it is up. */
+  #window = null;
   #heardAt = 0;
   #pingedAt = null;
   #openedAt = 0;
@@ -164,6 +170,11 @@ export class Link {
 
   get isUp() {
     return this.#up;
+  }
+
+  /** The longest request that the member reads, in bytes. */
+  get frame() {
+    return this.#frame;
   }
 
   get url() {
@@ -198,10 +209,21 @@ export class Link {
     });
   }
 
-  #present(id, call) {
-    if (!this.#up) {
-      return;
+  #present(id, { op, args }) {
+    if (UPKEEP.has(op)) {
+      this.#window?.addUrgent(id, args.leaseId);
+    } else {
+      this.#window?.add(id, args.leaseId);
     }
+  }
+
+  #forget(id) {
+    this.#calls.delete(id);
+    this.#window?.remove(id);
+  }
+
+  #send(id) {
+    const call = this.#calls.get(id);
     const now = this.#clock.now();
     if (call.wait > 0) {
       // The rest of the wait; at least 1, so that the answer is still `timeout` and not `held` [L3].
@@ -212,7 +234,7 @@ export class Link {
     }
     const text = JSON.stringify({ id, op: call.op, args: call.args });
     if (text.length > this.#frame / 3 && new TextEncoder().encode(text).length > this.#frame) {
-      this.#calls.delete(id);
+      this.#forget(id);
       call.reject(new CarabinerError('too_large', `a request is longer than ${this.#frame} bytes`));
       return;
     }
@@ -289,7 +311,8 @@ export class Link {
 
   #hearAnswer({ id, ok, result, error }) {
     const call = this.#calls.get(id);
-    this.#calls.delete(id);
+    this.#forget(id);
+    this.#window?.flush();
     if (ok) {
       if (call) {
         this.#refusals = 0; // The answer to a ping says nothing about requests.
@@ -419,6 +442,7 @@ export class Link {
   #welcomed(welcome) {
     this.#cancelTimeout();
     this.#up = true;
+    this.#window = new SendWindow(id => this.#send(id), () => this.#sendPing());
     this.#openedAt = this.#clock.now();
     this.#refusals = 0;
     this.#addresses.learn(welcome.members ?? []);
@@ -460,6 +484,7 @@ export class Link {
     const why = unavailable(`the connection to ${this.#addresses.current} has ended: ${reason || `code ${code}`}`);
     this.#socket = null;
     this.#up = false;
+    this.#window = null;
     this.#cancelTimeout();
     this.#cancelAuth();
     if (wasUp && this.#clock.now() - this.#openedAt > 1_000) {
@@ -468,14 +493,14 @@ export class Link {
     if (code === 4401 && wasUp) {
       this.#refuse(new CarabinerError('unauthenticated', why.message)); // It has expired or was revoked [A3].
     }
-    for (const [id, call] of [...this.#calls]) {
-      if (call.op === 'auth' || (call.sentAt !== null && !isRepeatable(call))) {
-        this.#calls.delete(id);
-        call.reject(unavailable(`${call.op} may or may not have been executed: ${why.message}`));
-      }
-    }
     if (code === 1009) {
       this.#refuseLongest();
+    }
+    for (const [id, call] of [...this.#calls]) {
+      if (call.op === 'auth' || (call.sentAt !== null && !isRepeatable(call))) {
+        this.#forget(id);
+        call.reject(unavailable(`${call.op} may or may not have been executed: ${why.message}`));
+      }
     }
     if (this.#asking) {
       return; // #authenticate connects, once there is a credential.
@@ -489,7 +514,7 @@ export class Link {
     const longest = [...this.#calls].sort((one, other) =>
       JSON.stringify(other[1].args).length - JSON.stringify(one[1].args).length)[0];
     if (longest) {
-      this.#calls.delete(longest[0]);
+      this.#forget(longest[0]);
       longest[1].reject(new CarabinerError('too_large', 'the request is longer than the member accepts'));
     }
   }
@@ -506,15 +531,15 @@ export class Link {
     }
     for (const [id, call] of [...this.#calls]) {
       if (now - call.at > call.wait + GIVE_UP_TIMEOUT) {
-        this.#calls.delete(id);
+        this.#forget(id);
         call.reject(unavailable('no member responded in time'));
       }
     }
   }
 
   #watchSocket(now) {
-    const sent = [...this.#calls.values()].filter(call => call.sentAt !== null);
-    const overdue = sent.some(call => isRepeatable(call)
+    const sent = [...this.#calls].filter(([id]) => !this.#window.holdsBack(id)).map(([, call]) => call);
+    const overdue = sent.some(call => (isRepeatable(call) || UPKEEP.has(call.op))
       && now - call.sentAt > ANSWER_TIMEOUT && now - call.at > call.wait + ANSWER_TIMEOUT);
     const owes = sent.some(call => now - Math.max(call.sentAt, call.at + call.wait) > ANSWER_DELAY);
     if (overdue || (this.#pingedAt !== null && now - this.#pingedAt > PONG_TIMEOUT)) {
@@ -527,8 +552,14 @@ export class Link {
   #ping() {
     if (this.#pingedAt === null) {
       this.#pingedAt = this.#clock.now();
-      this.#socket.send(JSON.stringify({ id: this.#nextId++, op: 'ping' }));
+      this.#sendPing();
     }
+  }
+
+  #sendPing() {
+    const id = this.#nextId++;
+    this.#socket.send(JSON.stringify({ id, op: 'ping' }));
+    return id;
   }
 
   /** Tries to connect now, because the machine has woken or its network is back. */
@@ -555,6 +586,7 @@ export class Link {
     }
     this.#ended = failure;
     this.#up = false;
+    this.#window = null;
     this.#cancelTimeout();
     this.#cancelAuth();
     const calls = [...this.#calls.values()];

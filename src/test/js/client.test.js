@@ -758,15 +758,13 @@ test('in a browser, there is no holder unless the user names one', async () => {
 test('20,000 waits fit, a wait beyond the bound is refused, and leases are still renewed and released', async () => {
   await connected();
   const lease = await client.locks.acquire('a');
-  const { socket } = members;
-  let sent = 0;
-  socket.send = () => sent++;
+  members.on['lock.acquire'] = () => undefined;
   for (let number = 0; number < 20_000; number++) {
     client.call('lock.acquire', { lock: 'a', leaseId: `${number}`, wait: 60_000 }).catch(() => {});
   }
-  delete socket.send;
+  await settle();
 
-  assert.equal(sent, 20_000);
+  assert.equal(members.asked('lock.acquire').length, 1 + 20_000);
   await assert.rejects(client.locks.acquire('b'), { code: 'too_many' });
   await lease.renew();
   await lease.release();

@@ -86,6 +86,7 @@ export class Members {
     ping: args => args ?? {},
   };
   token = 100;
+  frame = 65_536;
   authenticated = true;
   welcome = WELCOME;
   accepts = true;
@@ -111,7 +112,7 @@ export class Members {
 
       #open() {
         this.readyState = 1;
-        this.say({ event: 'hello', data: { frame: 65_536, ping: 20_000, authenticated: members.authenticated } });
+        this.say({ event: 'hello', data: { frame: members.frame, ping: 20_000, authenticated: members.authenticated } });
         if (members.authenticated) {
           this.say({ event: 'welcome', data: members.welcome });
         }

@@ -90,5 +90,19 @@ await one.locks.request('catalog', async lease => {
 });
 await one.locks.semaphore('printers', 2).request(lease => assert.rejects(lease.downgrade(), { code: 'conflict' }));
 
-await Promise.all([one.close(), other.close(), tab.close()]);
+// Leases are renewed together.
+const sent = [];
+const many = connect(url, {
+  WebSocket: class extends WebSocket {
+    send(text) {
+      sent.push(JSON.parse(text).op);
+      super.send(text);
+    }
+  },
+});
+const leases = await Promise.all(Array.from({ length: 300 }, (_, number) => many.locks.acquire(`many/${number}`, { ttl: 9_000 })));
+await until('many/299', ({ holders }) => holders[0].renewals > 0 && sent.includes('lock.renewAll'));
+await Promise.all(leases.map(lease => lease.release()));
+
+await Promise.all([many.close(), one.close(), other.close(), tab.close()]);
 console.log('passed');
