@@ -225,3 +225,16 @@ tests:
         eval_time: 18m
         exp_samples:
           - {labels: '{alertname="CarabinerLoopLate", severity="warning", instance="1", loop="locks"}', value: 1}
+
+  - name: one burst passes, and then a member is saturated most of the time
+    interval: 1m
+    input_series:
+      - {series: 'carabiner_build_info{job="a", instance="1"}', values: 1x60}
+      - {series: 'carabiner_saturated{job="a", instance="1"}', values: 0x4 1 1 0x4 1 1 1 0 1 1 1 0 0x10}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 9m, exp_samples: []}
+      - expr: *firing
+        eval_time: 19m
+        exp_samples:
+          - {labels: '{alertname="CarabinerSaturated", severity="warning", job="a", instance="1"}', value: 1}
+      - {expr: *firing, eval_time: 25m, exp_samples: []}

@@ -75,3 +75,11 @@ groups:
         annotations:
           summary: 'The timers of {{ $labels.instance }} fire {{ $value | humanizeDuration }} late'
           description: The member is overloaded or pauses too often. If it stalls for 1.5 s, the others remove it from the ring.
+      - alert: CarabinerSaturated
+        # A member at its limit has calm moments, which must not reset the alert. The comparison drops NaN.
+        expr: avg_over_time((carabiner_saturated >= 0)[5m:15s]) > 0.5
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.instance }} gets more acquires than it can serve'
+          description: New acquires wait or are refused with too_many. Renewals and releases go first. Start fewer acquires at once, or add capacity.

@@ -37,6 +37,15 @@ final class MemberGauges {
         locks("carabiner.leases", "Live leases in the shards that this member serves", LockStats::leases);
         locks("carabiner.waits", "Queued lock requests in the shards that this member serves", LockStats::queued);
         locks("carabiner.waiting.callers", "Callers on this member that are waiting for a lock", LockStats::callers);
+        locks("carabiner.backlog", "Acquires that wait at this member for their turn", LockStats::backlog);
+        locks(
+                "carabiner.shard.inbox.bytes",
+                "Size of the commands that wait for a batch in the shards that this member serves",
+                LockStats::inboxBytes);
+        locks(
+                "carabiner.saturated",
+                "1 if, in the last 10 s, an acquire waited over 1 s for its turn or was refused for lack of room",
+                stats -> stats.saturated() ? 1 : 0);
         locks("carabiner.shards.owned", "Shards that this member serves", LockStats::serving);
         locks(
                 "carabiner.shards.claiming",

@@ -298,6 +298,7 @@ public final class MemberOperations implements Operations {
     }
 
     private Future<JsonObject> clusterGet() {
-        return cluster.get().map(ClusterDocument::toJson);
+        boolean saturated = locks.coordinator().isSaturated();
+        return cluster.get().map(ClusterDocument::toJson).map(json -> json.put("saturated", saturated));
     }
 }

@@ -37,7 +37,7 @@ final class ObservationTest {
             "gc", "setting");
 
     private static final MemberStats STATS = new MemberStats(
-            Optional.of(new LockStats(7, 3, 2, 31, 1, 0, 0, false)),
+            Optional.of(new LockStats(7, 3, 2, 31, 1, 900, 2_048, true)),
             42,
             Map.of(MemberState.ACTIVE, 3L),
             Optional.of(new MemberStats.Raft(3, 3, 1, "whole", 2)),
@@ -197,6 +197,9 @@ final class ObservationTest {
     void page_levels_areThoseOfTheStats() {
         Exposition page = page();
         assertThat(page.value("carabiner_leases")).isEqualTo(7);
+        assertThat(page.value("carabiner_backlog")).isEqualTo(900);
+        assertThat(page.value("carabiner_shard_inbox_bytes")).isEqualTo(2_048);
+        assertThat(page.value("carabiner_saturated")).isEqualTo(1);
         assertThat(page.value("carabiner_waits")).isEqualTo(3);
         assertThat(page.value("carabiner_waiting_callers")).isEqualTo(2);
         assertThat(page.value("carabiner_shards_owned")).isEqualTo(31);

@@ -810,6 +810,7 @@ paths:
                     started: '2026-11-23T02:05:11Z'
                     format: 3
                     unusableFiles: []
+                    saturated: false
         '400': {$ref: '#/components/responses/BadRequest'}
         '401': {$ref: '#/components/responses/Unauthenticated'}
         '403': {$ref: '#/components/responses/Forbidden'}
@@ -1494,6 +1495,11 @@ components:
           description: |
             The settings of the answering member, such as `auth.tokens`, whose file or address cannot be used at present.
             The previous contents stay in force. Members of older releases omit the field.
+        saturated:
+          type: boolean
+          description: |
+            Whether, in the last 10 s, an acquire waited over 1 s for its turn at the answering member, or was refused for
+            lack of room. Members of older releases omit the field, and so does one that has not joined.
     Health:
       type: object
       additionalProperties: true

@@ -182,7 +182,7 @@ class ContractMemberIT {
 
     @Test
     void otherAnswers_areAsTheContractSays() throws Exception {
-        get(200, "cluster.get", "/v1/cluster");
+        assertThat(get(200, "cluster.get", "/v1/cluster").fieldNames()).contains("saturated");
         get(200, "health.live", "/health/live");
         get(200, "health.ready", "/health/ready");
         ask(404, "cluster.beginAnew", "POST", "/v1/cluster/begin-anew", "{\"member\":\"unknown\"}");

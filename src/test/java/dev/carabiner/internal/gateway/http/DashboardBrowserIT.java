@@ -123,6 +123,23 @@ class DashboardBrowserIT {
         browser.awaitValue("document.getElementById('unusable').checkVisibility()", "false");
     }
 
+    @Test
+    void saturatedMember_isAWarning_thatHidesNoOutage() throws Exception {
+        String title = "document.getElementById('health-title')?.textContent";
+        JsonObject whole = ShopDocuments.cluster("whole: all 3 voters are present", 1);
+        member.answer("cluster.get", whole.copy().put("saturated", true));
+        open();
+
+        browser.awaitValue(title, "The member a is saturated");
+        assertThat(browser.evaluate("document.title")).startsWith("! ");
+
+        member.answer("cluster.get", ShopDocuments.cluster("parked: 1 voter", 0).put("saturated", true));
+        browser.awaitValue(title, "Too few voters: no lock is granted");
+
+        member.answer("cluster.get", whole.copy().put("saturated", false));
+        browser.awaitValue(title, "Healthy");
+    }
+
     private static JsonObject withDirectories(String state, JsonArray missing, Object... durable) {
         JsonObject cluster = ShopDocuments.cluster(state, missing.isEmpty() ? 1 : 0);
         cluster.getJsonObject("raft")

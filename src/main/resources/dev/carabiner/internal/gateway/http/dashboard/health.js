@@ -51,6 +51,23 @@ export function judge(raft) {
 }
 
 /**
+ * Adds the load of the member to the state of the voters. An outage makes acquires pile up too, and matters more.
+ *
+ * @param {Record<string, any>} cluster the result of `cluster.get`
+ */
+function judgeWithLoad({ raft, member, saturated }) {
+  const told = judge(raft);
+  if (!saturated || told.isOutage) {
+    return told;
+  }
+  const title = `The member ${member} is saturated`;
+  const text = 'New acquires wait for their turn or are refused. Renewals and releases go first.';
+  return told.level === 'good'
+    ? { ...told, level: 'warn', title, text: `${text} ${told.text}` }
+    : { ...told, title: `${told.title}. ${title}`, text: `${told.text} ${text}` };
+}
+
+/**
  * @param {string} member
  * @param {string[]} settings those whose source the member cannot use
  */
@@ -130,7 +147,7 @@ export class Health {
         ? { level: 'unknown', title: 'Contacting the member …', text: '' }
         : { level: 'unknown', title: 'The state of the cluster is unknown', text: explain(cluster.failure) };
     }
-    const judged = judge(cluster.value.raft);
+    const judged = judgeWithLoad(cluster.value);
     return cluster.isOld
       ? {
           ...judged,
