@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,27 +39,25 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Rolls this build through a cluster of an earlier release, and one member back, while a client
- * works. The members have data directories from the start or, if the release knows none, get them at
- * the end. {@code src/test/scripts/record-release.sh} records the jars of releases.
+ * Rolls this build through a cluster of the latest release, and back, while a client works. The members
+ * have data directories from the start, or get them at the end.
+ * {@code src/test/scripts/record-release.sh} records the jars of releases.
  */
 @ExtendWith(VertxExtension.class)
 final class RollingUpgradeIT {
     private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
+    private static final Duration FORMAT_DELAY = Duration.ofSeconds(5);
     private static final int WORKERS = 3;
     private static final Optional<Path> THIS = Optional.empty();
     private static final Path RELEASES = Path.of("src", "test", "resources", "releases");
     /** The format of the latest release. */
     private static final int RELEASED = 4;
-    /** The last format whose members know no data directories. */
-    private static final int BEFORE_DIRECTORIES = 3;
-    /** The last format whose members know neither minimum holds nor downgrades. */
-    private static final int BEFORE_KEEPING = 3;
+    /** The format of a release that shares no cluster with this one. The clients of each work with the other. */
+    private static final int OUTDATED = 3;
 
     @TempDir
     private Path folder;
@@ -69,6 +68,8 @@ final class RollingUpgradeIT {
     private final Set<Integer> durable = new HashSet<>();
     private final HttpClient http = HttpClient.newHttpClient();
     private Vertx vertx;
+    private int voters = 3;
+    private Duration formatDelay = FORMAT_DELAY;
 
     private final List<String> failures = new CopyOnWriteArrayList<>();
     private final AtomicInteger cycles = new AtomicInteger();
@@ -88,34 +89,101 @@ final class RollingUpgradeIT {
         return Optional.of(RELEASES.resolve("format-" + format + ".jar"));
     }
 
-    private static IntStream formatsThatRoll() {
-        return IntStream.of(Format.OLDEST, RELEASED).distinct();
-    }
-
     @Test
     void recordedJars_areThoseThatTheseTestsRun() throws IOException {
         try (Stream<Path> recorded = Files.list(RELEASES)) {
             assertThat(recorded)
-                    .containsExactlyInAnyOrderElementsOf(formatsThatRoll()
+                    .containsExactlyInAnyOrderElementsOf(IntStream.of(OUTDATED, RELEASED)
                             .mapToObj(format -> release(format).orElseThrow())
                             .toList());
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("formatsThatRoll")
-    void release_rollsThroughAClusterAndBack_withoutALossOrAFailure(int oldFormat) throws Exception {
-        Platform.assumeSignals();
-        Optional<Path> before = release(oldFormat);
-        if (oldFormat > BEFORE_DIRECTORIES) {
-            durable.addAll(List.of(0, 1, 2));
+    @Test
+    void release_withDirectories_rollsBackAndThrough_withoutALossOrAFailure() throws Throwable {
+        durable.addAll(List.of(0, 1, 2));
+        StandingLease standing = startCluster(RELEASED);
+
+        assertAllRollBack();
+        whileAClientWorks(() -> {
+            replace(0, THIS);
+            replace(0, release(RELEASED));
+            rollThrough();
+        });
+
+        standing.assertHeldAt(new HttpMember(url(0)));
+    }
+
+    @Test
+    void release_withoutDirectories_rollsThroughAndGetsThem_withoutALossOrAFailure() throws Throwable {
+        StandingLease standing = startCluster(RELEASED);
+
+        whileAClientWorks(() -> {
+            rollThrough();
+            new FormatThree(vertx, url(0)).assertOldCommandsWork(release(OUTDATED).orElseThrow(), folder);
+            OutdatedGreeting.assertRefused(cluster, ports.get(0));
+            for (int i = 0; i < voters; i++) {
+                durable.add(i);
+                replace(i, THIS);
+            }
+        });
+
+        restartAll(ChildProcess::close, THIS);
+        for (int i = 0; i < voters; i++) {
+            standing.assertHeldAt(new HttpMember(url(i)));
         }
-        for (int i = 0; i < 3; i++) {
-            members.add(start(i, before));
+    }
+
+    @Test
+    void outdatedMember_servesTheClientOfThisRelease_andRefusesItsMember() throws Exception {
+        voters = 1;
+        StandingLease standing = startCluster(OUTDATED);
+
+        new FormatThree(vertx, url(0)).assertOldMemberServesNewClients();
+        assertDirectoryIsRefused();
+
+        standing.assertHeldAt(new HttpMember(url(0)));
+    }
+
+    private StandingLease startCluster(int format) throws InterruptedException {
+        Platform.assumeSignals();
+        for (int i = 0; i < voters; i++) {
+            members.add(start(i, release(format)));
         }
         for (ChildProcess member : members) {
             member.awaitStart(START_TIMEOUT);
         }
+        return StandingLease.acquire(new HttpMember(url(0)), "standing");
+    }
+
+    /** No old member is there to hold the format back, and the kill leaves the entries in the journals. */
+    private void assertAllRollBack() throws InterruptedException {
+        formatDelay = Duration.ofHours(1);
+        restartAll(ChildProcess::terminate, THIS);
+        HttpMember member = new HttpMember(url(1));
+        StandingLease written = StandingLease.acquire(member, "written");
+        StandingLease.acquire(member, "passed-on").assertSucceededAt(member);
+        assertThat(format(0)).isEqualTo(RELEASED);
+
+        formatDelay = FORMAT_DELAY;
+        restartAll(ChildProcess::close, release(RELEASED));
+
+        HttpMember old = new HttpMember(url(2));
+        written.assertHeldAt(old);
+        written.assertSucceededAt(old);
+        assertThat(HttpMember.settled(() -> old.post("passed-on", "renew", "successor")).getLong("token"))
+                .isPositive();
+    }
+
+    private void rollThrough() throws InterruptedException {
+        for (int i = 0; i < voters; i++) {
+            assertThat(format(0)).isEqualTo(RELEASED);
+            replace(i, THIS);
+        }
+        TestCluster.awaitUntil("the new format", Duration.ofSeconds(60), () -> format(0) == Format.NEWEST);
+    }
+
+    private void whileAClientWorks(Executable upgrade) throws Throwable {
         CarabinerClient client =
                 TestCluster.await(CarabinerClient.connect(vertx, ClientOptions.of(url(0), url(1), url(2))));
         LockOptions patient = LockOptions.defaults().waitingFor(Duration.ofMinutes(30));
@@ -125,37 +193,7 @@ final class RollingUpgradeIT {
             work(client.locks(), worker, 0);
         }
 
-        StandingLease standing = StandingLease.acquire(new HttpMember(url(0)), "standing");
-        if (oldFormat == BEFORE_DIRECTORIES) {
-            assertDirectoryIsRefused();
-        }
-        FormatThree atFirstMember = new FormatThree(vertx, url(0));
-        if (oldFormat == BEFORE_KEEPING) {
-            atFirstMember.assertOldMemberServesNewClients();
-        }
-
-        replace(0, THIS);
-        assertThat(format(0)).isEqualTo(oldFormat);
-        if (oldFormat == BEFORE_KEEPING) {
-            atFirstMember.assertNewMemberWaitsForTheFormat();
-        }
-        replace(0, before);
-        for (int i = 0; i < 3; i++) {
-            replace(i, THIS);
-        }
-        TestCluster.awaitUntil("the new format", Duration.ofSeconds(60), () -> format(0) == Format.NEWEST);
-        if (oldFormat == BEFORE_KEEPING) {
-            atFirstMember.assertOldCommandsWork(before.orElseThrow(), folder);
-        }
-        if (oldFormat == Format.OLDEST) { // Once is enough.
-            OutdatedGreeting.assertRefused(cluster, ports.get(0));
-        }
-
-        for (int i = 0; i < 3; i++) {
-            if (durable.add(i)) {
-                replace(i, THIS);
-            }
-        }
+        upgrade.execute();
 
         int done = cycles.get();
         TestCluster.awaitUntil("work in the new format", () -> cycles.get() > done + 100);
@@ -167,8 +205,6 @@ final class RollingUpgradeIT {
         assertThat(TestCluster.await(next).token()).isGreaterThan(kept.token());
 
         TestCluster.await(client.close());
-
-        assertKillOfAllKeeps(standing);
     }
 
     private void assertDirectoryIsRefused() throws InterruptedException {
@@ -181,19 +217,20 @@ final class RollingUpgradeIT {
                             + " directory)",
                     Duration.ZERO);
         }
-        durable.remove(3);
     }
 
-    private void assertKillOfAllKeeps(StandingLease lease) throws InterruptedException {
-        members.forEach(ChildProcess::close);
-        for (int i = 0; i < 3; i++) {
-            assertThat(members.get(i).awaitExit(START_TIMEOUT)).isNotZero();
-            members.set(i, start(i, THIS));
+    private void restartAll(Consumer<ChildProcess> stop, Optional<Path> release) throws InterruptedException {
+        members.forEach(stop);
+        for (ChildProcess member : members) {
+            int unused = member.awaitExit(START_TIMEOUT);
         }
-        for (int i = 0; i < 3; i++) {
-            awaitReady(members.get(i));
-            lease.assertHeldAt(new HttpMember(url(i)));
+        for (int i = 0; i < voters; i++) {
+            members.set(i, start(i, release));
         }
+        for (ChildProcess member : members) {
+            awaitReady(member);
+        }
+        awaitWhole(0);
     }
 
     /** Acquires and releases one lock after the other. */
@@ -214,6 +251,10 @@ final class RollingUpgradeIT {
         assertThat(members.get(i).awaitExit(START_TIMEOUT)).isZero();
         members.set(i, start(i, release));
         awaitReady(members.get(i));
+        awaitWhole(i);
+    }
+
+    private void awaitWhole(int i) {
         TestCluster.awaitUntil(
                 "a whole cluster",
                 Duration.ofSeconds(30),
@@ -232,9 +273,9 @@ final class RollingUpgradeIT {
                 "CARABINER_CLUSTER_NAME",
                 cluster,
                 "JAVA_TOOL_OPTIONS",
-                "-Dcarabiner.test.formatDelayMillis=10000",
+                "-Dcarabiner.test.formatDelayMillis=" + formatDelay.toMillis(),
                 "CARABINER_CLUSTER_RAFT",
-                "3",
+                String.valueOf(voters),
                 "CARABINER_CLUSTER_MESH_PORT",
                 ports.get(i).toString(),
                 "CARABINER_CLUSTER_PORT",
@@ -243,7 +284,7 @@ final class RollingUpgradeIT {
                 ports.get(8 + i).toString()));
         environment.put(
                 "CARABINER_CLUSTER_JOIN",
-                IntStream.range(0, 3).mapToObj(n -> "127.0.0.1:" + ports.get(n)).collect(Collectors.joining(",")));
+                IntStream.range(0, voters).mapToObj(n -> "127.0.0.1:" + ports.get(n)).collect(Collectors.joining(",")));
         if (durable.contains(i)) {
             environment.put("CARABINER_DATA_DIR", folder.resolve("node-" + i).toString());
         }

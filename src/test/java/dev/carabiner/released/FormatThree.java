@@ -53,24 +53,6 @@ public record FormatThree(Vertx vertx, String url) {
         await(client.close());
     }
 
-    /** The member is today's, and others in its cluster are of that release. */
-    public void assertNewMemberWaitsForTheFormat() {
-        CarabinerClient client = await(CarabinerClient.connect(vertx, url));
-        Lease lease = await(client.locks().acquire("too-early", WAITING));
-        JsonObject args = JsonObject.of("lock", lease.lock(), "leaseId", lease.leaseId(), "after", 1_000);
-
-        assertThat(failure(client.call("lock.release", args))).isInstanceOfSatisfying(OperationFailure.class, why -> {
-            assertThat(why.code()).isEqualTo(ErrorCode.UNAVAILABLE);
-            assertThat(why).hasMessageStartingWith("after: the cluster writes format 3 (expected: 4");
-            assertThat(why.details().getInteger("format")).isEqualTo(3);
-        });
-        assertHeldExclusively(client, lease);
-
-        assertDowngradeFails(client, ErrorCode.UNAVAILABLE, "lock.downgrade: the cluster writes format 3");
-        assertMinimumHoldIsLeftToExpire(client);
-        await(client.close());
-    }
-
     /** The cluster is today's, and the commands are those of that release, with its Java client. */
     public void assertOldCommandsWork(Path jar, Path folder) throws InterruptedException {
         Map<String, String> environment = Map.of("CARABINER_URL", url);

@@ -103,7 +103,7 @@ public final class Consensus {
         this.generations = new GenerationTracker(self);
         storage.restore(generations, this::endSeat);
         this.operations = new PendingOperations(environment.timers(), this::carry, storage.firstNumber());
-        this.turns = new Turns(environment.timers(), operations, contacts::format);
+        this.turns = new Turns(environment.timers(), operations);
         this.counters = new CounterSession(self, operations, storage.firstNumber());
         this.others = new OtherMembers(self, contacts, this::send);
         this.quorumLoss = new QuorumLossPolicy(self, plan, others);
@@ -364,12 +364,10 @@ public final class Consensus {
         Generation there = news.generation();
         long now = now();
         others.hears(from, news, generations, now);
-        if (contacts.format() >= PacketCodec.FIRST_WITH_PROOFS) {
-            generations
-                    .renounce(there, generations.isForeign(there) || joining.hasMissed(news))
-                    .filter(left -> storage.save(generations))
-                    .ifPresent(left -> send(from, left));
-        }
+        generations
+                .renounce(there, generations.isForeign(there) || joining.hasMissed(news))
+                .filter(left -> storage.save(generations))
+                .ifPresent(left -> send(from, left));
         if (generation().isEmpty()) {
             // A voter keeps this member from forming a group, also one whose generation it cannot join.
             boolean later = generations.isLater(there);

@@ -17,9 +17,6 @@ import java.util.function.LongSupplier;
  * <p>Only the leader decides this. Other members merely replace an owner that is no longer active.
  */
 final class LockPlacement {
-    /** The first format in which the ring register can name such a member. */
-    static final int FIRST_FORMAT = 4;
-
     /**
      * How long a member leads before it takes the shards of an active one. By then, a former leader
      * that was silent is either removed, or can hand over in order, and a handover under way has ended.
@@ -75,7 +72,7 @@ final class LockPlacement {
      * @param before the one that the register names
      * @param members those that it is about to list
      */
-    Optional<String> owner(Optional<String> before, List<Member> members, int format) {
+    Optional<String> owner(Optional<String> before, List<Member> members) {
         List<Member> active = members.stream()
                 .filter(member -> member.state() == MemberState.ACTIVE)
                 .toList();
@@ -83,7 +80,7 @@ final class LockPlacement {
         // Whoever sets weights wants the work to follow them.
         boolean weighted = members.stream().map(Member::weight).distinct().count() > 1;
         boolean large = registerBytes.getAsLong() >= (before.isPresent() ? LARGE_BYTES : SMALL_BYTES);
-        if (format < FIRST_FORMAT || weighted || (leads && (spread || large))) {
+        if (weighted || (leads && (spread || large))) {
             return Optional.empty();
         }
         boolean stays = before.filter(id -> isAmong(id, active)).isPresent();

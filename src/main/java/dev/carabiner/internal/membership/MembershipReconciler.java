@@ -57,7 +57,7 @@ final class MembershipReconciler {
                 .findFirst();
         standAs(goal, next, holder.isPresent(), nextVersion);
 
-        Optional<String> lockOwner = placement.owner(found.lockOwner(), next, format);
+        Optional<String> lockOwner = placement.owner(found.lockOwner(), next);
 
         // After a roll-back write even unchanged members. Otherwise views with a newer version
         // would never change again.

@@ -57,11 +57,6 @@ public record Hello(
         return new Hello(CURRENT, cluster, name, life, 0, settings, Map.of());
     }
 
-    /** Returns this hello for a member that speaks no format before this one. */
-    public Hello since(int oldest) {
-        return new Hello(new Formats(oldest, formats.newest), cluster, name, life, number, settings, notices);
-    }
-
     Hello numbered(long next) {
         return new Hello(formats, cluster, name, life, next, settings, notices);
     }

@@ -205,21 +205,4 @@ class LostVoterTest {
 
         assertThat(cluster.member("f").status().survivors()).containsExactly(followers.get(3), followers.get(2));
     }
-
-    @Test
-    void olderMembers_getNoPacketThatTheyCannotRead() {
-        ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
-        cluster.format = 3;
-        String leader = cluster.leaderId();
-        List<String> followers = followers(cluster);
-        var unused = cluster.leader().seal(cluster.voters(), leader);
-        cluster.write(leader, number(5));
-        cluster.arrived = packet -> assertThat(packet).isNotInstanceOfAny(Packet.Left.class, Packet.Lost.class);
-
-        cluster.failApply(followers.get(0));
-        cluster.end(leader);
-        cluster.pass(LONG);
-
-        assertThat(cluster.member(followers.get(1)).status().survivors()).containsExactly(followers.get(1));
-    }
 }

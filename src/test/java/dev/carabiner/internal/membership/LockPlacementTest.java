@@ -26,7 +26,7 @@ final class LockPlacementTest {
     }
 
     private Optional<String> owner(@Nullable String before, Member... members) {
-        return placement.owner(Optional.ofNullable(before), List.of(members), 4);
+        return placement.owner(Optional.ofNullable(before), List.of(members));
     }
 
     @Test
@@ -69,21 +69,20 @@ final class LockPlacementTest {
     }
 
     @Test
-    void weightsThatDiffer_orAnOldFormat_leaveTheShardsToTheRing() {
+    void weightsThatDiffer_leaveTheShardsToTheRing() {
         placement.look(true, AT_B, 0);
 
         assertThat(owner("a", A, member("b", MemberState.ACTIVE, 2, 2, true))).isEmpty();
-        assertThat(placement.owner(Optional.empty(), List.of(A, B), 3)).isEmpty();
     }
 
     @Test
     void spread_countsOnlyAtTheLeader() {
         LockPlacement spreading = new LockPlacement("a", true, () -> 0);
-        assertThat(spreading.owner(Optional.of("b"), List.of(A, B), 4)).contains("b");
+        assertThat(spreading.owner(Optional.of("b"), List.of(A, B))).contains("b");
 
         spreading.look(true, AT_B, 0);
 
-        assertThat(spreading.owner(Optional.of("b"), List.of(A, B), 4)).isEmpty();
+        assertThat(spreading.owner(Optional.of("b"), List.of(A, B))).isEmpty();
     }
 
     @Test

@@ -66,11 +66,6 @@ final class ProofMutants {
                     failing(LOST + "beginAnew_besideANamesakeThatIsNotListed_isRefused"),
                     edit("Namesakes", "contacts.isListed(id)", "true")),
             Mutant.of(
-                    "older members get new packets",
-                    "They cannot read them.",
-                    failing(LOST + "olderMembers_getNoPacketThatTheyCannotRead"),
-                    edit(CONSENSUS, "contacts.format() >= PacketCodec.FIRST_WITH_PROOFS", "true")),
-            Mutant.of(
                     "a late proof counts",
                     "The member may have stood still.",
                     failing("RivalGroupTest#reply_thatRefusesOrIsLate_isNoProof"),

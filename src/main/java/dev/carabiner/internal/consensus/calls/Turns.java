@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 
 /**
  * Gathers what the registers of a member ask for in one turn of the event loop: the writes into one
@@ -28,13 +27,10 @@ public final class Turns {
 
     private final Timers timers;
     private final PendingOperations operations;
-    private final IntSupplier format;
     private final Gathering writes = new Gathering();
     private final Gathering reads = new Gathering();
 
-    /** @param format returns the newest format that all connected members know */
-    public Turns(Timers timers, PendingOperations operations, IntSupplier format) {
-        this.format = format;
+    public Turns(Timers timers, PendingOperations operations) {
         this.timers = timers;
         this.operations = operations;
     }
@@ -44,9 +40,6 @@ public final class Turns {
      * not told which.
      */
     Future<Answer> begin(Operation operation) {
-        if (format.getAsInt() < FIRST_FORMAT) {
-            return operations.begin(operation); // A member that the ring has left behind can still be a voter.
-        }
         return (operation instanceof Operation.Read ? reads : writes).add(operation);
     }
 

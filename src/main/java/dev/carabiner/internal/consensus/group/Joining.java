@@ -2,7 +2,6 @@ package dev.carabiner.internal.consensus.group;
 
 import dev.carabiner.internal.consensus.packets.Intent;
 import dev.carabiner.internal.consensus.packets.Packet;
-import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.packets.PacketSender;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
@@ -82,9 +81,6 @@ public final class Joining {
                     .isPresent();
             // Others may vote once they know of this group.
             others.liveness().heard(from, unseated ? Intent.STAYS : Intent.WATCHES, !unseated || loading, now);
-            if (contacts.format() < PacketCodec.FIRST_WITH_PROOFS) {
-                others.heardLeft(from, new Packet.Left(fresh.left(), fresh.reached(), true));
-            }
             fresh.others().stream().filter(id -> !id.equals(self)).forEach(contacts::meet);
             others.isFresh(from, fresh.founds() && fresh.founders() == contacts.founders(), now);
         } else if (packet instanceof Packet.Promise promise) {

@@ -146,7 +146,7 @@ public final class QuorumLossPolicy {
     }
 
     private boolean isUnseated(View view, String id) {
-        return others.isUnseated(view.present(), id, view.begunNanos());
+        return others.isUnseated(view.present(), id);
     }
 
     /** A durable voter may have commits that this member lacks, and comes back with them. */

@@ -32,9 +32,6 @@ import java.util.concurrent.TimeUnit;
 public final class DataDirectory {
     private static final Logger LOG = System.getLogger(DataDirectory.class.getName());
 
-    /** Followers of an earlier format apply an entry before the leader has synced it. */
-    private static final int FIRST_FORMAT = 4;
-
     /** Several times what a member writes, and less than an array holds. */
     private static final long JOURNAL_BYTES_LIMIT = 2_000_000_000;
 
@@ -184,7 +181,7 @@ public final class DataDirectory {
 
     /** Returns the hello of a member that has this directory. */
     public Hello introduce(Hello hello) {
-        return hello.since(FIRST_FORMAT).noticing(MemberIds.DIRECTORY, id);
+        return hello.noticing(MemberIds.DIRECTORY, id);
     }
 
     String voter(String memberName) {

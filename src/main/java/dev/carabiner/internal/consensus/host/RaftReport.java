@@ -182,7 +182,6 @@ final class RaftReport {
             return "nothing is granted, renewed or released. " + out + awaitingDirectories(stored);
         }
         String step = awaited.isEmpty()
-                // Beside a member of format 3, only the voters themselves find out.
                 ? "The next step follows in a moment. If it does not, run carabiner cluster with the --url of a"
                         + " voter that is present"
                 : "Waiting for " + String.join(", ", awaited) + ". If a member still runs there, reconnect it, and"

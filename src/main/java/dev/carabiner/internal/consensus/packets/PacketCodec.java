@@ -14,9 +14,6 @@ import java.util.stream.Stream;
 
 /** Writes and reads packets. */
 public final class PacketCodec {
-    /** Since this format, there are the kinds from 19 on, and news carry names. */
-    public static final int FIRST_WITH_PROOFS = 4;
-
     private static final int RAFT = 1;
     private static final int SILENCE = 2;
     private static final int NEWS = 3;
@@ -161,9 +158,7 @@ public final class PacketCodec {
         write(out, news.generation());
         out.flag(news.committed()).text(news.leader()).tag(news.intent().code());
         out.flag(news.unseated()).flag(news.holds()).number(news.hears());
-        if (out.format() >= FIRST_WITH_PROOFS) {
-            news.generation().voters().forEach(id -> out.text(news.names().getOrDefault(id, "")));
-        }
+        news.generation().voters().forEach(id -> out.text(news.names().getOrDefault(id, "")));
     }
 
     private static Packet.News news(BinaryReader in) {
@@ -176,7 +171,7 @@ public final class PacketCodec {
                 in.flag(),
                 in.flag(),
                 in.smallNumber(),
-                in.format() >= FIRST_WITH_PROOFS ? names(in, generation.voters()) : Map.of());
+                names(in, generation.voters()));
     }
 
     /** Reads one text for each voter, which is empty if it has no known name. */

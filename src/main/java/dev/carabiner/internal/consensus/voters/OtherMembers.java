@@ -2,12 +2,10 @@ package dev.carabiner.internal.consensus.voters;
 
 import dev.carabiner.internal.consensus.packets.Intent;
 import dev.carabiner.internal.consensus.packets.Packet;
-import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.packets.PacketSender;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -24,9 +22,6 @@ import java.util.stream.Stream;
  * has ended.
  */
 public final class OtherMembers {
-    /** How long a voter of the first generation may take until it knows that. */
-    private static final Duration SEATING_TIMEOUT = Duration.ofSeconds(1);
-
     private final String self;
     private final Contacts contacts;
     private final MemberLiveness liveness = new MemberLiveness();
@@ -163,16 +158,10 @@ public final class OtherMembers {
     }
 
     /** Whether a voter of a first generation has not helped it to serve, and never will. */
-    public boolean isUnseated(Generation present, String id, long begunNanos) {
-        if (!present.isFirst()) {
-            return false;
-        }
-        if (contacts.format() >= PacketCodec.FIRST_WITH_PROOFS) {
-            return hasLeft(present, id) && !Objects.requireNonNull(left.get(id)).served();
-        }
-        // Members of format 3 do not say whether they have served. Nearly always they have not.
-        Fresh said = fresh.get(id);
-        return said != null && said.heardNanos() - begunNanos >= SEATING_TIMEOUT.toNanos();
+    public boolean isUnseated(Generation present, String id) {
+        return present.isFirst()
+                && hasLeft(present, id)
+                && !Objects.requireNonNull(left.get(id)).served();
     }
 
     /**

@@ -1,7 +1,6 @@
 package dev.carabiner.internal.consensus.voters;
 
 import dev.carabiner.internal.consensus.packets.Packet;
-import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.packets.PacketSender;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -35,9 +34,7 @@ public final class Survivors {
     /** Tells all members that this one is a survivor. Call this for as long as it is. */
     public void announce(Packet.Lost lost, long nowNanos) {
         heard(self, lost, nowNanos);
-        if (contacts.format() >= PacketCodec.FIRST_WITH_PROOFS) {
-            contacts.connected().forEach(id -> sender.send(id, lost));
-        }
+        contacts.connected().forEach(id -> sender.send(id, lost));
     }
 
     public void heard(String id, Packet.Lost lost, long nowNanos) {

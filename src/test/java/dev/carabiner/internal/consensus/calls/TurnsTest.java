@@ -30,8 +30,7 @@ final class TurnsTest {
     private final Registers registers = new Registers();
     private final List<Operation> entries = new ArrayList<>();
     private final PendingOperations operations = new PendingOperations(time, this::carry, 0);
-    private int connectedFormat = 4;
-    private final Turns turns = new Turns(time, operations, () -> connectedFormat);
+    private final Turns turns = new Turns(time, operations);
     private int answersToLose;
     private long index;
 
@@ -138,15 +137,5 @@ final class TurnsTest {
 
         assertThat(results(written)).allMatch(Answer.Applied.class::isInstance);
         assertThat(entries).hasSize(3);
-    }
-
-    @Test
-    void writes_whileAnOlderMemberIsConnected_takeAnEntryEach() {
-        List<Register> shards = shards(4);
-        connectedFormat = 3;
-
-        assertThat(results(write(shards, 4, 3))).containsOnly(true);
-
-        assertThat(entries).hasSize(3).noneMatch(Operation.Turn.class::isInstance);
     }
 }

@@ -43,7 +43,7 @@ final class VersionedRegisterTest {
     }
 
     private VersionedRegister register(String name) {
-        return new VersionedRegister(name, operations, new Turns(time, operations, () -> 4), operations::once, TOKENS);
+        return new VersionedRegister(name, operations, new Turns(time, operations), operations::once, TOKENS);
     }
 
     private Optional<String> carry(long id, Operation operation) {

@@ -101,12 +101,10 @@ class PacketCodecTest {
     }
 
     @Test
-    void news_haveTheNamesOfTheVoters_exceptForOlderMembers() {
+    void news_haveTheNamesOfTheVoters() {
         Packet.News news = new Packet.News(GENERATION, true, "b", Intent.STAYS, false, true, 3, Map.of("b", "n1"));
 
         assertThat(PacketCodec.decode("a", PacketCodec.encode(news, 4))).isEqualTo(news);
-        assertThat(((Packet.News) PacketCodec.decode("a", PacketCodec.encode(news, 3))).names())
-                .isEmpty();
     }
 
     @Test
