@@ -27,6 +27,8 @@ public final class SimContext implements Timers, Ticker {
     private final List<SimScheduler.Event> held = new ArrayList<>();
     private final List<Stop> stops = new ArrayList<>();
     private Duration wallOffset = Duration.ZERO;
+    private long taskNanos;
+    private long busyUntilNanos;
     private long pausedNanos;
     private boolean paused;
     private boolean killed;
@@ -103,6 +105,24 @@ public final class SimContext implements Timers, Ticker {
     /** Shifts the wall clock by this offset from now on. */
     public void shiftWallClock(Duration offset) {
         wallOffset = offset;
+    }
+
+    /** Makes each task take this long, beside the {@link #work} that it reports. */
+    public void taskCost(Duration cost) {
+        taskNanos = cost.toNanos();
+    }
+
+    /** Keeps this event loop busy for so much longer. Its later tasks, messages and timers wait, in order. */
+    public void work(long nanos) {
+        busyUntilNanos = Math.max(busyUntilNanos, scheduler.nowNanos()) + nanos;
+    }
+
+    void beginTask() {
+        work(taskNanos);
+    }
+
+    long busyNanos() {
+        return busyUntilNanos - scheduler.nowNanos();
     }
 
     /** Holds back all tasks until {@link #resume}; the clocks go on. */

@@ -34,6 +34,7 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -356,12 +357,17 @@ public final class SimGroup {
     }
 
     /** Lets a member remove others only while it leads, as in production. */
-    LiveMembers asLeader(String id, LiveMembers engine) {
+    LiveMembers asLeader(String id, LiveMembers engine, LongSupplier registerBytes) {
         Consensus consensus = seat(id).consensus;
         return new LiveMembers() {
             @Override
             public Set<String> ids() {
                 return engine.ids();
+            }
+
+            @Override
+            public long registerBytes() {
+                return registerBytes.getAsLong();
             }
 
             @Override

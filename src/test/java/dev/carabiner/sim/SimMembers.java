@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
  * A cluster of members that share a ring register: the base for simulations of anything
@@ -30,6 +31,10 @@ public final class SimMembers {
     /** Members that start before this time are of the release before. */
     private final Duration upgrade;
 
+    private LongSupplier registerBytes = () -> 0;
+    private boolean spreadsLocks;
+    private Optional<RingView> newest = Optional.empty();
+    private int placementChanges;
     private int processes;
     private double drift = 0.01;
     private Optional<SimGroup> group = Optional.empty();
@@ -50,6 +55,7 @@ public final class SimMembers {
     public SimMembers(long seed, Duration upgrade) {
         this.scheduler = new SimScheduler(seed);
         this.upgrade = upgrade;
+        this.spreadsLocks = seed % 3 == 0;
         this.network = new SimNetwork(scheduler);
         this.engine = new SimEngine(scheduler, network);
         this.hints = new SimHints(network);
@@ -111,6 +117,29 @@ public final class SimMembers {
         return members.stream().anyMatch(other -> other.view().format() > member.format());
     }
 
+    /** Lets this size of the registers decide whether shards are spread. Call this before the first member starts. */
+    public void registerBytes(LongSupplier bytes) {
+        registerBytes = bytes;
+        spreadsLocks = false;
+    }
+
+    /** How often the shards were spread for their size, or gathered after that. The two take turns. */
+    public int placementChanges() {
+        return placementChanges;
+    }
+
+    private void countPlacement(RingView view) {
+        if (newest.isEmpty() || newest.get().version() < view.version()) {
+            boolean spread = newest.flatMap(RingView::lockOwner).isPresent()
+                    && view.lockOwner().isEmpty()
+                    && registerBytes.getAsLong() > 0;
+            if (placementChanges % 2 == 0 ? spread : view.lockOwner().isPresent()) {
+                placementChanges++;
+            }
+            newest = Optional.of(view);
+        }
+    }
+
     /** The ring register. */
     public SimRegister register() {
         return register;
@@ -147,7 +176,7 @@ public final class SimMembers {
         String id = context.name();
         LiveMembers seen = engine.join(id, context);
         group.ifPresent(here -> here.join(id, context, journal));
-        LiveMembers live = group.map(here -> here.asLeader(id, seen)).orElseGet(() -> ledByTheFirst(id, seen));
+        LiveMembers live = group.map(here -> here.asLeader(id, seen, registerBytes)).orElseGet(() -> ledByTheFirst(id, seen));
         Member self = new Member(
                 name,
                 id,
@@ -163,9 +192,10 @@ public final class SimMembers {
                 true);
         Membership membership = new Membership(
                 self,
-                settings.withSpreadLocks(scheduler.seed() % 3 == 0),
+                settings.withSpreadLocks(spreadsLocks),
                 new MembershipPorts(register.port(id, context), context, context, live, hints.port(id)));
         engine.onChange(id, membership::membersChanged);
+        membership.onChange(this::countPlacement);
         hints.listen(id, membership::hint);
         SimMember member = new SimMember(name, id, context, membership, membership.start(), self.format());
         members.add(member);
@@ -173,11 +203,16 @@ public final class SimMembers {
     }
 
     /** Without a group, each member leads that sees none before it. In a partition, several do. */
-    private static LiveMembers ledByTheFirst(String id, LiveMembers engine) {
+    private LiveMembers ledByTheFirst(String id, LiveMembers engine) {
         return new LiveMembers() {
             @Override
             public Set<String> ids() {
                 return engine.ids();
+            }
+
+            @Override
+            public long registerBytes() {
+                return registerBytes.getAsLong();
             }
 
             @Override

@@ -221,6 +221,11 @@ public final class SimRegister {
         return leaderWrites;
     }
 
+    /** Drops the record of the writes so far, which has a copy of each value. */
+    public void forgetWrites() {
+        writes.clear();
+    }
+
     /** All applied writes, oldest first. */
     public List<Write> writes() {
         return Collections.unmodifiableList(writes);

@@ -167,12 +167,19 @@ public final class SimScheduler {
         }
         int picked = ready.size() == 1 ? 0 : random.nextInt(ready.size());
         SimContext context = ready.get(picked);
+        if (context.busyNanos() > 0) {
+            // Its events stay due, so no new one makes it ready in the meantime.
+            ready.remove(picked);
+            schedule(world, context.busyNanos(), () -> ready.add(context));
+            return true;
+        }
         Event event = context.due.removeFirst();
         if (context.due.isEmpty()) {
             ready.remove(picked);
         }
         if (context.admits(event) && event.task != null) {
             events++;
+            context.beginTask();
             fold(context.name());
             enter(context, event.task);
         }

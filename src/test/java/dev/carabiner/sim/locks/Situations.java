@@ -31,7 +31,9 @@ public final class Situations {
         KEPT_BY_AN_UNDEPLOYMENT,
         RENEWED_IN_PLACE_OF_KEPT,
         DOWNGRADE_OF_A_HOLDER,
-        DOWNGRADE_LETS_READERS_IN
+        DOWNGRADE_LETS_READERS_IN,
+        SHARDS_SPREAD,
+        SHARDS_GATHERED
     }
 
     private final LockHistory history;

@@ -32,6 +32,7 @@ import dev.carabiner.sim.locks.PlaceCheck;
 import dev.carabiner.sim.locks.RenewalCheck;
 import dev.carabiner.sim.locks.SetCheck;
 import dev.carabiner.sim.locks.SingleGrantCheck;
+import dev.carabiner.sim.locks.Situations.Situation;
 import dev.carabiner.sim.locks.Situations;
 import dev.carabiner.sim.locks.TokenCheck;
 import dev.carabiner.sim.locks.TruthCheck;
@@ -319,6 +320,10 @@ final class LockSimulation {
                 .sum();
         Map<String, Integer> reached = new HashMap<>(history.reached());
         reached.putAll(Situations.of(history));
+        for (int move = 0; move < cluster.members().placementChanges(); move++) {
+            Situation situation = move % 2 == 0 ? Situation.SHARDS_SPREAD : Situation.SHARDS_GATHERED;
+            reached.merge(situation.name(), 1, Integer::sum);
+        }
         reached.put("several breaks in one batch", history.batchesOfBreaks());
         reached.put("a leader's write", (int)
                 (profile.consensus() ? cluster.members().register().leaderWrites() : 0));

@@ -50,8 +50,7 @@ final class SimulationCluster {
 
     /** @param seed of all that happens */
     SimulationCluster(long seed, SimulationProfile profile) {
-        // Members of the release before keep no lock and downgrade none, so few runs have them.
-        this.members = new SimMembers(seed, Duration.ofSeconds(seed % 9 == 0 ? seed % 40 : 0));
+        this.members = new SimMembers(seed, Duration.ofSeconds(seed % 7 == 0 ? seed % 40 : 0));
         this.bus = profile.connections()
                 ? SimBus.onConnections(members.network())
                 : SimBus.ofSingleMessages(members.network());
@@ -65,6 +64,9 @@ final class SimulationCluster {
         this.applications = new SimulationApplications(this, profile);
         members.drift(profile.drift() / 2);
         bus.tap(history);
+        if (seed % 5 < 2 && !profile.hasNone(Fault.CRASH, Fault.PAUSE, Fault.PARTITION)) {
+            members.registerBytes(this::swellingBytes);
+        }
         for (int shard = 0; shard < SHARDS; shard++) {
             registers.add(new SimRegister(members.scheduler(), members.network(), Shards.key(shard)));
         }
@@ -78,6 +80,12 @@ final class SimulationCluster {
         }
         this.directories =
                 profile.hasDirectories() ? Optional.of(new SimDirectories(members, history)) : Optional.empty();
+    }
+
+    /** Reports a large table twice during the faults, so that the shards are spread and gathered. */
+    private long swellingBytes() {
+        long seconds = scheduler().elapsed().toSeconds();
+        return seconds < 36 && seconds % 18 >= 9 ? Long.MAX_VALUE : 0;
     }
 
     /** Draws the token floor of another group, whose clock was up to an hour ahead. */
@@ -168,6 +176,9 @@ final class SimulationCluster {
         watchForTheGone(member);
         context.enter(locks::start);
         SimulationNode node = new SimulationNode(member, locks, history, profile);
+        if (scheduler().seed() % 18 == 0) {
+            node.refuseMinimumHolds();
+        }
         running.add(node);
         started.add(node);
         member.joined().onSuccess(joined -> context.run(() -> applications.joined(node)));

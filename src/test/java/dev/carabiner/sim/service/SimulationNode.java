@@ -43,8 +43,6 @@ final class SimulationNode {
     /** How long calls may be late after their member has stood still. */
     private static final long BOUND_NANOS = SimulationProfile.ANSWER_LIMIT.toNanos();
 
-    private static final int KEEPING_FORMAT = 4;
-
     private final SimMember member;
     private final LockMember locks;
     private final LockOperations operations;
@@ -55,6 +53,7 @@ final class SimulationNode {
     private final List<Pending> pending = new ArrayList<>();
     private final Map<Future<Grant>, LeaseKey> acquires = new LinkedHashMap<>();
     private final Map<SessionLeases, List<Call>> renewals = new HashMap<>();
+    private boolean knowsMinimumHolds = true;
     private boolean retired;
     private long resumedNanos = Long.MIN_VALUE;
     private Optional<String> overdue = Optional.empty();
@@ -187,9 +186,14 @@ final class SimulationNode {
                         .map(shared -> Outcome.ok(shared.token())));
     }
 
-    /** Serves a call as a gateway does. That of a member of format 3 knows no minimum hold. */
+    /** Answers as the gateway of a member of format 3 does, for which clients have a fallback. */
+    void refuseMinimumHolds() {
+        knowsMinimumHolds = false;
+    }
+
+    /** Serves a call as a gateway does. */
     <T> Future<T> ifKnown(Call call, Supplier<Future<T>> operation) {
-        if (member.format() < KEEPING_FORMAT && call.kind == Call.Kind.RELEASE && call.millis > 0) {
+        if (!knowsMinimumHolds && call.kind == Call.Kind.RELEASE && call.millis > 0) {
             return Future.failedFuture(new OperationFailure(ErrorCode.BAD_REQUEST, "after: unknown field"));
         }
         try {

@@ -3,6 +3,7 @@ package dev.carabiner.sim.service;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
@@ -86,10 +87,15 @@ public final class SimulationRun implements LongFunction<String>, AutoCloseable,
 
     /** @throws LockSimulation.Violation if an invariant was violated */
     LockSimulation.Summary run(LockSimulation simulation) {
+        return watch(simulation::run);
+    }
+
+    /** Runs any simulation, and turns what it throws or logs as a bug into a violation. */
+    <T> T watch(Supplier<T> simulation) {
         bugs.clear();
-        LockSimulation.Summary summary;
+        T summary;
         try {
-            summary = simulation.run();
+            summary = simulation.get();
         } catch (LockSimulation.Violation violation) {
             throw violation;
         } catch (AssertionError | RuntimeException broken) {
