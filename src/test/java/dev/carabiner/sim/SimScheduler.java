@@ -165,6 +165,9 @@ public final class SimScheduler {
         if (ready.isEmpty()) {
             advance();
         }
+        if (ready.isEmpty()) {
+            return true; // All that fell due waits for a busy context.
+        }
         int picked = ready.size() == 1 ? 0 : random.nextInt(ready.size());
         SimContext context = ready.get(picked);
         if (context.busyNanos() > 0) {
