@@ -1,5 +1,6 @@
 package dev.carabiner.internal.operations;
 
+import java.util.function.Function;
 import io.vertx.core.json.JsonArray;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -25,11 +26,15 @@ final class CallIntake {
             .map(Op::label)
             .collect(Collectors.toUnmodifiableSet());
 
+    private final Function<String, OperationFailure> refusal;
+
     // Owned by the coordination context.
     private final Pacer pacer;
     private final Map<String, Integer> waitingByLease = new HashMap<>();
 
-    CallIntake(Timers timers) {
+    /** @param refusal makes the error for a call that finds no room */
+    CallIntake(Timers timers, Function<String, OperationFailure> refusal) {
+        this.refusal = refusal;
         this.pacer = new Pacer(timers, TURN_LIMIT);
     }
 
@@ -49,7 +54,7 @@ final class CallIntake {
             return;
         }
         if (pacer.waiting() >= WAITING_LIMIT) {
-            throw LockFailures.saturated("requests waiting at this member: " + pacer.waiting() + " (expected: below " + WAITING_LIMIT + ")");
+            throw refusal.apply("requests waiting at this member: " + pacer.waiting() + " (expected: below " + WAITING_LIMIT + ")");
         }
         leases.forEach(lease -> waitingByLease.merge(lease, 1, Integer::sum));
         pacer.run(1, () -> {

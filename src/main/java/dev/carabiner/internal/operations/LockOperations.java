@@ -151,14 +151,15 @@ about(args, principal, origin -> new LockCommand.Downgrade(origin, key, args.tok
     Future<Cancelled> cancel(LeaseArgs args, Principal principal) {
         LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
         // The owner hears of it all the same: an earlier copy of the acquire may have come another way.
-        boolean removed = args.token().isEmpty() && locks.coordinator().cancelInBacklog(key, principal);
+        Optional<Runnable> removed = args.token().isEmpty() ? locks.coordinator().cancelling(key, principal) : Optional.empty();
         return ask(about(args, principal, origin -> new LockCommand.Cancel(origin, key, args.token(), principal)),
                         LockReply.Cancelled.class,
                         reply -> new Cancelled(
                                 args.lock(),
                                 args.leaseId(),
-                                reply.ended() || removed,
+                                reply.ended() || removed.isPresent(),
                                 reply.token().map(FencingToken::value)))
+                .onFailure(unknown -> removed.ifPresent(Runnable::run))
                 .onSuccess(cancelled -> {
                     if (args.token().isEmpty()) { // With a token, it cancels one grant and no wait.
                         locks.coordinator().cancelled(key, principal);
@@ -296,7 +297,7 @@ about(args, principal, origin -> new LockCommand.Downgrade(origin, key, args.tok
 
     private Future<LockRouter.Answered> call(Errand errand, Duration limit, Function<AttemptId, LockCommand> command, BooleanSupplier isWanted) {
         if (locks.isBusy(errand)) {
-            return Future.failedFuture(LockFailures.saturated("requests in flight at this member: " + LockMember.CALL_LIMIT + " (expected: below " + LockMember.CALL_LIMIT + ")"));
+            return Future.failedFuture(locks.coordinator().capacity().refuse("requests in flight at this member: " + LockMember.CALL_LIMIT + " (expected: below " + LockMember.CALL_LIMIT + ")"));
         }
         return locks.call(errand, limit, command, isWanted)
                 .future()

@@ -109,7 +109,7 @@ public final class MemberOperations implements Operations {
         this.cluster = cluster;
         this.drain = drain;
         this.hotKeys = hotKeys;
-        this.intake = new CallIntake(new ContextTimers(coordination));
+        this.intake = new CallIntake(new ContextTimers(coordination), locks.coordinator().capacity()::refuse);
     }
 
     @Override
@@ -298,7 +298,7 @@ public final class MemberOperations implements Operations {
     }
 
     private Future<JsonObject> clusterGet() {
-        boolean saturated = locks.coordinator().isSaturated();
+        boolean saturated = locks.coordinator().capacity().isSaturated();
         return cluster.get().map(ClusterDocument::toJson).map(json -> json.put("saturated", saturated));
     }
 }

@@ -37,7 +37,7 @@ final class BacklogTest {
 
     private static LockTestCluster cluster() {
         LockTestCluster cluster = LockTestCluster.of("m1");
-        cluster.add("m2", new LockLimits(1_000, 1_000, 1_000, 16, 250), Duration.ZERO);
+        cluster.add("m2", LockLimits.DEFAULT.withWindow(4), Duration.ZERO);
         cluster.ring(1, List.of("m1"), List.of("m2"));
         cluster.time.passMillis(1_000);
         cluster.delay(Duration.ofMillis(10));
@@ -161,5 +161,29 @@ final class BacklogTest {
 
         member.close();
         assertThat(waits).allMatch(Future::failed);
+    }
+
+    @Test
+    void wait_thatEndsJustBeforeItsTurn_asksOnce() {
+        burst(40);
+        Future<Grant> free = crowd.acquire(LockTestCluster.request("a"), 1, false);
+        Future<Grant> taken = crowd.acquire(LockTestCluster.request("b"), 1, false);
+
+        cluster.time.passMillis(1_000);
+
+        assertThat(free.succeeded()).isTrue();
+        assertThat(LockTestCluster.code(taken)).isEqualTo(ErrorCode.TIMEOUT);
+    }
+
+    @Test
+    void cancel_thatNoOwnerConfirms_leavesTheOutcomeOfTheAcquireUnknown() {
+        cluster.kill("m1");
+        burst(4);
+        Future<Grant> last = crowd.acquire(LockTestCluster.request("last"), 60_000, false);
+        var unused = crowd.cancel(LAST, Principal.ANYBODY);
+
+        cluster.time.passMillis(2_000);
+
+        assertThat(LockTestCluster.code(last)).isEqualTo(ErrorCode.UNAVAILABLE);
     }
 }

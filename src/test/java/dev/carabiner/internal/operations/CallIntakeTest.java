@@ -1,5 +1,6 @@
 package dev.carabiner.internal.operations;
 
+import dev.carabiner.internal.protocol.LockFailures;
 import io.vertx.core.json.JsonObject;
 import java.util.stream.IntStream;
 import dev.carabiner.internal.ports.Timers;
@@ -11,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 final class CallIntakeTest {
     private final ManualTime time = new ManualTime();
-    private final CallIntake intake = new CallIntake(time);
+    private final CallIntake intake = new CallIntake(time, LockFailures::saturated);
     private final List<String> run = new ArrayList<>();
 
     private void take(String op, String id) {

@@ -36,7 +36,7 @@ final class AcquireBacklog {
     /** @param send gets each acquire of the backlog when it has its place in the window */
     AcquireBacklog(Timers timers, LockSettings settings, Consumer<PendingAcquire> send) {
         this.timers = timers;
-        this.window = new Window(settings.limits().piece(), settings.shards());
+        this.window = new Window(settings.limits().window(), settings.shards());
         this.send = send;
         for (int shard = 0; shard < settings.shards(); shard++) {
             turns.add(new LinkedHashMap<>());

@@ -9,7 +9,7 @@ import dev.carabiner.internal.ports.Ticker;
 import java.time.Duration;
 
 /** Decides whether a member takes another acquire, and knows whether it has lately been at its limits. */
-final class Capacity {
+public final class Capacity {
     /** A member whose acquires wait so long for their turn is saturated. */
     private static final Duration SLOW_TURN = Duration.ofSeconds(1);
 
@@ -37,7 +37,8 @@ final class Capacity {
         return memory.isFullForCallers() ? Optional.of(refuse(memory.refusal().message())) : Optional.empty();
     }
 
-    OperationFailure refuse(String why) {
+    /** Notes that a request finds no room, and returns its error. */
+    public OperationFailure refuse(String why) {
         saturatedNanos = OptionalLong.of(ticker.nanoTime());
         return LockFailures.saturated(why);
     }
@@ -50,7 +51,7 @@ final class Capacity {
         }
     }
 
-    boolean isSaturated() {
+    public boolean isSaturated() {
         return saturatedNanos.isPresent() && ticker.nanoTime() - saturatedNanos.getAsLong() < SATURATION_TIMEOUT.toNanos();
     }
 }

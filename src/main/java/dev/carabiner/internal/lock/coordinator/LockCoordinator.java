@@ -45,7 +45,7 @@ public final class LockCoordinator {
     /** The longest time, beyond its {@code wait}, that a caller waits for a reliable answer. */
     public static final Duration ANSWER_TIMEOUT = Duration.ofMillis(1_800);
 
-    /** How long a try waits for its turn. The rest of {@link #ANSWER_TIMEOUT} is for the owner. */
+    /** How long a try or a short wait waits for its turn. The rest of {@link #ANSWER_TIMEOUT} is for the owner. */
     private static final Duration TURN_TIMEOUT = Duration.ofMillis(1_200);
 
     /** Pause before the coordinator repeats a withdrawal that the owner was too busy to take. */
@@ -130,9 +130,8 @@ public final class LockCoordinator {
         return backlog.size();
     }
 
-    /** Whether acquires have lately waited long for their turn, or were refused for want of room. */
-    public boolean isSaturated() {
-        return capacity.isSaturated();
+    public Capacity capacity() {
+        return capacity;
     }
 
     /**
@@ -202,9 +201,11 @@ public final class LockCoordinator {
 
     private void admitted(PendingAcquire entry) {
         capacity.admitted(entry.sinceNanos);
-        if (!entry.mayWait) {
-            entry.stop();
+        if (entry.mayWait && isOver(entry)) {
+            entry.mayWait = false;
+            entry.lastTry = true;
         }
+        watchWait(entry);
         ask(entry);
         entry.followers.ifPresent(Promise::tryComplete);
     }
@@ -224,13 +225,22 @@ public final class LockCoordinator {
         });
     }
 
-    /** Ends an acquire that has not left this member, and returns whether there was one. */
-    public boolean cancelInBacklog(LeaseKey key, Principal principal) {
-        boolean found = inBacklog(key, principal).isPresent();
-        if (found) {
-            cancelled(key, principal);
-        }
-        return found;
+    /**
+     * Takes an acquire out of the backlog because its holder cancels it. Its caller hears of that in
+     * {@link #cancelled}: only the owner knows what an earlier copy has come to.
+     *
+     * @return what to run if the cancel fails; empty if the backlog has no such acquire
+     */
+    public Optional<Runnable> cancelling(LeaseKey key, Principal principal) {
+        return inBacklog(key, principal).map(entry -> {
+            backlog.leave(entry);
+            entry.followers.ifPresent(Promise::tryComplete);
+            return () -> {
+                if (entry.copies == 0) {
+                    giveUp(entry, LockFailures.unavailable("the request was cancelled; the outcome is unknown"));
+                }
+            };
+        });
     }
 
     private Optional<PendingAcquire> inBacklog(LeaseKey key, Principal principal) {
@@ -310,16 +320,22 @@ public final class LockCoordinator {
     }
 
     private void waitUntil(PendingAcquire entry, long now, long waitMillis) {
-        entry.timer.ifPresent(Timers.Timer::cancel);
         entry.mayWait |= waitMillis > 0;
         entry.deadlineNanos = now + waitMillis * 1_000_000;
+        watchWait(entry);
+    }
+
+    private void watchWait(PendingAcquire entry) {
+        entry.timer.ifPresent(Timers.Timer::cancel);
         entry.timer = Optional.empty();
-        if (entry.mayWait) {
-            Duration left = Duration.ofNanos(Math.max(0, entry.deadlineNanos - ticker.nanoTime()));
-            entry.timer = Optional.of(timers.after(left, () -> waitIsOver(entry)));
-        } else if (entry.phase == PendingAcquire.Phase.BACKLOG) {
-            entry.timer = Optional.of(timers.after(TURN_TIMEOUT.minusNanos(ticker.nanoTime() - now), () -> missedItsTurn(entry)));
+        long now = ticker.nanoTime();
+        long leftNanos = Math.max(0, entry.deadlineNanos - now);
+        if (entry.phase == PendingAcquire.Phase.BACKLOG) {
+            leftNanos = Math.max(leftNanos, entry.callerNanos + TURN_TIMEOUT.toNanos() - now);
+        } else if (!entry.mayWait) {
+            return;
         }
+        entry.timer = Optional.of(timers.after(Duration.ofNanos(leftNanos), () -> waitIsOver(entry)));
     }
 
     private void ask(PendingAcquire entry) {
@@ -411,7 +427,13 @@ public final class LockCoordinator {
     }
 
     private static OperationFailure refusal(PendingAcquire entry, LockReply.Refused refused) {
-        return LockFailures.failure(refused, new Principal(entry.request.subject(), false));
+        return entry.lastTry && refused.reason() == Refusal.HELD
+                ? timeout()
+                : LockFailures.failure(refused, new Principal(entry.request.subject(), false));
+    }
+
+    private static OperationFailure timeout() {
+        return new OperationFailure(ErrorCode.TIMEOUT, "the lock was not granted in time");
     }
 
     private boolean isOver(PendingAcquire entry) {
@@ -497,7 +519,7 @@ public final class LockCoordinator {
                 entry,
                 cancelled.stands()
                         ? LockFailures.unavailable("the same leaseId is in use by another caller")
-                        : new OperationFailure(ErrorCode.TIMEOUT, "the lock was not granted in time"));
+                        : timeout());
     }
 
     private void remove(PendingAcquire entry) {

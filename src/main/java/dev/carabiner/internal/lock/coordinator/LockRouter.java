@@ -61,6 +61,9 @@ public final class LockRouter {
     /** The pause after {@code moved} grows to this many times {@link #RETRY_DELAY}. */
     private static final int MOVED_DELAY_LIMIT = 8;
 
+    /** The window of all calls is so many times that of new acquires, which thus never fill it. */
+    static final int WINDOW_FACTOR = 4;
+
     private final String memberId;
     private final Ticker ticker;
     private final Timers timers;
@@ -89,7 +92,7 @@ public final class LockRouter {
     private long lastNumber;
 
     public LockRouter(LockPorts ports, SharedRing ring, LockSettings settings, BiConsumer<String, MemberMessage> send) {
-        this.window = new Window(settings.limits().batch(), settings.shards());
+        this.window = new Window(WINDOW_FACTOR * settings.limits().window(), settings.shards());
         this.lines = Stream.generate(Line::new).limit(settings.shards()).toList();
         this.memberId = ports.memberId();
         this.ticker = ports.ticker();

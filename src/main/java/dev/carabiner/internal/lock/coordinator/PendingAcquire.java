@@ -46,6 +46,9 @@ final class PendingAcquire {
 
     long deadlineNanos;
     boolean mayWait;
+
+    /** Whether its wait ended in the backlog. It then asks as a try does, for the lock may be free. */
+    boolean lastTry;
     /** How many copies of the acquire were sent. All but the answered one may still take effect. */
     int copies;
 

@@ -15,6 +15,7 @@ import java.time.Duration;
  * @param tombstoneBytes how much memory a member spends on tombstones, over all its shards. Beyond
  *     it, the member drops the oldest
  * @param leaseBytes the {@linkplain LeaseRequest#bytes size} of all leases at which a shard is full
+ * @param window how many new acquires a member has in flight, beside the share of each shard
  */
 public record LockLimits(
         int waitersPerLock,
@@ -23,7 +24,8 @@ public record LockLimits(
         int batch,
         int bulk,
         long tombstoneBytes,
-        int leaseBytes) {
+        int leaseBytes,
+        int window) {
     /** How long a lease from the queue lasts while its coordinator has not confirmed it. */
     public static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(3);
     /**
@@ -54,32 +56,33 @@ public record LockLimits(
 
     /** Sets the bounds, with 16 MiB for tombstones, and none on the size of leases. */
     public LockLimits(int waitersPerLock, int waitersPerShard, int leasesPerShard, int batch, int bulk) {
-        this(waitersPerLock, waitersPerShard, leasesPerShard, batch, bulk, 16L << 20, Integer.MAX_VALUE);
+        this(waitersPerLock, waitersPerShard, leasesPerShard, batch, bulk, 16L << 20, Integer.MAX_VALUE, 256);
     }
 
-    /**
-     * Returns how much work goes into one piece: expiries in a step, unconfirmed grants of a lock,
-     * and the new acquires that a member has in flight.
-     */
-    public int piece() {
+    /** Returns how much work goes into one piece: expiries in a step, and unconfirmed grants of a lock. */
+    int piece() {
         return Math.max(1, batch / 4);
     }
 
     public LockLimits withBulk(int items) {
         return new LockLimits(
-                waitersPerLock, waitersPerShard, leasesPerShard, batch, items, tombstoneBytes, leaseBytes);
+                waitersPerLock, waitersPerShard, leasesPerShard, batch, items, tombstoneBytes, leaseBytes, window);
     }
 
     public LockLimits withWaitersPerLock(int waiters) {
         return new LockLimits(
-                waiters, Math.max(waiters, waitersPerShard), leasesPerShard, batch, bulk, tombstoneBytes, leaseBytes);
+                waiters, Math.max(waiters, waitersPerShard), leasesPerShard, batch, bulk, tombstoneBytes, leaseBytes, window);
     }
 
     public LockLimits withTombstoneBytes(long bytes) {
-        return new LockLimits(waitersPerLock, waitersPerShard, leasesPerShard, batch, bulk, bytes, leaseBytes);
+        return new LockLimits(waitersPerLock, waitersPerShard, leasesPerShard, batch, bulk, bytes, leaseBytes, window);
     }
 
     public LockLimits withLeaseBytes(int bytes) {
-        return new LockLimits(waitersPerLock, waitersPerShard, leasesPerShard, batch, bulk, tombstoneBytes, bytes);
+        return new LockLimits(waitersPerLock, waitersPerShard, leasesPerShard, batch, bulk, tombstoneBytes, bytes, window);
+    }
+
+    public LockLimits withWindow(int acquires) {
+        return new LockLimits(waitersPerLock, waitersPerShard, leasesPerShard, batch, bulk, tombstoneBytes, leaseBytes, acquires);
     }
 }

@@ -135,7 +135,7 @@ public final class LockMember {
             queued += lane.queued();
         }
         int idle = (int) lanes.stream().filter(ShardLane::isIdle).count();
-        return new LockStats(leases, queued, coordinator.waiting(), serving(), lanes.size() - serving() - idle, coordinator.backlog(), context.inboxBytes(), coordinator.isSaturated());
+        return new LockStats(leases, queued, coordinator.waiting(), serving(), lanes.size() - serving() - idle, coordinator.backlog(), context.inboxBytes(), coordinator.capacity().isSaturated());
     }
 
     /**

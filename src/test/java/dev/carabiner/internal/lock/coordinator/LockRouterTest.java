@@ -306,7 +306,7 @@ final class LockRouterTest {
     @Test
     void calls_beyondTheWindow_waitAndLetRenewalsOfOtherLeasesPass() {
         owner(1, "m1");
-        IntStream.range(0, LockLimits.DEFAULT.batch()).forEach(i -> call(Errand.of(0), "a"));
+        IntStream.range(0, LockRouter.WINDOW_FACTOR * LockLimits.DEFAULT.window()).forEach(i -> call(Errand.of(0), "a"));
         asks.clear();
         call(Errand.about(0, LockTestCluster.key("x")), "release x");
         call(Errand.keeping(0, List.of(LockTestCluster.key("x"))), "renew x");
