@@ -183,6 +183,7 @@ public final class Carabiner {
                 options.limits().headers(),
                 options.limits().connections(),
                 options.limits().rate(),
+                options.subjectRate(),
                 new GatewaySecurity(
                         http.names(),
                         http.origins(),

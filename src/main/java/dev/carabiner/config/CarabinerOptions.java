@@ -20,6 +20,7 @@ public final class CarabinerOptions {
     private static final Duration MAX_DURATION = Duration.ofDays(30);
     private static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(10);
     private static final int RATE_FOR_STRANGERS = 1_000;
+    private static final int RATE_FOR_SUBJECTS = 10_000;
     private static final String AUTO = "auto";
     private static final Set<String> ALL_ADDRESSES = Set.of("0.0.0.0", "::");
 
@@ -36,6 +37,7 @@ public final class CarabinerOptions {
     private final boolean spreadsLocks;
     private final Ring ring;
     private final Limits limits;
+    private final OptionalInt subjectRate;
     private final Detection detection;
     private final Log log;
     private final boolean insecure;
@@ -88,8 +90,9 @@ public final class CarabinerOptions {
                 settings.bytes(OptionKey.LIMITS_FRAME, 1 << 10, 16 << 20),
                 settings.bytes(OptionKey.LIMITS_BODY, 1 << 10, 64 << 20),
                 settings.integer(OptionKey.LIMITS_CONNECTIONS, 1, 1_000_000),
-                rate(settings, http),
+                rate(settings, http, RATE_FOR_STRANGERS),
                 settings.bytes(OptionKey.LIMITS_HEADERS, 1 << 10, 1 << 20));
+        this.subjectRate = rate(settings, http, RATE_FOR_SUBJECTS);
         this.detection = detection(settings);
         this.log = new Log(
                 settings.oneOf(OptionKey.LOG_FORMAT, List.of("text", "json")),
@@ -174,11 +177,11 @@ public final class CarabinerOptions {
                 strict || settings.has(OptionKey.LOCKS_COLD_START_GRACE) ? grace : Duration.ZERO);
     }
 
-    private static OptionalInt rate(Settings settings, Http http) {
+    private static OptionalInt rate(Settings settings, Http http, int usual) {
         boolean said = !settings.text(OptionKey.LIMITS_RATE).isEmpty();
         // Without a port, an application serves the gateway, perhaps to strangers.
         boolean local = http.isLoopback() && http.port().isPresent();
-        OptionalInt unsaid = local ? OptionalInt.empty() : OptionalInt.of(RATE_FOR_STRANGERS);
+        OptionalInt unsaid = local ? OptionalInt.empty() : OptionalInt.of(usual);
         return said ? settings.integerOrNone(OptionKey.LIMITS_RATE, 1, 1_000_000) : unsaid;
     }
 
@@ -291,6 +294,14 @@ public final class CarabinerOptions {
         return limits;
     }
 
+    /**
+     * Returns how many requests a second an authenticated client may make; empty: no limit. It
+     * differs from {@link Limits#rate} only if {@code limits.rate} is not set.
+     */
+    public OptionalInt subjectRate() {
+        return subjectRate;
+    }
+
     public Detection detection() {
         return detection;
     }
@@ -363,6 +374,7 @@ public final class CarabinerOptions {
                 spreadsLocks,
                 ring,
                 limits,
+                subjectRate,
                 detection,
                 log,
                 insecure);
@@ -561,7 +573,8 @@ public final class CarabinerOptions {
      * @param frame the largest WebSocket message, in bytes
      * @param body the largest HTTP body, in bytes
      * @param connections open at one member at the same time
-     * @param rate requests a second from one client; empty: no limit
+     * @param rate requests a second from one client that has not authenticated; empty: no limit. For
+     *     the others, see {@link CarabinerOptions#subjectRate}
      * @param headers the largest size of all headers of a request, in bytes
      */
     public record Limits(int frame, int body, int connections, OptionalInt rate, int headers) {

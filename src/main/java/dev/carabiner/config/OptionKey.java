@@ -301,7 +301,7 @@ enum OptionKey {
             "limits.rate",
             "",
             "requests per second, 1 to 1000000, or `none`",
-            "rate limit for one client, across all its connections",
+            "rate limit for one client, across all its connections; due renewals and releases do not count",
             "none: one client can keep a member busy"),
     DETECTION_HEARTBEAT(
             "detection.heartbeat",
@@ -374,7 +374,7 @@ enum OptionKey {
                     case NAME -> "host and mesh port";
                     case CLUSTER_NAME -> "`carabiner-` plus the user name";
                     case CLUSTER_JOIN -> "this host, ports 5901 to 5920";
-                    case LIMITS_RATE -> "none on loopback, otherwise 1000";
+                    case LIMITS_RATE -> "none on loopback, otherwise 10000 if authenticated and 1000 if not";
                     default -> defaultText.isEmpty() ? "none" : defaultText;
                 };
         return new SettingGuide(path, variable(), words, bounds, effect, cost);

@@ -100,6 +100,9 @@ class CarabinerOptionsTest {
         assertThat(local.with("limits.rate", "50").limits().rate()).hasValue(50);
         assertThat(reachable.limits().rate()).hasValue(1_000);
         assertThat(reachable.with("limits.rate", "none").limits().rate()).isEmpty();
+        assertThat(local.subjectRate()).isEmpty();
+        assertThat(reachable.subjectRate()).hasValue(10_000);
+        assertThat(reachable.with("limits.rate", "1000").subjectRate()).hasValue(1_000);
     }
 
     @Test

@@ -13,16 +13,17 @@ import java.util.regex.Pattern;
  * @param target the target as the client sent it, below the path at which the router is mounted.
  *     Routes take names from it, never from the context, whose paths are normalised
  * @param base the path of the router as clients see it, without a slash at the end
+ * @param rates has counted the request already, unless it is {@link Upkeep}
  */
 public record AdmittedRequest(
-        RoutingContext context, RawTarget target, ClientSide client, Sender sender, String base, Exchange exchange) {
+        RoutingContext context, RawTarget target, ClientSide client, Sender sender, String base, ClientRates rates, Exchange exchange) {
     private static final String KEY = AdmittedRequest.class.getName();
     private static final Pattern HOST = Pattern.compile("[\\w.:\\[\\]-]+");
 
     /** Admits the request: the routes that follow can find it in its context. */
-    public static void admit(RoutingContext context, RawTarget target, ClientSide client, Sender sender, String base) {
+    public static void admit(RoutingContext context, RawTarget target, ClientSide client, Sender sender, String base, ClientRates rates) {
         Exchange exchange = new Exchange(context.request(), target.query());
-        context.put(KEY, new AdmittedRequest(context, target, client, sender, base, exchange));
+        context.put(KEY, new AdmittedRequest(context, target, client, sender, base, rates, exchange));
     }
 
     /** Returns whether a request has been admitted in this context. */

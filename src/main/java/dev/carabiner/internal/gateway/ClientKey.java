@@ -17,17 +17,22 @@ import java.util.Optional;
  */
 public record ClientKey(String text) {
     private static final int NETWORK_BYTES = 8;
+    private static final String SUBJECT = "subject ";
 
     /** Returns the key of a caller that has authenticated; empty for one that need not. */
     static Optional<ClientKey> of(Caller caller) {
         return caller.subject().equals(Subject.ANYBODY)
                 ? Optional.empty()
-                : Optional.of(new ClientKey("subject " + caller.subject()));
+                : Optional.of(new ClientKey(SUBJECT + caller.subject()));
     }
 
     /** Returns the key of a client that has not authenticated. */
     static ClientKey of(ClientSide client) {
         return client.address().map(ClientKey::ofAddress).orElseGet(() -> new ClientKey("unknown"));
+    }
+
+    boolean isSubject() {
+        return text.startsWith(SUBJECT);
     }
 
     private static ClientKey ofAddress(String address) {

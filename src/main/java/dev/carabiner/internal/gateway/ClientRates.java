@@ -5,6 +5,7 @@ import dev.carabiner.OperationFailure;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,18 +30,49 @@ public final class ClientRates {
 
     private static final int MAX_CLIENTS = 10_000;
 
-    private final OptionalInt perSecond;
-    private final int maxClients;
-    private final ConcurrentMap<ClientKey, TokenBucket> buckets = new ConcurrentHashMap<>();
-    private final AtomicBoolean dropping = new AtomicBoolean();
+    /** How long a client stays in debt at most, after its last upkeep that was charged. */
+    private static final long DEBT_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    public ClientRates(OptionalInt perSecond) {
-        this(perSecond, MAX_CLIENTS);
+    private final OptionalInt perSecond;
+    private final OptionalInt perSubject;
+    private final int maxClients;
+    private final ConcurrentMap<ClientKey, Buckets> buckets = new ConcurrentHashMap<>();
+    private final AtomicBoolean dropping = new AtomicBoolean();
+    private final Optional<UpkeepCharges> upkeep;
+
+    /**
+     * What one client has used.
+     *
+     * @param logins counts the handshakes and further credentials of a known caller. Busy sockets
+     *     keep {@code requests} empty, and a holder must be able to reconnect all the same
+     * @param waste counts only the upkeep that was charged
+     */
+    private record Buckets(TokenBucket requests, TokenBucket logins, TokenBucket waste) {
+        long missing(long nowNanos) {
+            return requests.missing(nowNanos) + logins.missing(nowNanos) + waste.missing(nowNanos);
+        }
     }
 
-    ClientRates(OptionalInt perSecond, int maxClients) {
+    /**
+     * Creates the limits of a member.
+     *
+     * @param perSecond for an address, and for attempts to authenticate; empty: nobody is limited
+     * @param perSubject for a client that has authenticated
+     */
+    public ClientRates(OptionalInt perSecond, OptionalInt perSubject) {
+        this(perSecond, perSubject, MAX_CLIENTS);
+    }
+
+    ClientRates(OptionalInt perSecond, OptionalInt perSubject, int maxClients) {
         this.perSecond = perSecond;
+        this.perSubject = perSubject;
         this.maxClients = maxClients;
+        this.upkeep = perSecond.isPresent() ? Optional.of(new UpkeepCharges(this)) : Optional.empty();
+    }
+
+    /** Returns what counts {@link Upkeep}; empty if there is no limit. */
+    public Optional<UpkeepCharges> upkeep() {
+        return upkeep;
     }
 
     /**
@@ -50,10 +82,16 @@ public final class ClientRates {
      */
     public void take(ClientKey client, long nowNanos) {
         if (perSecond.isPresent()) {
-            long due = bucket(client, nowNanos).take(nowNanos);
-            if (due > 0) {
-                throw tooMany(due);
-            }
+            TokenBucket bucket = bucketsOf(client, nowNanos).requests;
+            requireNow(bucket, bucket.take(nowNanos));
+        }
+    }
+
+    /** Counts the handshake of a known caller, and fails as {@link #take} does. */
+    void takeLogin(ClientKey client, long nowNanos) {
+        if (perSecond.isPresent()) {
+            TokenBucket bucket = bucketsOf(client, nowNanos).logins;
+            requireNow(bucket, bucket.take(nowNanos));
         }
     }
 
@@ -64,10 +102,9 @@ public final class ClientRates {
      * @throws OperationFailure {@code too_many}
      */
     void requireRoom(ClientKey client, long nowNanos) {
-        TokenBucket known = buckets.get(client);
-        long due = known == null ? 0 : known.due(nowNanos);
-        if (due > 0) {
-            throw tooMany(due);
+        Buckets known = buckets.get(client);
+        if (known != null) {
+            requireNow(known.requests, known.requests.due(nowNanos));
         }
     }
 
@@ -79,20 +116,50 @@ public final class ClientRates {
     public OptionalLong borrow(ClientKey client, long nowNanos) {
         return perSecond.isEmpty()
                 ? OptionalLong.of(0)
-                : bucket(client, nowNanos).borrow(nowNanos, DELAY_LIMIT_NANOS);
+                : bucketsOf(client, nowNanos).requests.borrow(nowNanos, DELAY_LIMIT_NANOS);
+    }
+
+    /** Counts a further credential of a known caller, as {@link #borrow} counts a request. */
+    public OptionalLong borrowLogin(ClientKey client, long nowNanos) {
+        return perSecond.isEmpty()
+                ? OptionalLong.of(0)
+                : bucketsOf(client, nowNanos).logins.borrow(nowNanos, DELAY_LIMIT_NANOS);
     }
 
     /** The failure for a request that {@link #borrow} has refused. */
-    public OperationFailure tooMany() {
-        return tooMany(DELAY_LIMIT_NANOS);
+    public OperationFailure tooMany(ClientKey client) {
+        return refusal(rateOf(client), DELAY_LIMIT_NANOS);
+    }
+
+    /** The failure for an attempt to authenticate that was refused. */
+    public OperationFailure tooManyLogins() {
+        return refusal(perSecond.getAsInt(), DELAY_LIMIT_NANOS);
+    }
+
+    /** Counts needless upkeep of so many leases, of which {@code paid} were counted in advance. */
+    void charge(ClientKey client, int leases, int paid, long nowNanos) {
+        Buckets used = bucketsOf(client, nowNanos);
+        // Half of the limit, so that the client's sockets can still borrow.
+        used.requests.charge(leases - paid, nowNanos, DELAY_LIMIT_NANOS / 2);
+        used.waste.charge(leases, nowNanos, DEBT_LIMIT_NANOS);
+    }
+
+    /** Whether the needless upkeep of this client alone exceeds its rate. */
+    boolean isInDebt(ClientKey client, long nowNanos) {
+        Buckets known = buckets.get(client);
+        return known != null && known.waste.due(nowNanos) > 0;
     }
 
     int clients() {
         return buckets.size();
     }
 
-    private TokenBucket bucket(ClientKey client, long nowNanos) {
-        TokenBucket known = buckets.get(client);
+    private int rateOf(ClientKey client) {
+        return (client.isSubject() ? perSubject : perSecond).getAsInt();
+    }
+
+    private Buckets bucketsOf(ClientKey client, long nowNanos) {
+        Buckets known = buckets.get(client);
         if (known != null) {
             return known;
         }
@@ -100,7 +167,12 @@ public final class ClientRates {
             dropQuiet(nowNanos);
             dropping.set(false);
         }
-        return buckets.computeIfAbsent(client, unknown -> new TokenBucket(perSecond.getAsInt(), nowNanos));
+        return buckets.computeIfAbsent(
+                client,
+                unknown -> new Buckets(
+                        new TokenBucket(rateOf(client), nowNanos),
+                        new TokenBucket(perSecond.getAsInt(), nowNanos),
+                        new TokenBucket(rateOf(client), nowNanos)));
     }
 
     private void dropQuiet(long nowNanos) {
@@ -112,11 +184,17 @@ public final class ClientRates {
                 .forEach(quiet -> buckets.remove(quiet.getKey()));
     }
 
-    private OperationFailure tooMany(long dueNanos) {
+    private static void requireNow(TokenBucket bucket, long dueNanos) {
+        if (dueNanos > 0) {
+            throw refusal(bucket.perSecond(), dueNanos);
+        }
+    }
+
+    private static OperationFailure refusal(int rate, long dueNanos) {
         long second = TimeUnit.SECONDS.toNanos(1);
         return new OperationFailure(
                 ErrorCode.TOO_MANY,
-                "requests: too many (expected: at most " + perSecond.getAsInt() + " per second from one client)",
+                "requests: too many (expected: at most " + rate + " per second from one client)",
                 new JsonObject().put("retryAfter", (dueNanos + second - 1) / second));
     }
 }

@@ -99,18 +99,28 @@ public final class RequestAuthenticator {
     }
 
     /**
-     * Finds out who has sent a request, and counts the request.
+     * Finds out who has sent a request, and counts the request. The {@link Upkeep} of a known caller
+     * is left to its route.
      *
      * @throws OperationFailure {@code too_many}
      */
-    public Sender senderOf(RoutingContext context, ClientSide client, ClientRates rates) {
+    public Sender senderOf(RoutingContext context, RawTarget target, ClientSide client, ClientRates rates) {
         long now = System.nanoTime();
         if (!ignoresCredentials() && context.request().headers().contains("Authorization")) {
             rates.requireRoom(ClientKey.of(client), now);
         }
         Sender sender = identified(context, client);
-        rates.take(sender.key(), now);
+        boolean known = sender.caller().isPresent();
+        if (known && opensSocket(target.segments())) {
+            rates.takeLogin(sender.key(), now);
+        } else if (!known || !Upkeep.isRoute(context.request().method(), target.segments())) {
+            rates.take(sender.key(), now);
+        }
         return sender;
+    }
+
+    private static boolean opensSocket(List<String> path) {
+        return path.equals(List.of("v1", "ws")) || path.get(0).equals("eventbus");
     }
 
     private Sender identified(RoutingContext context, ClientSide client) {

@@ -61,6 +61,19 @@ final class TokenBucket {
         }
     }
 
+    /** Takes tokens for work that is done already. What would exceed the limit of debt is forgiven. */
+    void charge(int tokens, long nowNanos, long debtLimitNanos) {
+        fullAtNanos.updateAndGet(fullAt -> {
+            long missing = missing(fullAt, nowNanos);
+            long charged = Math.min(missing + tokens * intervalNanos, capacityNanos + debtLimitNanos);
+            return nowNanos + Math.max(missing, charged);
+        });
+    }
+
+    int perSecond() {
+        return (int) (capacityNanos / intervalNanos);
+    }
+
     /** The time until the bucket is full. */
     long missing(long nowNanos) {
         return missing(fullAtNanos.get(), nowNanos);

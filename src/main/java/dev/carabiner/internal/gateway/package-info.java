@@ -25,13 +25,15 @@
  *   <li>Every call goes through {@link ObservedOperations}, which times, counts and logs it.
  *   <li>Everything that a peer can make grow is bounded: connections, bodies, frames, requests in
  *       flight, and the queue for a peer that does not read.
- *   <li>A gateway slows down a peer that asks too much where it can (it stops reading from a
- *       socket), and refuses its requests where it cannot.
+ *   <li>A gateway slows down a peer that asks too much where it can (it queues the requests of
+ *       a socket, and then stops reading), and refuses its requests where it cannot.
  *   <li>One context owns the state of each request and of each socket: that of the server which has
  *       accepted it. What is counted over several contexts is thread-safe.
  * </ul>
  *
  * <p>Glossary: a <b>gateway</b> is one way into a member, such as HTTP, WebSocket or the event bus.
+ * <b>Upkeep</b> is a request that keeps or ends a lease. A client is <b>in debt</b> while its needless
+ * upkeep alone exceeds its rate.
  */
 @NullMarked
 @CheckReturnValue

@@ -16,7 +16,7 @@ class ClientRatesTest {
 
     @Test
     void take_overTheRate_isTooManyWithTheTimeToWait() {
-        ClientRates rates = new ClientRates(OptionalInt.of(2));
+        ClientRates rates = new ClientRates(OptionalInt.of(2), OptionalInt.of(2));
         rates.take(client("10.0.0.1"), 0);
         rates.take(client("10.0.0.1"), 0);
 
@@ -33,7 +33,7 @@ class ClientRatesTest {
 
     @Test
     void borrow_ofManySocketsOfOneClient_isRefusedOnceTheyAreASecondAhead() {
-        ClientRates rates = new ClientRates(OptionalInt.of(4));
+        ClientRates rates = new ClientRates(OptionalInt.of(4), OptionalInt.of(4));
         for (int i = 0; i < 4; i++) {
             assertThat(rates.borrow(client("10.0.0.1"), 0)).hasValue(0);
         }
@@ -45,8 +45,22 @@ class ClientRatesTest {
     }
 
     @Test
+    void subject_hasItsOwnRate_butLogsInAtThatOfAnAddress() {
+        ClientRates rates = new ClientRates(OptionalInt.of(1), OptionalInt.of(10));
+        ClientKey subject = new ClientKey("subject billing");
+        for (int i = 0; i < 10; i++) {
+            rates.take(subject, 0);
+        }
+        rates.takeLogin(subject, 0);
+
+        assertThatThrownBy(() -> rates.take(subject, 0)).hasMessageContaining("at most 10 per");
+        assertThatThrownBy(() -> rates.takeLogin(subject, 0)).hasMessageContaining("at most 1 per");
+        assertThat(rates.borrowLogin(subject, 0)).hasValue(SECOND);
+    }
+
+    @Test
     void none_letsEverythingPassAndRemembersNoClient() {
-        ClientRates rates = new ClientRates(OptionalInt.empty());
+        ClientRates rates = new ClientRates(OptionalInt.empty(), OptionalInt.empty());
         for (int i = 0; i < 10_000; i++) {
             rates.take(client("10.0.0.1"), 0);
             assertThat(rates.borrow(client("10.0.0.1"), 0)).hasValue(0);
@@ -56,7 +70,7 @@ class ClientRatesTest {
 
     @Test
     void table_full_dropsTheClientThatHasUsedLeast() {
-        ClientRates rates = new ClientRates(OptionalInt.of(1), 2);
+        ClientRates rates = new ClientRates(OptionalInt.of(1), OptionalInt.of(1), 2);
         rates.take(client("10.0.0.2"), 0);
         rates.take(client("10.0.0.1"), SECOND / 2);
         rates.take(client("10.0.0.3"), SECOND / 2); // This drops 10.0.0.2.

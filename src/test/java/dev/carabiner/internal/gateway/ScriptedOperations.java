@@ -12,8 +12,10 @@ import dev.carabiner.internal.protocol.LockArgs;
 import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.WatchArgs;
 import dev.carabiner.internal.protocol.WelcomeDocument;
+import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -151,7 +153,8 @@ public final class ScriptedOperations implements Operations {
 
         private Future<JsonObject> get(LockName lock) {
             if (slow) {
-                Promise<JsonObject> answer = Promise.promise();
+                // As a real session does, this answers on the context of the call.
+                Promise<JsonObject> answer = Contexts.promise(Objects.requireNonNull(Vertx.currentContext()));
                 slowed.add(answer);
                 return answer.future();
             }

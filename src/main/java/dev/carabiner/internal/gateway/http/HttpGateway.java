@@ -62,7 +62,7 @@ public final class HttpGateway {
         Caller caller = request.sender().requireCaller(); // Before reading the body, which may be long.
         bodies.read(request)
                 .onSuccess(body -> operate(request, caller, names, endpoint, body))
-                .onFailure(request.exchange()::fail);
+                .onFailure(cause -> request.exchange().fail(RequestCharge.refused(request, endpoint.op(), cause)));
     }
 
     private void operate(
@@ -96,7 +96,7 @@ public final class HttpGateway {
                     : operations.open(caller, (event, told) -> {});
         } catch (RuntimeException refused) {
             operations.refused(endpoint.op(), refused);
-            exchange.fail(refused);
+            exchange.fail(RequestCharge.refused(admitted, endpoint.op(), refused));
             return;
         }
         PendingRequest request = new PendingRequest(session, read);
@@ -104,7 +104,9 @@ public final class HttpGateway {
         open.opened();
         admitted.whenGone(() -> end(request, Close.BY_CLIENT));
         underWay++;
-        carryOut(exchange, request, op, args).onComplete(done -> {
+        Future<JsonObject> outcome =
+                RequestCharge.call(admitted, endpoint.op(), args, () -> carryOut(exchange, request, op, args));
+        outcome.onComplete(done -> {
             // BY_SERVER, because the client is still connected: a lease that it was just granted
             // must live on.
             end(request, Close.BY_SERVER);

@@ -17,7 +17,8 @@ import java.util.OptionalInt;
  * @param body the longest HTTP body, in bytes
  * @param headers the size of all headers of a request, in bytes
  * @param connections how many connections may be open at once, HTTP and WebSocket together
- * @param rate how many requests a second one client may make; empty: no limit
+ * @param rate how many requests a second one address may make; empty: no limit
+ * @param subjectRate the same for an authenticated client; present if {@code rate} is
  * @param guard which browser pages may use the HTTP gateway, and whether it uses TLS
  * @param auth how callers over HTTP and WebSocket authenticate
  */
@@ -30,6 +31,7 @@ public record GatewaySettings(
         int headers,
         int connections,
         OptionalInt rate,
+        OptionalInt subjectRate,
         GatewaySecurity guard,
         AuthOptions auth) {
     public GatewaySettings {
@@ -53,24 +55,25 @@ public record GatewaySettings(
                 CarabinerOptions.defaults().limits().headers(),
                 connections,
                 OptionalInt.empty(),
+                OptionalInt.empty(),
                 GatewaySecurity.NONE,
                 AuthOptions.OPEN);
     }
 
     public GatewaySettings withRate(OptionalInt other) {
-        return new GatewaySettings(host, port, portRange, frame, body, headers, connections, other, guard, auth);
+        return new GatewaySettings(host, port, portRange, frame, body, headers, connections, other, other, guard, auth);
     }
 
     public GatewaySettings withGuard(GatewaySecurity other) {
-        return new GatewaySettings(host, port, portRange, frame, body, headers, connections, rate, other, auth);
+        return new GatewaySettings(host, port, portRange, frame, body, headers, connections, rate, subjectRate, other, auth);
     }
 
     GatewaySettings withoutPort() {
-        return new GatewaySettings(host, OptionalInt.empty(), 1, frame, body, headers, connections, rate, guard, auth);
+        return new GatewaySettings(host, OptionalInt.empty(), 1, frame, body, headers, connections, rate, subjectRate, guard, auth);
     }
 
     GatewaySettings withAuth(AuthOptions other) {
-        return new GatewaySettings(host, port, portRange, frame, body, headers, connections, rate, guard, other);
+        return new GatewaySettings(host, port, portRange, frame, body, headers, connections, rate, subjectRate, guard, other);
     }
 
     private static void requireWithin(String name, int value, int min, int max) {

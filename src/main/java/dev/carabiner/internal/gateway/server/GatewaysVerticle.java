@@ -86,7 +86,7 @@ final class GatewaysVerticle extends VerticleBase {
         this.readiness = readiness;
         this.settings = settings;
         this.limiter = new ConnectionLimiter(settings.connections());
-        this.rates = new ClientRates(settings.rate());
+        this.rates = new ClientRates(settings.rate(), settings.subjectRate());
         this.web = new WebGateways(settings, times, rates, observed(Gateway.HTTP), observed(Gateway.WEBSOCKET));
     }
 

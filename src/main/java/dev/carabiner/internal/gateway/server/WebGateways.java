@@ -6,6 +6,7 @@ import dev.carabiner.internal.gateway.ObservedOperations;
 import dev.carabiner.internal.gateway.OpenCount;
 import dev.carabiner.internal.gateway.http.BodyReader;
 import dev.carabiner.internal.gateway.http.HttpGateway;
+import dev.carabiner.internal.gateway.ws.BacklogBudget;
 import dev.carabiner.internal.gateway.ws.SocketLimits;
 import dev.carabiner.internal.gateway.ws.SocketTimeouts;
 import dev.carabiner.internal.gateway.ws.WebSocketGateway;
@@ -54,7 +55,7 @@ final class WebGateways {
         this.settings = settings;
         this.http = http;
         this.webSocket = webSocket;
-        this.limits = new SocketLimits(settings.frame(), times, rates);
+        this.limits = new SocketLimits(settings.frame(), times, rates, BacklogBudget.ofHeap());
         this.requests = new OpenCount("requests", settings.connections());
         this.sockets = new OpenCount("sockets", settings.connections());
     }

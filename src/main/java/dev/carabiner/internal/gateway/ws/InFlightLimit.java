@@ -1,8 +1,9 @@
 package dev.carabiner.internal.gateway.ws;
 
-import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.gateway.Upkeep;
 import dev.carabiner.internal.gateway.ws.ReadBackpressure.Reason;
+import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;
 
 /**
@@ -17,14 +18,16 @@ final class InFlightLimit {
      */
     static final int MAX_WAITS = 20_000;
     /**
-     * When this many requests are in flight, the gateway stops reading until half of them
-     * are answered.
+     * When this many requests are in flight, further ones queue until half of them are answered.
+     * {@link Upkeep} is counted apart, and at this number the gateway stops reading.
      */
     static final int MAX_IN_FLIGHT = 1000;
 
     private final ReadBackpressure backpressure;
     private int waiting;
     private int inFlight;
+    private int upkeep;
+    private boolean full;
 
     InFlightLimit(ReadBackpressure backpressure) {
         this.backpressure = backpressure;
@@ -37,7 +40,15 @@ final class InFlightLimit {
      * @throws OperationFailure {@code too_many} for a wait over the bound
      */
     Runnable begin(Subprotocol.Request request) {
+        if (Upkeep.includes(request.op())) {
+            return keepUp();
+        }
         return isWait(request) ? park() : carryOut();
+    }
+
+    /** Whether a request that is not upkeep may begin. */
+    boolean hasRoom() {
+        return !full;
     }
 
     private static boolean isWait(Subprotocol.Request request) {
@@ -48,8 +59,7 @@ final class InFlightLimit {
 
     private Runnable park() {
         if (waiting >= MAX_WAITS) {
-            throw new OperationFailure(
-                    ErrorCode.TOO_MANY,
+            throw LockFailures.saturated(
                     "waits: " + (waiting + 1) + " (expected: at most " + MAX_WAITS + " on a socket)");
         }
         waiting++;
@@ -58,12 +68,21 @@ final class InFlightLimit {
 
     private Runnable carryOut() {
         inFlight++;
-        if (inFlight >= MAX_IN_FLIGHT) {
+        full |= inFlight >= MAX_IN_FLIGHT;
+        return () -> {
+            inFlight--;
+            full &= inFlight > MAX_IN_FLIGHT / 2;
+        };
+    }
+
+    private Runnable keepUp() {
+        upkeep++;
+        if (upkeep >= MAX_IN_FLIGHT) {
             backpressure.hold(Reason.REQUESTS_UNDER_WAY);
         }
         return () -> {
-            inFlight--;
-            if (inFlight <= MAX_IN_FLIGHT / 2) {
+            upkeep--;
+            if (upkeep <= MAX_IN_FLIGHT / 2) {
                 backpressure.release(Reason.REQUESTS_UNDER_WAY);
             }
         };

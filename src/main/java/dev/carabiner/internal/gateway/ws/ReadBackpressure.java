@@ -18,8 +18,10 @@ final class ReadBackpressure {
         ANSWERS_UNREAD,
         /** The peer does not read the answers to its pings. */
         PONGS_UNREAD,
-        /** The peer has so many requests in flight that the next ones must wait. */
+        /** The peer has so much upkeep in flight that the next requests must wait. */
         REQUESTS_UNDER_WAY,
+        /** The socket has read as far ahead as it may. */
+        BACKLOG_FULL,
         /** The peer has sent a token whose key is being fetched. */
         KEY_UNDER_WAY,
         /** The peer sends requests faster than its rate allows. */
@@ -37,6 +39,10 @@ final class ReadBackpressure {
 
     boolean isHeld() {
         return !reasons.isEmpty();
+    }
+
+    boolean isHeldFor(Reason reason) {
+        return reasons.contains(reason);
     }
 
     void hold(Reason reason) {

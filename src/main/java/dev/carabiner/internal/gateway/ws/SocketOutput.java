@@ -25,6 +25,7 @@ final class SocketOutput {
     private final ServerWebSocket socket;
     private final Channel channel;
     private final ReadBackpressure reading;
+    private final Runnable onRoom;
     /**
      * Counted here: Vert.x checks the socket's own limit only after handling everything that it
      * read at once.
@@ -44,11 +45,13 @@ final class SocketOutput {
     /**
      * @param channel the channel of the socket
      * @param reading is held while the queue is full
+     * @param onRoom runs when it is no longer full
      */
-    SocketOutput(ServerWebSocket socket, Channel channel, ReadBackpressure reading) {
+    SocketOutput(ServerWebSocket socket, Channel channel, ReadBackpressure reading, Runnable onRoom) {
         this.socket = socket;
         this.channel = channel;
         this.reading = reading;
+        this.onRoom = onRoom;
     }
 
     /** Queues a message. Returns false, and queues nothing, if too much is queued already. */
@@ -75,6 +78,7 @@ final class SocketOutput {
         if (full && queued <= FULL / 2) {
             full = false;
             reading.release(ReadBackpressure.Reason.ANSWERS_UNREAD);
+            onRoom.run();
         }
     }
 

@@ -7,10 +7,13 @@ import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.gateway.ClientRates;
 import dev.carabiner.internal.gateway.Failures;
 import dev.carabiner.internal.gateway.ObservedOperations;
+import dev.carabiner.internal.gateway.Upkeep;
+import dev.carabiner.internal.gateway.UpkeepCharges;
 import dev.carabiner.internal.gateway.ws.MessageAssembler.Unacceptable;
 import dev.carabiner.internal.gateway.ws.ReadBackpressure.Reason;
 import dev.carabiner.internal.operations.Session;
 import dev.carabiner.internal.operations.Session.Close;
+import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RequestFrame;
 import dev.carabiner.internal.vertx.Channels;
 import io.netty.channel.Channel;
@@ -22,10 +25,7 @@ import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.http.WebSocketFrame;
 import io.vertx.core.http.WebSocketFrameType;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Optional;
-import java.util.OptionalLong;
 
 /**
  * One WebSocket and its client, from the handshake to the end. Where authentication is required,
@@ -60,12 +60,7 @@ final class WebSocketConnection {
     private final SocketOutput output;
     private final MessageAssembler input;
     private final ReadBackpressure backpressure;
-    /**
-     * Messages that arrived together with others while the peer is slowed down. Never more than one
-     * WebSocket message can hold.
-     */
-    private final Deque<String> unread = new ArrayDeque<>();
-
+    private final SocketIntake intake;
     private final InFlightLimit inFlight;
     private final PeerSilence silence;
 
@@ -104,7 +99,8 @@ final class WebSocketConnection {
         this.input = new MessageAssembler(limits.maxFrame());
         this.backpressure = new ReadBackpressure(socket::pause, this::resume);
         this.inFlight = new InFlightLimit(backpressure);
-        this.output = new SocketOutput(socket, channel, backpressure);
+        this.intake = new SocketIntake(subprotocol, principal, limits, backpressure, new IntakeOutlet());
+        this.output = new SocketOutput(socket, channel, backpressure, intake::onRoom);
         this.principal = principal;
         principal.enter((event, data) -> context.runOnContext(ignored -> push(event, data)));
         Channels.joinWrites(channel);
@@ -144,6 +140,7 @@ final class WebSocketConnection {
             principal
                     .objection(times.auth(), nowNanos)
                     .ifPresent(reason -> leave(principal.canComeBack() ? RIGHTS_CHANGED : UNAUTHENTICATED, reason));
+            intake.tick(nowNanos);
         }
         if (over) {
             if (nowNanos - overSinceNanos > times.close().toNanos()) {
@@ -173,6 +170,7 @@ final class WebSocketConnection {
     void stop() {
         if (!stopping) {
             stopping = true;
+            intake.close();
             principal.retire().onComplete(retired -> leave(GOING_AWAY, "this member is leaving; try another one"));
         }
     }
@@ -197,7 +195,7 @@ final class WebSocketConnection {
         try {
             Optional<String> message = input.add(frame);
             if (message.isPresent() && !stopping) {
-                onMessage(message.get());
+                intake.add(subprotocol.messages(message.get()));
             }
         } catch (Unacceptable refused) {
             leave(refused.closeCode(), String.valueOf(refused.getMessage()));
@@ -216,59 +214,20 @@ final class WebSocketConnection {
         }
     }
 
-    private void onMessage(String text) throws Unacceptable {
-        unread.addAll(subprotocol.messages(text));
-        readOn();
-    }
-
-    /** Handles the messages that have arrived, until there is a reason to slow the peer down. */
-    private void readOn() {
-        while (!unread.isEmpty() && !backpressure.isHeld() && !over && !stopping) {
-            OptionalLong due = rates.borrow(principal.key(), System.nanoTime());
-            holdFor(due.orElse(ClientRates.DELAY_LIMIT_NANOS));
-            subprotocol.read(unread.remove(), new Subprotocol.Listener() {
-                @Override
-                public void ask(Subprotocol.Request request) {
-                    if (due.isPresent()) {
-                        carryOut(request);
-                    } else {
-                        OperationFailure tooMany = rates.tooMany();
-                        operations.refused(tooMany);
-                        fail(request, tooMany);
-                    }
-                }
-
-                @Override
-                public void say(String text) {
-                    send(text);
-                }
-
-                @Override
-                public void refused(OperationFailure why) {
-                    operations.refused(why);
-                }
-            });
-        }
-    }
-
-    private void holdFor(long nanos) {
-        if (nanos > 0) {
-            backpressure.hold(Reason.TOO_FAST);
-            // Round up to whole milliseconds, the resolution of timers, so that the timer never
-            // fires early.
-            long unused = context.owner().setTimer(nanos / 1_000_000 + 1, id -> backpressure.release(Reason.TOO_FAST));
-        }
-    }
-
     private void resume() {
         hear(); // The peer could not be heard while reading was paused.
-        readOn();
-        if (!backpressure.isHeld() && !socket.isClosed()) {
+        intake.proceed();
+        if (backpressure.isHeld() || socket.isClosed()) {
+            return;
+        }
+        if (intake.hasUnread()) {
+            context.runOnContext(later -> resume()); // The intake is at work further up the stack.
+        } else {
             socket.resume();
         }
     }
 
-    private void carryOut(Subprotocol.Request request) {
+    private void carryOut(Subprotocol.Request request, RequestTurn turn) {
         try {
             if (request.op().equals(RequestFrame.AUTH)) {
                 authenticateWhenPrepared(request);
@@ -276,25 +235,38 @@ final class WebSocketConnection {
                 succeed(request, request.args());
             } else {
                 Session session = principal.session();
-                call(session, request, inFlight.begin(request));
+                call(session, request, turn, inFlight.begin(request));
             }
         } catch (RuntimeException refused) {
             fail(request, refused);
         }
     }
 
-    private void call(Session session, Subprotocol.Request request, Runnable ended) {
+    private void call(Session session, Subprotocol.Request request, RequestTurn turn, Runnable ended) {
         RequestId named = connection.of(request.id());
         // The member counts a wait's metadata as text. Parsed, it can take twenty times as much.
         Subprotocol.Request pending = request.withoutArgs();
-        Failures.call(session, named, request.op(), request.args()).onComplete(done -> {
+        Future<JsonObject> outcome = Failures.call(session, named, request.op(), request.args());
+        rates.upkeep().ifPresent(charges -> report(charges, request, turn, outcome));
+        outcome.onComplete(done -> {
             if (done.succeeded()) {
-                succeed(pending, done.result());
+                succeed(pending, turn.amend(done.result()));
             } else if (!stopping || !isUnavailable(done.cause())) {
                 fail(pending, done.cause());
             }
             ended.run();
+            intake.onRoom();
         });
+    }
+
+    private void report(
+            UpkeepCharges charges, Subprotocol.Request request, RequestTurn turn, Future<JsonObject> outcome) {
+        if (Upkeep.includes(request.op())) {
+            UpkeepCharges.Item item = UpkeepCharges.Item.of(principal.key(), request.op(), request.args());
+            outcome.onComplete(done -> charges.settle(item, turn.tokens(), done, System.nanoTime()));
+        } else if (request.op().equals(Op.LOCK_ACQUIRE.label())) {
+            outcome.onSuccess(grant -> charges.granted(principal.key(), grant, System.nanoTime()));
+        }
     }
 
     private static boolean isUnavailable(Throwable cause) {
@@ -376,7 +348,38 @@ final class WebSocketConnection {
         if (!over) {
             over = true;
             overSinceNanos = System.nanoTime();
+            intake.close();
             principal.leave(cause);
+        }
+    }
+
+    /** Carries out what the intake lets through. */
+    private final class IntakeOutlet implements SocketIntake.Outlet {
+        @Override
+        public boolean hasRoom() {
+            return inFlight.hasRoom();
+        }
+
+        @Override
+        public void begin(ParsedMessage message, RequestTurn turn) {
+            if (message.request().isPresent()) {
+                carryOut(message.request().get(), turn);
+            } else {
+                message.refusal().ifPresent(operations::refused);
+                message.response().ifPresent(WebSocketConnection.this::send);
+            }
+        }
+
+        @Override
+        public void refuse(Subprotocol.Request request, OperationFailure why) {
+            operations.refused(why);
+            fail(request, why);
+        }
+
+        @Override
+        public void after(long nanos, Runnable action) {
+            // Rounded up to whole milliseconds, the resolution of timers.
+            long unused = context.owner().setTimer(nanos / 1_000_000 + 1, id -> action.run());
         }
     }
 }

@@ -17,8 +17,10 @@
  *       peer sent; in TLS, the end of stream needs a {@code close_notify}. Silence, a full queue, a
  *       broken connection, a stop of this member and the close code 4000 are {@code BY_SERVER}: the
  *       client may still be at work, and must keep its leases.
- *   <li>A client that is disconnected with 1001 has had an answer to each request except its waits,
- *       and can continue those at another member.
+ *   <li>A client that is disconnected with 1001 has had an answer to each request except its waits
+ *       and those that had not begun, and can continue those at another member.
+ *   <li>Upkeep does not wait behind new acquires, and requests for one lease keep their order: see
+ *       {@link SocketIntake}.
  * </ul>
  *
  * <p>Glossary: a <b>frame</b> is one text message and the JSON in it; a <b>subprotocol</b> is the

@@ -57,6 +57,7 @@ class SocketFloodIT {
             assertThat(answer.getJsonObject("error").getString("message"))
                     .isEqualTo("waits: 20001 (expected: at most 20000 on a socket)");
             assertThat(answer.getJsonObject("error").getString("code")).isEqualTo("too_many");
+            assertThat(answer.getJsonObject("error").getJsonObject("details").getInteger("retryAfter")).isEqualTo(1);
 
             operations.waitFor("a7").complete(ScriptedOperations.echo("lock.acquire", new JsonObject()));
             assertThat(peer.readJson().getInteger("id")).isEqualTo(7);
@@ -128,7 +129,7 @@ class SocketFloodIT {
             for (int i = 0; i < 100; i++) {
                 assertThat(peer.readJson().getBoolean("ok")).isTrue();
             }
-            // The handshake and 49 requests pass at once, and 51 more at 50 a second.
+            // 51 requests pass at once, the last on a borrowed token, and 49 more at 50 a second.
             assertThat(System.nanoTime() - start).isGreaterThan(TimeUnit.MILLISECONDS.toNanos(950));
         }
     }

@@ -1,0 +1,66 @@
+package dev.carabiner.internal.gateway;
+
+import dev.carabiner.internal.protocol.Op;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Recognises the requests that keep or end a lease, and so never wait behind new acquires. */
+public final class Upkeep {
+    private static final Set<String> OPS = Set.of(
+            Op.LOCK_RENEW.label(),
+            Op.LOCK_RENEW_ALL.label(),
+            Op.LOCK_RELEASE.label(),
+            Op.LOCK_CANCEL.label(),
+            Op.LOCK_DOWNGRADE.label());
+    private static final Set<String> LAST_SEGMENTS = Set.of("renew", "release", "cancel", "downgrade");
+    private static final List<String> BULK_PATH = List.of("v1", "leases", "renew");
+
+    private Upkeep() {}
+
+    /** Returns whether this operation keeps or ends a lease. */
+    public static boolean includes(String op) {
+        return OPS.contains(op);
+    }
+
+    /** Returns whether this operation renews one lease or many. */
+    public static boolean renews(String op) {
+        return op.equals(Op.LOCK_RENEW.label()) || op.equals(Op.LOCK_RENEW_ALL.label());
+    }
+
+    /** Returns a key for each lease that a request of any kind names. The arguments may be invalid. */
+    public static List<String> leases(String op, JsonObject args) {
+        if (!op.equals(Op.LOCK_RENEW_ALL.label())) {
+            return lease(args).map(List::of).orElse(List.of());
+        }
+        List<String> leases = new ArrayList<>();
+        if (args.getValue("leases") instanceof JsonArray entries) {
+            for (Object entry : entries) {
+                if (entry instanceof JsonObject named) {
+                    lease(named).ifPresent(leases::add);
+                }
+            }
+        }
+        return List.copyOf(leases);
+    }
+
+    static Optional<String> lease(JsonObject named) {
+        return named.getValue("lock") instanceof String lock && named.getValue("leaseId") instanceof String id
+                ? Optional.of(lock + '\n' + id)
+                : Optional.empty();
+    }
+
+    /** Whether an HTTP request will reach one of these operations. */
+    static boolean isRoute(HttpMethod method, List<String> path) {
+        boolean ofOneLock = path.size() == 4
+                && path.get(0).equals("v1")
+                && path.get(1).equals("locks")
+                && !path.get(2).isEmpty()
+                && LAST_SEGMENTS.contains(path.get(3));
+        return method.equals(HttpMethod.POST) && (ofOneLock || path.equals(BULK_PATH));
+    }
+}

@@ -1,0 +1,55 @@
+package dev.carabiner.internal.gateway.http;
+
+import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.gateway.AdmittedRequest;
+import dev.carabiner.internal.gateway.ClientKey;
+import dev.carabiner.internal.gateway.Upkeep;
+import dev.carabiner.internal.gateway.UpkeepCharges;
+import dev.carabiner.internal.protocol.Op;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Counts the {@link Upkeep} that arrives over HTTP, which the checks at the entry leave out. */
+final class RequestCharge {
+    private RequestCharge() {}
+
+    /**
+     * Makes a call, and tells the rate limit what came of it. Upkeep that needs a token and gets none
+     * fails with {@code too_many} instead.
+     */
+    static Future<JsonObject> call(AdmittedRequest request, Op op, JsonObject args, Supplier<Future<JsonObject>> call) {
+        if (request.rates().upkeep().isEmpty()) {
+            return call.get();
+        }
+        UpkeepCharges charges = request.rates().upkeep().get();
+        ClientKey client = request.sender().key();
+        if (op == Op.LOCK_ACQUIRE) {
+            return call.get().onSuccess(grant -> charges.granted(client, grant, System.nanoTime()));
+        }
+        if (!Upkeep.includes(op.label())) {
+            return call.get();
+        }
+        UpkeepCharges.Item item = UpkeepCharges.Item.of(client, op.label(), args);
+        boolean passes = charges.tryPass(item, System.nanoTime());
+        Optional<Throwable> refusal = passes ? Optional.empty() : take(request);
+        return refusal.isPresent()
+                ? Future.failedFuture(refusal.get())
+                : call.get().onComplete(done -> charges.settle(item, passes ? 0 : 1, done, System.nanoTime()));
+    }
+
+    /** Counts upkeep that was refused before it became a call, and returns the failure to answer with. */
+    static Throwable refused(AdmittedRequest request, Op op, Throwable cause) {
+        return Upkeep.includes(op.label()) ? take(request).orElse(cause) : cause;
+    }
+
+    private static Optional<Throwable> take(AdmittedRequest request) {
+        try {
+            request.rates().take(request.sender().key(), System.nanoTime());
+            return Optional.empty();
+        } catch (OperationFailure tooMany) {
+            return Optional.of(tooMany);
+        }
+    }
+}

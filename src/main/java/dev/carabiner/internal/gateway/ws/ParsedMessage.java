@@ -1,0 +1,58 @@
+package dev.carabiner.internal.gateway.ws;
+
+import dev.carabiner.OperationFailure;
+import io.vertx.core.json.JsonObject;
+import java.util.Optional;
+
+/** What one message contains, kept until it is decided whether its turn has come. */
+final class ParsedMessage implements Subprotocol.Listener {
+    // Written only while the message is parsed.
+    private Optional<Subprotocol.Request> request = Optional.empty();
+    private Optional<String> response = Optional.empty();
+    private Optional<OperationFailure> refusal = Optional.empty();
+
+    static ParsedMessage of(Subprotocol subprotocol, String text) {
+        ParsedMessage parsed = new ParsedMessage();
+        subprotocol.read(text, parsed);
+        return parsed;
+    }
+
+    private ParsedMessage() {}
+
+    @Override
+    public void ask(Subprotocol.Request asked) {
+        request = Optional.of(asked);
+    }
+
+    @Override
+    public void say(String text) {
+        response = Optional.of(text);
+    }
+
+    @Override
+    public void refused(OperationFailure why) {
+        refusal = Optional.of(why);
+    }
+
+    Optional<Subprotocol.Request> request() {
+        return request;
+    }
+
+    /** What to send for a message that has no request. */
+    Optional<String> response() {
+        return response;
+    }
+
+    Optional<OperationFailure> refusal() {
+        return refusal;
+    }
+
+    /** The operation; the empty string if there is no request. */
+    String op() {
+        return request.isPresent() ? request.get().op() : "";
+    }
+
+    JsonObject args() {
+        return request.isPresent() ? request.get().args() : JsonObject.of();
+    }
+}

@@ -1,0 +1,73 @@
+package dev.carabiner.internal.gateway.ws;
+
+import dev.carabiner.internal.gateway.Upkeep;
+import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.protocol.RequestFrame;
+import dev.carabiner.internal.protocol.WholeNumber;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * A message in a {@link SocketBacklog}. It is kept as text, which parsed can take twenty times as
+ * much. Not a record, because two equal messages are two requests.
+ */
+final class QueuedMessage {
+    /** An allowance for the objects around a message, and for those around each of its leases. */
+    private static final int OVERHEAD_BYTES = 180;
+
+    final String text;
+    final Kind kind;
+    final List<String> leases;
+    /** The lock of an acquire; otherwise the empty string. */
+    final String lock;
+
+    final long waitMillis;
+    final long bytes;
+    private final long sinceNanos;
+
+    /** Whether this is a cancel that has removed an acquire. Owned by the event loop of the socket. */
+    boolean cancelled;
+
+    /** What a backlog tells apart. */
+    enum Kind {
+        /** An acquire with a wait. */
+        WAIT,
+        /** An acquire without one. */
+        TRY,
+        UPKEEP,
+        PING,
+        OTHER
+    }
+
+    QueuedMessage(String text, ParsedMessage parsed, long nowNanos) {
+        JsonObject args = parsed.args();
+        this.text = text;
+        this.sinceNanos = nowNanos;
+        this.waitMillis = WholeNumber.of(args.getValue("wait")).orElse(0L);
+        this.kind = kindOf(parsed.op(), waitMillis);
+        this.leases = Upkeep.leases(parsed.op(), args);
+        this.lock = acquires() && args.getValue("lock") instanceof String name ? name : "";
+        long chars = leases.stream().mapToLong(String::length).sum() + text.length() + lock.length();
+        this.bytes = Character.BYTES * chars + OVERHEAD_BYTES * (1L + leases.size());
+    }
+
+    boolean acquires() {
+        return kind == Kind.WAIT || kind == Kind.TRY;
+    }
+
+    /** Rounded down, so that a holder never counts its lease from later than the owner does. */
+    long queuedMillis(long nowNanos) {
+        return TimeUnit.NANOSECONDS.toMillis(nowNanos - sinceNanos);
+    }
+
+    private static Kind kindOf(String op, long waitMillis) {
+        if (op.equals(Op.LOCK_ACQUIRE.label())) {
+            return waitMillis > 0 ? Kind.WAIT : Kind.TRY;
+        }
+        if (op.equals(RequestFrame.PING)) {
+            return Kind.PING;
+        }
+        return Upkeep.includes(op) ? Kind.UPKEEP : Kind.OTHER;
+    }
+}

@@ -1,0 +1,23 @@
+package dev.carabiner.internal.gateway.ws;
+
+import io.vertx.core.json.JsonObject;
+
+/**
+ * What happened to a request before it is carried out.
+ *
+ * @param tokens how many tokens of the rate it has taken
+ * @param queuedMillis how long an acquire was in the backlog; 0 for other requests
+ * @param cancelled whether it is a cancel that has removed an acquire from the backlog
+ */
+record RequestTurn(int tokens, long queuedMillis, boolean cancelled) {
+    static final RequestTurn FREE = new RequestTurn(0, 0, false);
+    static final RequestTurn PAID = new RequestTurn(1, 0, false);
+
+    /** Adds to a result what the owner cannot know. */
+    JsonObject amend(JsonObject result) {
+        if (queuedMillis > 0 && result.getValue("waited") instanceof Number waited) {
+            return result.copy().put("waited", waited.longValue() + queuedMillis);
+        }
+        return cancelled ? result.copy().put("cancelled", true) : result;
+    }
+}

@@ -1,0 +1,216 @@
+package dev.carabiner.internal.gateway.ws;
+
+import dev.carabiner.internal.gateway.ws.QueuedMessage.Kind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The messages that one socket has read ahead, in two queues: urgent and ordinary. Messages that
+ * name the same lease leave in the order of their arrival. Owned by the event loop of its socket.
+ */
+final class SocketBacklog {
+    /** Room for about as many plain waits as a socket may have in flight. */
+    static final long BYTES_LIMIT = 16 << 20;
+    /** What a socket may queue even if the others have spent the budget of the member. */
+    private static final long SHARE_BYTES = 4 << 10;
+    /** How many messages may queue that are neither acquires nor upkeep. */
+    private static final int OTHERS_LIMIT = 1_000;
+    /** With so many messages that are not waits, an early answer to a ping would only invite more. */
+    private static final int EARLY_PING_LIMIT = 100;
+    /** How long any message may queue before {@link #sweep} looks at it. */
+    private static final long PATIENCE_MILLIS = 1_000;
+
+    private static final int SWEEP_LIMIT = 5_000;
+
+    private final BacklogBudget budget;
+    private final IndexedQueue urgent = new IndexedQueue();
+    private final IndexedQueue ordinary = new IndexedQueue();
+    private final Set<QueuedMessage> pings = new LinkedHashSet<>();
+    private long bytes;
+    private long waitBytes;
+    private int waits;
+    private int others;
+
+    SocketBacklog(BacklogBudget budget) {
+        this.budget = budget;
+    }
+
+    boolean isEmpty() {
+        return bytes == 0;
+    }
+
+    /** Whether further waits must be refused. */
+    boolean isFull() {
+        return bytes >= BYTES_LIMIT || (bytes >= SHARE_BYTES && budget.isSpent());
+    }
+
+    /** Whether reading must pause. Waits alone never cause that. */
+    boolean isOverfull() {
+        return others >= OTHERS_LIMIT || (bytes - waitBytes >= SHARE_BYTES && isFull());
+    }
+
+    /** Whether a queued message names this lease. */
+    boolean names(String lease) {
+        return urgent.byLease.containsKey(lease) || ordinary.byLease.containsKey(lease);
+    }
+
+    /** Whether an acquire of this lease is in the ordinary queue. */
+    boolean awaitsAcquire(String lease) {
+        return ordinary.of(lease).stream().anyMatch(QueuedMessage::acquires);
+    }
+
+    /** Queues a message that names at most one lease behind all others. */
+    void add(QueuedMessage message) {
+        ordinary.add(message);
+        count(message, 1);
+        if (message.kind == Kind.PING) {
+            pings.add(message);
+        }
+    }
+
+    /** Queues a message ahead of the ordinary ones, and takes the earlier ones of its leases along. */
+    void addUrgent(QueuedMessage message) {
+        for (String lease : message.leases) {
+            List.copyOf(ordinary.of(lease)).forEach(this::promote);
+        }
+        urgent.add(message);
+        count(message, 1);
+    }
+
+    /** The message whose turn is next; there must be one. */
+    QueuedMessage first() {
+        return (urgent.messages.isEmpty() ? ordinary : urgent).messages.iterator().next();
+    }
+
+    /** Removes a message, if it is still queued. */
+    void remove(QueuedMessage message) {
+        if (urgent.remove(message) || ordinary.remove(message)) {
+            pings.remove(message);
+            count(message, -1);
+        }
+    }
+
+    /** Removes and returns the acquires of this lease. */
+    List<QueuedMessage> takeAcquires(String lease) {
+        List<QueuedMessage> acquires = Stream.concat(urgent.of(lease).stream(), ordinary.of(lease).stream())
+                .filter(QueuedMessage::acquires)
+                .toList();
+        acquires.forEach(this::remove);
+        return acquires;
+    }
+
+    /**
+     * Removes the oldest ping, if it may be answered out of turn. A Java client may hold even its
+     * renewals back until a ping confirms that its waits have been read.
+     */
+    Optional<QueuedMessage> takeEarlyPing() {
+        boolean few = urgent.messages.size() + ordinary.messages.size() - waits < EARLY_PING_LIMIT;
+        Optional<QueuedMessage> ping = few ? pings.stream().findFirst() : Optional.empty();
+        ping.ifPresent(this::remove);
+        return ping;
+    }
+
+    /**
+     * Removes and returns the acquires whose time is up. Lets other messages pass the waits after a
+     * second, because clients leave a member whose response is overdue. An acquire without a wait
+     * must not pass a wait for the same lock, so its time is up then.
+     */
+    List<QueuedMessage> sweep(long nowNanos) {
+        if (waits == 0) {
+            return List.of();
+        }
+        List<QueuedMessage> over = new ArrayList<>();
+        Set<String> awaited = new HashSet<>();
+        boolean onlyWaits = bytes == waitBytes;
+        for (QueuedMessage message : all()) {
+            long queued = message.queuedMillis(nowNanos);
+            if (queued < PATIENCE_MILLIS || over.size() == SWEEP_LIMIT) {
+                continue;
+            }
+            boolean isWait = message.kind == Kind.WAIT;
+            if (isWait ? queued >= message.waitMillis : (message.acquires() && awaited.contains(message.lock))) {
+                remove(message);
+                over.add(message);
+            } else if (!isWait && ordinary.leadsItsLease(message)) {
+                promote(message);
+            } else if (!onlyWaits && message.acquires() && ordinary.messages.contains(message)) {
+                awaited.add(message.lock);
+            }
+        }
+        return List.copyOf(over);
+    }
+
+    /** Drops all messages, and gives their bytes back to the member. */
+    void clear() {
+        all().forEach(this::remove);
+    }
+
+    private List<QueuedMessage> all() {
+        List<QueuedMessage> all = new ArrayList<>(urgent.messages);
+        all.addAll(ordinary.messages);
+        return all;
+    }
+
+    private void promote(QueuedMessage message) {
+        if (ordinary.remove(message)) {
+            urgent.add(message);
+        }
+    }
+
+    private void count(QueuedMessage message, int sign) {
+        bytes += sign * message.bytes;
+        budget.add(sign * message.bytes);
+        if (message.kind == Kind.WAIT) {
+            waits += sign;
+            waitBytes += sign * message.bytes;
+        } else if (message.kind == Kind.PING || message.kind == Kind.OTHER) {
+            others += sign;
+        }
+    }
+
+    /** One queue, with an index by lease. */
+    private static final class IndexedQueue {
+        private Set<QueuedMessage> messages = new LinkedHashSet<>();
+        private Map<String, Set<QueuedMessage>> byLease = new HashMap<>();
+
+        Set<QueuedMessage> of(String lease) {
+            return byLease.getOrDefault(lease, Set.of());
+        }
+
+        boolean leadsItsLease(QueuedMessage message) {
+            return messages.contains(message)
+                    && message.leases.stream().allMatch(lease -> of(lease).iterator().next().equals(message));
+        }
+
+        void add(QueuedMessage message) {
+            messages.add(message);
+            for (String lease : message.leases) {
+                byLease.computeIfAbsent(lease, first -> new LinkedHashSet<>(2)).add(message);
+            }
+        }
+
+        boolean remove(QueuedMessage message) {
+            if (!messages.remove(message)) {
+                return false;
+            }
+            for (String lease : message.leases) {
+                Set<QueuedMessage> same = byLease.get(lease);
+                if (same != null && same.remove(message) && same.isEmpty()) {
+                    byLease.remove(lease);
+                }
+            }
+            if (messages.isEmpty()) { // Hash tables never shrink.
+                messages = new LinkedHashSet<>();
+                byLease = new HashMap<>();
+            }
+            return true;
+        }
+    }
+}
