@@ -275,7 +275,7 @@ final class RollingUpgradeIT {
                 "JAVA_TOOL_OPTIONS",
                 "-Dcarabiner.test.formatDelayMillis=" + formatDelay.toMillis(),
                 "CARABINER_CLUSTER_RAFT",
-                String.valueOf(voters),
+                voters == 1 ? "auto" : "3",
                 "CARABINER_CLUSTER_MESH_PORT",
                 ports.get(i).toString(),
                 "CARABINER_CLUSTER_PORT",
