@@ -26,7 +26,8 @@ final class LoadCluster {
     private static final int SCALE = 16;
     private static final int SHARDS = 4;
     private static final LockLimits LIMITS = new LockLimits(
-            100_000, 200_000, 65_536, LockLimits.DEFAULT.batch() / SCALE, LockLimits.DEFAULT.bulk() / SCALE);
+            100_000, 200_000, 65_536, LockLimits.DEFAULT.batch() / SCALE, LockLimits.DEFAULT.bulk() / SCALE)
+            .withWindow(LockLimits.DEFAULT.window() / SCALE);
     private static final LockSettings SETTINGS =
             new LockSettings(SHARDS, true, false, Duration.ofSeconds(1), LIMITS, 100_000, Long.MAX_VALUE);
 
