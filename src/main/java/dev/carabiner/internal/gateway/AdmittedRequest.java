@@ -1,5 +1,6 @@
 package dev.carabiner.internal.gateway;
 
+import dev.carabiner.internal.protocol.Upkeep;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Objects;

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.gateway;
 
+import dev.carabiner.internal.protocol.Upkeep;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Identity;
 import dev.carabiner.OperationFailure;
@@ -113,7 +114,7 @@ public final class RequestAuthenticator {
         boolean known = sender.caller().isPresent();
         if (known && opensSocket(target.segments())) {
             rates.takeLogin(sender.key(), now);
-        } else if (!known || !Upkeep.isRoute(context.request().method(), target.segments())) {
+        } else if (!known || !Upkeep.isRoute(context.request().method().name(), target.segments())) {
             rates.take(sender.key(), now);
         }
         return sender;

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.gateway;
 
+import dev.carabiner.internal.protocol.Upkeep;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.Op;

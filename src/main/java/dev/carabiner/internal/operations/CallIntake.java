@@ -1,5 +1,6 @@
 package dev.carabiner.internal.operations;
 
+import dev.carabiner.internal.protocol.Upkeep;
 import java.util.function.Function;
 import io.vertx.core.json.JsonArray;
 import java.util.Set;
@@ -22,9 +23,7 @@ import dev.carabiner.OperationFailure;
 final class CallIntake {
     private static final int TURN_LIMIT = 512;
     private static final int WAITING_LIMIT = 100_000;
-    private static final Set<String> UPKEEP = Stream.of(Op.LOCK_RENEW, Op.LOCK_RENEW_ALL, Op.LOCK_RELEASE, Op.LOCK_DOWNGRADE, Op.LOCK_CANCEL)
-            .map(Op::label)
-            .collect(Collectors.toUnmodifiableSet());
+
 
     private final Function<String, OperationFailure> refusal;
 
@@ -48,8 +47,8 @@ final class CallIntake {
             pacer.run(1, call);
             return;
         }
-        List<String> leases = leasesOf(args);
-        if (UPKEEP.contains(op) && leases.stream().noneMatch(waitingByLease::containsKey)) {
+        List<String> leases = Upkeep.leases(op, args);
+        if (Upkeep.includes(op) && leases.stream().noneMatch(waitingByLease::containsKey)) {
             call.run();
             return;
         }
@@ -68,11 +67,4 @@ final class CallIntake {
         pacer.run(0, task);
     }
 
-    private static List<String> leasesOf(JsonObject args) {
-        Stream<?> named = args.getValue("leases") instanceof JsonArray all ? all.stream() : Stream.of(args);
-        return named.flatMap(one -> one instanceof JsonObject lease && lease.getValue("lock") instanceof String lock && lease.getValue("leaseId") instanceof String id
-                        ? Stream.of(lock + '\n' + id)
-                        : Stream.empty())
-                .toList();
-    }
 }

@@ -3,7 +3,7 @@ package dev.carabiner.internal.gateway.http;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.gateway.AdmittedRequest;
 import dev.carabiner.internal.gateway.ClientKey;
-import dev.carabiner.internal.gateway.Upkeep;
+import dev.carabiner.internal.protocol.Upkeep;
 import dev.carabiner.internal.gateway.UpkeepCharges;
 import dev.carabiner.internal.protocol.Op;
 import io.vertx.core.Future;

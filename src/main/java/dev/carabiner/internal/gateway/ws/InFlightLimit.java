@@ -1,7 +1,7 @@
 package dev.carabiner.internal.gateway.ws;
 
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.gateway.Upkeep;
+import dev.carabiner.internal.protocol.Upkeep;
 import dev.carabiner.internal.gateway.ws.ReadBackpressure.Reason;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;

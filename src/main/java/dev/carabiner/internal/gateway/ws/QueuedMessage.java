@@ -1,6 +1,6 @@
 package dev.carabiner.internal.gateway.ws;
 
-import dev.carabiner.internal.gateway.Upkeep;
+import dev.carabiner.internal.protocol.Upkeep;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RequestFrame;
 import dev.carabiner.internal.protocol.WholeNumber;

@@ -3,7 +3,7 @@ package dev.carabiner.internal.gateway.ws;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.gateway.ClientRates;
-import dev.carabiner.internal.gateway.Upkeep;
+import dev.carabiner.internal.protocol.Upkeep;
 import dev.carabiner.internal.gateway.UpkeepCharges;
 import dev.carabiner.internal.gateway.ws.QueuedMessage.Kind;
 import dev.carabiner.internal.gateway.ws.ReadBackpressure.Reason;

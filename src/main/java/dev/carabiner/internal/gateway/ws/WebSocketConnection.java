@@ -7,7 +7,7 @@ import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.gateway.ClientRates;
 import dev.carabiner.internal.gateway.Failures;
 import dev.carabiner.internal.gateway.ObservedOperations;
-import dev.carabiner.internal.gateway.Upkeep;
+import dev.carabiner.internal.protocol.Upkeep;
 import dev.carabiner.internal.gateway.UpkeepCharges;
 import dev.carabiner.internal.gateway.ws.MessageAssembler.Unacceptable;
 import dev.carabiner.internal.gateway.ws.ReadBackpressure.Reason;

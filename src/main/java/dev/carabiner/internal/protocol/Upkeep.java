@@ -1,7 +1,5 @@
-package dev.carabiner.internal.gateway;
+package dev.carabiner.internal.protocol;
 
-import dev.carabiner.internal.protocol.Op;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -48,19 +46,20 @@ public final class Upkeep {
         return List.copyOf(leases);
     }
 
-    static Optional<String> lease(JsonObject named) {
+    /** Returns the key of the lease that a request or a result names. */
+    public static Optional<String> lease(JsonObject named) {
         return named.getValue("lock") instanceof String lock && named.getValue("leaseId") instanceof String id
                 ? Optional.of(lock + '\n' + id)
                 : Optional.empty();
     }
 
     /** Whether an HTTP request will reach one of these operations. */
-    static boolean isRoute(HttpMethod method, List<String> path) {
+    public static boolean isRoute(String method, List<String> path) {
         boolean ofOneLock = path.size() == 4
                 && path.get(0).equals("v1")
                 && path.get(1).equals("locks")
                 && !path.get(2).isEmpty()
                 && LAST_SEGMENTS.contains(path.get(3));
-        return method.equals(HttpMethod.POST) && (ofOneLock || path.equals(BULK_PATH));
+        return method.equals("POST") && (ofOneLock || path.equals(BULK_PATH));
     }
 }
