@@ -7,8 +7,13 @@ const BULK_LIMIT = 1_000;
 /** What a request takes beside its leases, at most. */
 const ENVELOPE_BYTES = 80;
 /** What may be unanswered at once. Beyond it, renewals wait here, the most pressing first. */
-const RENEWING_LEASES_LIMIT = 4_096;
+const LEAST_RENEWING = 256;
+const MOST_RENEWING = 4_096;
 const RENEWING_REQUESTS_LIMIT = 512;
+/** A slower response halves the window: members give up after 1.8 s, and the work is then wasted. */
+const SLOW_RESPONSE = 1_000;
+/** The time between two leases that are renewed only because the connection is new. */
+const RECONNECT_INTERVAL = 2;
 
 /**
  * A lease as the schedule sees it. The lease keeps its own deadline.
@@ -49,6 +54,7 @@ export class RenewalSchedule {
   #inBulk = false;
   /** A proxy may accept less than the member does. */
   #bytesAccepted = Infinity;
+  #window = 1_024;
   #leasesInFlight = 0;
   #requestsInFlight = 0;
   #wakesAt = Infinity;
@@ -90,12 +96,16 @@ export class RenewalSchedule {
 
   /**
    * Renews all leases now: a member tells of a loss only over the socket that spoke for the lease last [R2].
+   * Many take their time: a member has just failed, and the others are busy with that.
    *
    * @param {{features?: string[]}} welcome
    */
   reconnected({ features }) {
     this.#inBulk = features?.includes('lock.renewAll') ?? false;
-    this.#renewals.forEach(renewal => (renewal.dueAt = -Infinity));
+    const now = this.#clock.now();
+    [...this.#renewals.values()].forEach((renewal, index) => {
+      renewal.dueAt = Math.min(renewal.dueAt, now + (index - index % LEAST_RENEWING) * RECONNECT_INTERVAL);
+    });
     this.#wake();
   }
 
@@ -136,7 +146,7 @@ export class RenewalSchedule {
   }
 
   #sendDue() {
-    while (this.#link.isUp && this.#leasesInFlight < RENEWING_LEASES_LIMIT
+    while (this.#link.isUp && this.#leasesInFlight < this.#window
       && this.#requestsInFlight < RENEWING_REQUESTS_LIMIT) {
       const request = this.#takeRequest();
       if (request.length === 0) {
@@ -144,7 +154,13 @@ export class RenewalSchedule {
       }
       this.#leasesInFlight += request.length;
       this.#requestsInFlight++;
+      const sentAt = this.#clock.now();
       void this.#send(request).then(() => {
+        if (this.#clock.now() - sentAt > SLOW_RESPONSE) {
+          this.#window = Math.max(LEAST_RENEWING, this.#window >> 1);
+        } else if (this.#due.size > 0) {
+          this.#window = Math.min(MOST_RENEWING, this.#window + 1 + (request.length >> 2));
+        }
         this.#leasesInFlight -= request.length;
         this.#requestsInFlight--;
         this.#sendDue();
@@ -158,7 +174,7 @@ export class RenewalSchedule {
     let room = this.#inBulk ? Math.min(this.#link.frame, this.#bytesAccepted) - ENVELOPE_BYTES : 0;
     for (const renewal of this.#due) {
       room -= bytesOf(renewal.lease.args) + 1;
-      if (request.length === BULK_LIMIT || (room < 0 && request.length > 0)) {
+      if (request.length === Math.min(this.#window, BULK_LIMIT) || (room < 0 && request.length > 0)) {
         break;
       }
       this.#due.delete(renewal);

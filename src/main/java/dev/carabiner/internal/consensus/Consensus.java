@@ -128,7 +128,7 @@ public final class Consensus {
 
     /** Returns one register. */
     public Register register(String name) {
-        return new VersionedRegister(name, operations, turns, this::asLeader, environment.tokens());
+        return new VersionedRegister(name, operations, turns, this::asLeader, environment.tokens(), () -> seat.map(Seat::now));
     }
 
     /**

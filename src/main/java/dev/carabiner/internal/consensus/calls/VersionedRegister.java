@@ -1,5 +1,7 @@
 package dev.carabiner.internal.consensus.calls;
 
+import java.util.function.Supplier;
+import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.Tokens;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A register whose users name the expected value, while the group compares versions. It remembers
  * the version of the value that it saw last. Where another one is expected, it reads first. A value
- * that this register has seen, or was given to extend, is not sent again.
+ * that this register has seen, was given to extend, or finds in this voter's own copy, is not sent again.
  *
  * <p>A {@link Operation.Raise} reaches only the registers that exist. One that is created later may
  * be below the floor, and its creator may die at once. So a member reads the floor before it first
@@ -23,13 +25,18 @@ import org.jspecify.annotations.Nullable;
  * write fails. The value exists by then, so a later {@code Raise} reaches it.
  */
 public final class VersionedRegister implements Register {
+    /** From this size on, a read rather waits for a write than have its value sent back. */
+    private static final int LARGE_BYTES = 32 << 10;
+
     private final String name;
     private final PendingOperations operations;
     private final Turns turns;
     private final Function<Operation, Future<Answer>> asLeader;
     private final Tokens tokens;
+    private final Supplier<Optional<Registers>> replica;
 
     private Optional<Seen> seen = Optional.empty();
+    private Future<?> largeWrite = Future.succeededFuture();
 
     /** @param aboveFloor whether the value is known to issue only tokens above the floor */
     private record Seen(Version version, @Nullable Buffer value, boolean aboveFloor) {}
@@ -38,13 +45,16 @@ public final class VersionedRegister implements Register {
      * Creates a register.
      *
      * @param asLeader carries out an operation only if this member leads
+     * @param replica returns what this member has applied, if it votes
      */
     public VersionedRegister(
             String name,
             PendingOperations operations,
             Turns turns,
             Function<Operation, Future<Answer>> asLeader,
-            Tokens tokens) {
+            Tokens tokens,
+            Supplier<Optional<Registers>> replica) {
+        this.replica = replica;
         this.tokens = tokens;
         this.asLeader = asLeader;
         this.name = name;
@@ -54,11 +64,21 @@ public final class VersionedRegister implements Register {
 
     @Override
     public Future<@Nullable Buffer> read() {
-        return look().map(Seen::value);
+        return (largeWrite.isComplete() ? look() : largeWrite.transform(ended -> look())).map(Seen::value);
+    }
+
+    /** Returns the newest value that is at hand. Only the leader can tell whether it still stands. */
+    private Optional<Seen> newestKnown() {
+        Version known = seen.map(Seen::version).orElse(Version.NONE);
+        return replica.get()
+                .map(own -> (Answer.Applied) own.apply(Version.NONE, new Operation.Read(name, known)))
+                .filter(copy -> copy.version().compareTo(known) > 0)
+                .map(copy -> new Seen(copy.version(), copy.value().orElse(null), false))
+                .or(() -> seen);
     }
 
     private Future<Seen> look() {
-        Optional<Seen> before = seen;
+        Optional<Seen> before = newestKnown();
         Version known = before.map(Seen::version).orElse(Version.NONE);
         return send(new Operation.Read(name, known)).compose(answer -> {
             if (answer instanceof Answer.Applied applied) {
@@ -135,7 +155,7 @@ public final class VersionedRegister implements Register {
     }
 
     private Future<Boolean> write(Future<Answer> sent, Buffer next, boolean aboveFloor) {
-        return sent.compose(answer -> {
+        Future<Boolean> outcome = sent.compose(answer -> {
             if (!(answer instanceof Answer.Applied applied)) {
                 seen = Optional.empty();
                 return Future.failedFuture(unavailable(answer));
@@ -144,6 +164,10 @@ public final class VersionedRegister implements Register {
             seen = written ? Optional.of(new Seen(applied.at(), next, aboveFloor)) : Optional.empty();
             return Future.succeededFuture(written);
         });
+        if (next.length() >= LARGE_BYTES) {
+            largeWrite = outcome;
+        }
+        return outcome;
     }
 
     private IllegalStateException unavailable(Answer answer) {

@@ -70,7 +70,7 @@ final class AcquireBacklog {
             unlink(entry);
         } else if (entry.inWindow) {
             entry.inWindow = false;
-            window.leave(entry.shard);
+            window.leave(entry.shard, 1);
             if (!turns.get(entry.shard).isEmpty()) {
                 if (stirred.isEmpty()) {
                     Timers.Timer unused = timers.after(Duration.ZERO, this::admit);
@@ -99,7 +99,7 @@ final class AcquireBacklog {
 
     private void occupy(PendingAcquire entry) {
         entry.inWindow = true;
-        window.enter(entry.shard);
+        window.enter(entry.shard, 1);
     }
 
     private void lineUp(PendingAcquire entry) {

@@ -26,4 +26,9 @@ public record Errand(int shard, List<LeaseKey> leases, boolean urgent) {
     int size() {
         return Math.max(1, leases.size());
     }
+
+    /** Returns its weight in the window. A renewal in bulk costs a fraction of a call. */
+    int places() {
+        return 1 + leases.size() / 4;
+    }
 }

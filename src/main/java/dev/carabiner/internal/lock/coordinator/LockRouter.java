@@ -181,7 +181,7 @@ public final class LockRouter {
             attempts.clear();
             probe.forget(this);
             if (calls.remove(this)) {
-                window.leave(shard);
+                window.leave(shard, errand.places());
                 stir(line);
             } else {
                 line.unsent.remove(this);
@@ -190,7 +190,7 @@ public final class LockRouter {
 
         private void begin() {
             calls.add(this);
-            window.enter(shard);
+            window.enter(shard, errand.places());
             attempt();
         }
 

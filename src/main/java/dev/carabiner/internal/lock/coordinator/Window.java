@@ -23,13 +23,13 @@ final class Window {
         return all < pool || byShard[shard] < share;
     }
 
-    void enter(int shard) {
-        byShard[shard]++;
-        all++;
+    void enter(int shard, int places) {
+        byShard[shard] += places;
+        all += places;
     }
 
-    void leave(int shard) {
-        byShard[shard]--;
-        all--;
+    void leave(int shard, int places) {
+        byShard[shard] -= places;
+        all -= places;
     }
 }

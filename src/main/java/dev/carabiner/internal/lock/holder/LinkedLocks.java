@@ -340,7 +340,12 @@ public final class LinkedLocks implements Locks, ScopedLocks {
 
         @Override
         public void reconnected() {
-            context.run(() -> List.copyOf(held.values()).forEach(LinkedLease::reconnected));
+            context.run(() -> {
+ int told = 0;
+ for (LinkedLease lease : held.values()) {
+ lease.reconnected(told++);
+}
+});
         }
     }
 }

@@ -53,6 +53,7 @@ final class Commit {
     // Owned by the coordination context.
     private Runnable onIndeterminate = () -> {};
     private boolean indeterminate;
+    private Optional<StoredShard> last = Optional.empty();
 
     Commit(LaneContext context, Register register, @Nullable Buffer expected, ShardState content) {
         this.context = context;
@@ -105,17 +106,26 @@ final class Commit {
         int format = context.ring().view().format();
         Optional<StoredShard> extended = base.flatMap(here -> here.stored().extendedTo(next, here.changed(), format));
         StoredShard written = extended.orElseGet(() -> StoredShard.whole(next, format));
-        context.bounded(write(written.bytes(), extended.isPresent())).onComplete(done -> {
-            if (done.succeeded() && done.result()) {
-                noteResolved();
-                outcome.complete(Optional.of(written));
-            } else {
-                if (done.failed()) {
-                    noteIndeterminate();
-                }
+        last = Optional.of(written);
+        Future<Boolean> write = write(written.bytes(), extended.isPresent());
+        // Also a yes that comes late, or a register that is merely slow would never get on.
+        write.onSuccess(stands -> {
+            if (stands) {
+                resolved(Optional.of(written));
+            }
+        });
+        context.bounded(write).onComplete(done -> {
+            if (done.failed()) {
+                noteIndeterminate();
+            }
+            if (!isResolved()) {
                 resolve();
             }
         });
+    }
+
+    private boolean isResolved() {
+        return outcome.future().isComplete();
     }
 
     private Future<Boolean> write(Buffer next, boolean extended) {
@@ -124,6 +134,9 @@ final class Commit {
 
     private void resolve() {
         context.bounded(register.read()).onComplete(read -> {
+            if (isResolved()) {
+                return;
+            }
             if (read.failed()) {
                 noteIndeterminate();
                 later(this::resolve);
@@ -140,11 +153,11 @@ final class Commit {
         if (found.isEmpty()) {
             context.observer().commitLost(context.nowNanos() - beganNanos);
         }
-        outcome.complete(found);
+        outcome.tryComplete(found);
     }
 
     private void noteIndeterminate() {
-        if (!indeterminate) {
+        if (!indeterminate && !isResolved()) {
             indeterminate = true;
             onIndeterminate.run();
             context.observer().indeterminateBegan();
@@ -166,6 +179,9 @@ final class Commit {
         if (found == null) {
             return Optional.empty(); // The register was lost as a whole.
         }
+        if (last.filter(written -> written.bytes().equals(found)).isPresent()) {
+            return last; // Decoding a large shard would add to the load that made the write slow.
+        }
         try {
             StoredShard stored = StoredShard.read(found);
             return attempts.contains(stored.state().commitId()) ? Optional.of(stored) : Optional.empty();
@@ -175,6 +191,10 @@ final class Commit {
     }
 
     private void later(Runnable step) {
-        Timers.Timer unused = context.timers().after(RETRY_DELAY, step);
+        Timers.Timer unused = context.timers().after(RETRY_DELAY, () -> {
+            if (!isResolved()) {
+                step.run();
+            }
+        });
     }
 }

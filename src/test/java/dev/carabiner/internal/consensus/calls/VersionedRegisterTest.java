@@ -1,5 +1,6 @@
 package dev.carabiner.internal.consensus.calls;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.base.binary.Format;
@@ -37,19 +38,22 @@ final class VersionedRegisterTest {
     private final PendingOperations operations = new PendingOperations(time, this::carry, 0);
     private final VersionedRegister register = register();
     private long index;
+    private Optional<Registers> replica = Optional.empty();
+    private Duration delay = Duration.ZERO;
 
     private VersionedRegister register() {
         return register("r");
     }
 
     private VersionedRegister register(String name) {
-        return new VersionedRegister(name, operations, new Turns(time, operations), operations::once, TOKENS);
+        return new VersionedRegister(name, operations, new Turns(time, operations), operations::once, TOKENS, () -> replica);
     }
 
     private Optional<String> carry(long id, Operation operation) {
         sent.add(operation);
         answers.add(registers.apply(new Version(1, ++index), operation));
-        operations.ended(id, answers.get(answers.size() - 1));
+        Answer answer = answers.get(answers.size() - 1);
+        var unused = time.after(delay, () -> operations.ended(id, answer));
         return Optional.of("leader");
     }
 
@@ -142,5 +146,32 @@ final class VersionedRegisterTest {
     void floorAbove_ofAGroupWithoutShards_isAboveItsFloor() {
         registers.raise(new Version(1, ++index), TOKENS, FLOOR, false);
         assertThat(registers.floorAbove(TOKENS, 0)).isEqualTo(8L << 20);
+    }
+
+    @Test
+    void read_atAVoter_usesItsCopyOnlyIfThatStillStands() {
+        assertThat(result(register.compareAndSet(null, ONE))).isTrue();
+        replica = Optional.of(registers.copy());
+
+        assertHolds(ONE);
+        assertThat(answers).allMatch(answer -> ((Answer.Applied) answer).value().isEmpty());
+
+        assertThat(result(register.extend(ONE, TWO))).isTrue();
+        assertHolds(TWO);
+    }
+
+    @Test
+    void read_behindASlowLargeWrite_doesNotFetchItsValue() {
+        Buffer large = Buffer.buffer(new byte[100_000]);
+        assertThat(result(register.compareAndSet(null, ONE))).isTrue();
+        delay = Duration.ofMillis(1_500);
+        var unused = register.compareAndSet(ONE, large);
+        time.passMillis(1_000);
+
+        var read = register.read();
+        time.passMillis(2_100);
+
+        assertThat(read.result()).isSameAs(large);
+        assertThat(answers).allMatch(answer -> ((Answer.Applied) answer).value().isEmpty());
     }
 }

@@ -298,9 +298,9 @@ public final class LinkedLease implements Lease, Holding {
         }
     }
 
-    /** Requests go over another connection now. */
-    public void reconnected() {
-        renewals.ifPresent(RenewalSchedule.Entry::renew);
+    /** Requests go over another connection now. So many other leases were told before this one. */
+    public void reconnected(int before) {
+        renewals.ifPresent(entry -> entry.reconnected(before));
     }
 
     /** The lease has expired, or the service reports that it has ended. */

@@ -26,8 +26,15 @@ public final class RenewalSchedule {
     private static final int EARLY_PART = 30;
 
     // What may be unanswered at once. Beyond it, renewals wait here, the most pressing first.
-    private static final int LEASE_LIMIT = 4_096;
+    private static final int LEAST_WINDOW = 256;
+    private static final int MOST_WINDOW = 4_096;
     private static final int REQUEST_LIMIT = 512;
+
+    /** A slower response halves the window: members give up after 1.8 s, and the work is then wasted. */
+    private static final Duration SLOW_RESPONSE = Duration.ofSeconds(1);
+
+    /** The time between two leases that are renewed only because the connection is new. */
+    private static final Duration RECONNECT_INTERVAL = Duration.ofMillis(2);
 
     /** What a lease takes in a request beside its two texts. */
     private static final int LEASE_BYTES = 56;
@@ -41,6 +48,7 @@ public final class RenewalSchedule {
     private Optional<Timers.Timer> timer = Optional.empty();
     private long timerNanos;
     private long lastSerial;
+    private int window = 1_024;
     private int leasesInFlight;
     private int requestsInFlight;
 
@@ -95,8 +103,21 @@ public final class RenewalSchedule {
             schedule(countsFromNanos + ttl * 1_000_000 / 3);
         }
 
-        /** Renews now, also ahead of time. */
-        void renew() {
+        /**
+         * Renews ahead of time, because requests go over another connection. Many leases take their time:
+         * a member has just failed, and the others are busy with that.
+         *
+         * @param before how many leases have done so before this one
+         */
+        @SuppressWarnings("ReferenceEquality") // Which set it is, not what it holds.
+        void reconnected(int before) {
+            long nanos = context.nanoTime() + Math.max(0, before - LEAST_WINDOW) * RECONNECT_INTERVAL.toNanos();
+            if (before < LEAST_WINDOW || (place == scheduled && nanos - atNanos < 0)) {
+                schedule(nanos);
+            }
+        }
+
+        private void renew() {
             schedule(context.nanoTime());
         }
 
@@ -184,12 +205,12 @@ public final class RenewalSchedule {
     }
 
     private void sendDue() {
-        while (!due.isEmpty() && leasesInFlight < LEASE_LIMIT && requestsInFlight < REQUEST_LIMIT) {
+        while (!due.isEmpty() && leasesInFlight < window && requestsInFlight < REQUEST_LIMIT) {
             List<Entry> entries = new ArrayList<>();
             long room = link.bulkBytes();
             for (Entry entry : due) {
                 room -= entry.bytes();
-                if ((room < 0 && !entries.isEmpty()) || entries.size() == RenewAllArgs.LEASE_LIMIT) {
+                if ((room < 0 && !entries.isEmpty()) || entries.size() == Math.min(window, RenewAllArgs.LEASE_LIMIT)) {
                     break;
                 }
                 entries.add(entry);
@@ -235,6 +256,11 @@ public final class RenewalSchedule {
 
         private void answered(AsyncResult<RenewedAll> answer) {
             count(-1);
+            if (context.nanoTime() - sentNanos > SLOW_RESPONSE.toNanos()) {
+                window = Math.max(LEAST_WINDOW, window / 2);
+            } else if (answer.succeeded() && !due.isEmpty()) {
+                window = Math.min(MOST_WINDOW, window + 1 + entries.size() / 4);
+            }
             for (int i = 0; i < entries.size(); i++) {
                 Entry entry = entries.get(i);
                 if (answer.failed()) {

@@ -1,0 +1,82 @@
+package dev.carabiner.internal.lock.holder.lease;
+
+import dev.carabiner.internal.lock.rules.LeaseId;
+import dev.carabiner.internal.lock.rules.GrantId;
+import dev.carabiner.internal.lock.holder.ManualHolder;
+import java.util.ArrayList;
+import io.vertx.core.Future;
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LockName;
+import java.time.Duration;
+import java.util.List;
+import io.vertx.core.json.JsonObject;
+import dev.carabiner.internal.lock.rules.FencingToken;
+import org.junit.jupiter.api.BeforeEach;
+import io.vertx.core.Promise;
+import org.junit.jupiter.api.Test;
+import io.vertx.core.json.JsonArray;
+import java.util.stream.IntStream;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests that a holder of 10,000 leases does not flood members that are in trouble. */
+final class RenewalScheduleTest {
+    private final ManualHolder time = new ManualHolder();
+    private final RenewalSchedule schedule = new RenewalSchedule(time, new JsonLink((op, args) -> respond(args), () -> 64_000));
+    private final List<RenewalSchedule.Entry> entries = new ArrayList<>();
+    private Duration delay = Duration.ofMillis(10);
+    private int inFlight;
+    private int renewals;
+
+    private Future<JsonObject> respond(JsonObject args) {
+        int leases = args.getJsonArray("leases", JsonArray.of(args)).size();
+        Promise<JsonObject> response = Promise.promise();
+        inFlight += leases;
+        var unused = time.after(delay, () -> {
+            inFlight -= leases;
+            response.complete(JsonObject.of("ttl", 90_000, "otherTtl", JsonArray.of(), "failed", JsonArray.of()));
+        });
+        return response.future();
+    }
+
+    @BeforeEach
+    void hold() {
+        IntStream.range(0, 10_000).forEach(i -> {
+            GrantId grant = new GrantId(new LeaseKey(new LockName("l" + i), new LeaseId("a")), new FencingToken(1));
+            entries.add(schedule.entry(grant, new RenewalSchedule.Listener() {
+                @Override
+                public void renewed(long sentNanos, long ttlMillis) {
+                    renewals++;
+                    entries.get(i).renewed(sentNanos, ttlMillis);
+                }
+
+                @Override
+                public void notRenewed(Throwable failure) {
+                    throw new AssertionError(failure);
+                }
+            }));
+            entries.get(i).renewed(time.nanoTime(), 90_000);
+        });
+    }
+
+    @Test
+    void slowResponses_shrinkTheWindow_untilTheyAreQuickAgain() {
+        delay = Duration.ofMillis(1_500);
+        time.passMillis(35_000);
+        assertThat(inFlight).isEqualTo(256);
+
+        delay = Duration.ofMillis(100);
+        time.passMillis(2_500);
+        assertThat(renewals).isEqualTo(10_000);
+    }
+
+    @Test
+    void reconnection_renewsAllAheadOfTime_butNotAtOnce() {
+        IntStream.range(0, entries.size()).forEach(i -> entries.get(i).reconnected(i));
+
+        time.passMillis(500);
+        assertThat(renewals).isBetween(256, 1_000);
+
+        time.passMillis(20_000);
+        assertThat(renewals).isEqualTo(10_000);
+    }
+}
