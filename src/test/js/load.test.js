@@ -121,11 +121,12 @@ test('a slow member gets a bounded number of renewals, and the rest as it answer
   members.on['lock.renewAll'] = silence;
   await reconnect();
   await time.pass(3_500);
-  assert.deepEqual(bundles().map(bundle => bundle.length), Array(5).fill(1_000));
+  assert.deepEqual(bundles().map(bundle => bundle.length), Array(4).fill(256));
 
   members.on['lock.renewAll'] = () => ALL_RENEWED;
   members.asked('lock.renewAll').forEach(request => members.answer(request));
   await settle();
+  await time.pass(7_000);
   assert.equal(new Set(bundles().flat()).size, 6_000);
 });
 

@@ -49,9 +49,7 @@ import java.util.function.Supplier;
  * coordination context.
  */
 public final class LockOperations {
-    /** The first format with minimum holds and downgrades. */
-    private static final int KEEPING_FORMAT = 4;
-
+    /** The first format with {@link LockCommand.RenewAll}. */
     private static final int BULK_FORMAT = 5;
 
     private final LockMember locks;
@@ -103,9 +101,6 @@ public final class LockOperations {
         LeaseArgs args = release.lease();
         LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
         long afterMillis = release.after().toMillis();
-        if (afterMillis > 0) {
-            requireFormat("after");
-        }
         Future<Released> released = ask(
                 about(args, principal, origin -> afterMillis > 0
                         ? new LockCommand.Keep(origin, key, args.token(), afterMillis, principal)
@@ -119,20 +114,12 @@ public final class LockOperations {
     }
 
     public Future<Downgraded> downgrade(LeaseArgs args, Principal principal) {
-        requireFormat(Op.LOCK_DOWNGRADE.label());
         LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
         return ask(
 about(args, principal, origin -> new LockCommand.Downgrade(origin, key, args.token(), principal)),
                 LockReply.Downgraded.class,
                 reply -> new Downgraded(
                         args.lock(), args.leaseId(), reply.token().value()));
-    }
-
-    private void requireFormat(String what) {
-        int written = ring.view().format();
-        if (written < KEEPING_FORMAT) {
-            throw LockFailures.needsFormat(what, KEEPING_FORMAT, written);
-        }
     }
 
     /**
@@ -142,8 +129,7 @@ about(args, principal, origin -> new LockCommand.Downgrade(origin, key, args.tok
     Future<Void> close(LeaseKey key, FencingToken token) {
         long lastAttempt = locks.lastAttempt();
         return ask(
-                key.lock(),
-                origin -> new LockCommand.Close(origin, key, token, lastAttempt),
+call(Errand.about(locks.shardOf(key), key), LockCoordinator.ANSWER_TIMEOUT, origin -> new LockCommand.Close(origin, key, token, lastAttempt), () -> true),
                 LockReply.Released.class,
                 reply -> null);
     }

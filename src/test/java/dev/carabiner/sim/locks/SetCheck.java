@@ -100,6 +100,7 @@ public final class SetCheck implements LockCheck {
                     case "lost" -> mayHaveLost(history, demand);
                     case "unavailable" ->
                         mayHaveLost(history, demand) || demand.calls.stream().anyMatch(call -> !call.heard(Outcome.OK));
+                    case "too_many" -> demand.calls.stream().anyMatch(call -> call.heard("too_many"));
                     default -> false;
                 };
         return caused

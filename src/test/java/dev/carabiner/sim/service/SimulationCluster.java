@@ -59,6 +59,9 @@ final class SimulationCluster {
         // some of which are lost.
         LockLimits bounds =
                 profile.has(Fault.SHORT_MEMORY) ? LockLimits.DEFAULT.withTombstoneBytes(1_000) : LockLimits.DEFAULT;
+        if (seed % 5 == 1) {
+            bounds = bounds.withWindow(1); // So that a few callers meet the backlog.
+        }
         this.limits = seed % 2 == 0 ? bounds : bounds.withBulk(1);
         this.history = new LockHistory(members.scheduler(), SimulationCluster::shardOf, profile.drift());
         this.applications = new SimulationApplications(this, profile);

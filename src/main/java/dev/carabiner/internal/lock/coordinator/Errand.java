@@ -6,20 +6,37 @@ import java.util.List;
 /**
  * What the router knows of a call before it is sent.
  *
- * @param leases those that the call keeps or ends. Calls for one lease keep their order
- * @param urgent whether the call keeps leases alive, and so passes the others
+ * @param leases those that the call is about. Calls for one lease keep their order
  */
-public record Errand(int shard, List<LeaseKey> leases, boolean urgent) {
+public record Errand(int shard, List<LeaseKey> leases, Kind kind) {
+    /** In which line a call waits while the window is full. */
+    public enum Kind {
+        /** It keeps leases alive. */
+        KEEPING,
+        /** It ends or changes a lease or a wait. */
+        ENDING,
+        /** It asks for a lease, or reads. */
+        ASKING
+    }
+
+    static Errand asking(int shard, LeaseKey lease) {
+        return new Errand(shard, List.of(lease), Kind.ASKING);
+    }
+
     public static Errand of(int shard) {
-        return new Errand(shard, List.of(), false);
+        return new Errand(shard, List.of(), Kind.ASKING);
     }
 
     public static Errand about(int shard, LeaseKey lease) {
-        return new Errand(shard, List.of(lease), false);
+        return new Errand(shard, List.of(lease), Kind.ENDING);
     }
 
     public static Errand keeping(int shard, List<LeaseKey> leases) {
-        return new Errand(shard, leases, true);
+        return new Errand(shard, leases, Kind.KEEPING);
+    }
+
+    boolean urgent() {
+        return kind == Kind.KEEPING;
     }
 
     /** Returns for how many requests the call stands. */

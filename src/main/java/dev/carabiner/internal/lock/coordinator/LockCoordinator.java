@@ -361,10 +361,7 @@ public final class LockCoordinator {
     private Future<LockRouter.Answered> send(
             PendingAcquire entry, long deadlineNanos, Function<AttemptId, LockCommand> command) {
         entry.call.ifPresent(LockRouter.Call::abandon);
-        Errand errand = entry.phase == PendingAcquire.Phase.CONFIRMING
-                ? Errand.keeping(entry.shard, List.of(entry.request.key()))
-                : Errand.about(entry.shard, entry.request.key());
-        LockRouter.Call call = entry.cause.resume(() -> router.call(errand, command, deadlineNanos, () -> true));
+        LockRouter.Call call = entry.cause.resume(() -> router.call(entry.errand(), command, deadlineNanos, () -> true));
         entry.call = Optional.of(call);
         return call.future();
     }

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.coordinator;
 
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.Comparator;
 import java.util.OptionalLong;
@@ -93,7 +94,7 @@ public final class LockRouter {
 
     public LockRouter(LockPorts ports, SharedRing ring, LockSettings settings, BiConsumer<String, MemberMessage> send) {
         this.window = new Window(WINDOW_FACTOR * settings.limits().window(), settings.shards());
-        this.lines = Stream.generate(Line::new).limit(settings.shards()).toList();
+        this.lines = IntStream.range(0, settings.shards()).mapToObj(Line::new).toList();
         this.memberId = ports.memberId();
         this.ticker = ports.ticker();
         this.timers = ports.timers();
@@ -120,12 +121,17 @@ public final class LockRouter {
 
     /** The way to the owner of one shard. */
     private static final class Line {
+        final int shard;
         final UnsentCalls unsent = new UnsentCalls();
         final LossProbe upkeep = new LossProbe();
         final LossProbe others = new LossProbe();
 
         /** When the first call began that was made after the last answer. */
         OptionalLong silentNanos = OptionalLong.empty();
+
+        Line(int shard) {
+            this.shard = shard;
+        }
     }
 
     /** One command on its way to its owner, with all its attempts. */
@@ -333,10 +339,8 @@ public final class LockRouter {
                 call.attempt();
             }
         }
-        while (!line.unsent.isEmpty() && window.hasRoom(line.unsent.first().shard)) {
-            Call next = line.unsent.first();
-            line.unsent.remove(next);
-            next.begin();
+        while (!line.unsent.isEmpty() && window.hasRoom(line.shard)) {
+            line.unsent.take().begin();
         }
     }
 
@@ -354,7 +358,7 @@ public final class LockRouter {
         closed = true;
         for (Line line : lines) {
             while (!line.unsent.isEmpty()) {
-                line.unsent.first().fail();
+                line.unsent.take().fail();
             }
         }
         new ArrayList<>(calls).forEach(Call::fail);

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.coordinator;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.FencingToken;
@@ -143,6 +144,15 @@ final class PendingAcquire {
 
     Function<AttemptId, LockCommand> confirmation(FencingToken token) {
         return origin -> new LockCommand.Confirm(origin, invocation, request.key(), token);
+    }
+
+    /** Describes the call of this phase. An early confirmation must stay behind the release that it follows. */
+    Errand errand() {
+        return switch (phase) {
+            case BACKLOG, ASKING -> Errand.asking(shard, request.key());
+            case CONFIRMING -> Errand.keeping(shard, List.of(request.key()));
+            case QUEUED, WITHDRAWING -> Errand.about(shard, request.key());
+        };
     }
 
     boolean isOverAt(long nowNanos) {

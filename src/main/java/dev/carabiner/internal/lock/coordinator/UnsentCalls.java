@@ -1,42 +1,88 @@
 package dev.carabiner.internal.lock.coordinator;
 
+import dev.carabiner.internal.lock.rules.LockName;
 import java.util.Set;
-import java.util.LinkedHashSet;
-import java.util.HashMap;
 import java.util.Map;
+import java.util.LinkedHashSet;
 import dev.carabiner.internal.lock.rules.LeaseKey;
-import java.util.List;
+import java.util.HashMap;
 
-/** The calls for one shard that wait for room in the window: the urgent ones first, and each kind in order. */
+/**
+ * The calls for one shard that wait for room in the window. Renewals go first. Of the rest, every
+ * fourth call is one that asks, so that a flood of releases starves nobody.
+ *
+ * <p>A renewal never passes a call for its lease, and no other call passes one for its lock: a try
+ * behind a release must find the lock free. Such a call joins the line of the earlier one.
+ */
 final class UnsentCalls {
+    private static final int ASKING_TURN = 4;
+
     // Owned by the coordination context.
-    private final Set<LockRouter.Call> urgent = new LinkedHashSet<>();
-    private final Set<LockRouter.Call> ordinary = new LinkedHashSet<>();
-    private final Map<LeaseKey, Integer> ordinaryByLease = new HashMap<>();
+    private final Set<LockRouter.Call> keeping = new LinkedHashSet<>();
+    private final Line ending = new Line();
+    private final Line asking = new Line();
+    private int turn;
 
-    void add(LockRouter.Call call) {
-        List<LeaseKey> leases = call.errand.leases();
-        if (call.errand.urgent() && leases.stream().noneMatch(ordinaryByLease::containsKey)) {
-            urgent.add(call);
-        } else {
-            ordinary.add(call);
-            leases.forEach(key -> ordinaryByLease.merge(key, 1, Integer::sum));
+    private static final class Line {
+        final Set<LockRouter.Call> calls = new LinkedHashSet<>();
+        final Map<LeaseKey, Integer> byLease = new HashMap<>();
+        final Map<LockName, Integer> byLock = new HashMap<>();
+
+        boolean precedes(Errand later) {
+            return later.leases().stream().anyMatch(key -> later.urgent() ? byLease.containsKey(key) : byLock.containsKey(key.lock()));
         }
-    }
 
-    void remove(LockRouter.Call call) {
-        if (!urgent.remove(call) && ordinary.remove(call)) {
-            for (LeaseKey key : call.errand.leases()) {
-                ordinaryByLease.computeIfPresent(key, (same, count) -> count == 1 ? null : count - 1);
+        void add(LockRouter.Call call) {
+            calls.add(call);
+            count(call.errand, 1);
+        }
+
+        void remove(LockRouter.Call call) {
+            if (calls.remove(call)) {
+                count(call.errand, -1);
+            }
+        }
+
+        private void count(Errand errand, int sign) {
+            for (LeaseKey key : errand.leases()) {
+                byLease.merge(key, sign, (count, more) -> count + more == 0 ? null : count + more);
+                byLock.merge(key.lock(), sign, (count, more) -> count + more == 0 ? null : count + more);
             }
         }
     }
 
-    boolean isEmpty() {
-        return urgent.isEmpty() && ordinary.isEmpty();
+    void add(LockRouter.Call call) {
+        Errand errand = call.errand;
+        if (asking.precedes(errand)) {
+            asking.add(call);
+        } else if (ending.precedes(errand) || errand.kind() == Errand.Kind.ENDING) {
+            ending.add(call);
+        } else if (errand.urgent()) {
+            keeping.add(call);
+        } else {
+            asking.add(call);
+        }
     }
 
-    LockRouter.Call first() {
-        return (urgent.isEmpty() ? ordinary : urgent).iterator().next();
+    void remove(LockRouter.Call call) {
+        keeping.remove(call);
+        ending.remove(call);
+        asking.remove(call);
+    }
+
+    boolean isEmpty() {
+        return keeping.isEmpty() && ending.calls.isEmpty() && asking.calls.isEmpty();
+    }
+
+    /** Removes the next call; there must be one. */
+    LockRouter.Call take() {
+        Set<LockRouter.Call> from = keeping;
+        if (from.isEmpty()) {
+            turn = (turn + 1) % ASKING_TURN;
+            from = ending.calls.isEmpty() || (turn == 0 && !asking.calls.isEmpty()) ? asking.calls : ending.calls;
+        }
+        LockRouter.Call next = from.iterator().next();
+        remove(next);
+        return next;
     }
 }

@@ -1,5 +1,7 @@
 package dev.carabiner.internal.lock.coordinator;
 
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LeaseId;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import dev.carabiner.internal.lock.rules.LockName;
@@ -318,5 +320,20 @@ final class LockRouterTest {
 
         assertThat(commands()).extracting(command -> ((LockCommand.Get) command).lock().value())
                 .containsExactly("another shard", "renew y", "release x", "renew x");
+    }
+
+    @Test
+    void acquire_behindManyReleases_passesAllButThoseOfItsLock() {
+        owner(1, "m1");
+        IntStream.range(0, 1_100).forEach(i -> call(Errand.about(0, LockTestCluster.key("r" + i)), "release"));
+        asks.clear();
+        call(Errand.asking(0, LockTestCluster.key("a")), "same lock");
+        call(Errand.asking(0, new LeaseKey(new LockName("other"), new LeaseId("a"))), "other lock");
+
+        LongStream.rangeClosed(1, 100).forEach(number -> answer(number, REPLY));
+        time.settle();
+
+        assertThat(commands()).extracting(command -> ((LockCommand.Get) command).lock().value())
+                .startsWith("release", "release", "release", "other lock").endsWith("release", "same lock");
     }
 }
