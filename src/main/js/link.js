@@ -211,7 +211,7 @@ export class Link {
 
   #present(id, { op, args }) {
     if (UPKEEP.has(op)) {
-      this.#window?.addUrgent(id, args.leaseId);
+      this.#window?.addUrgent(id, args.leaseId, op);
     } else {
       this.#window?.add(id, args.leaseId);
     }

@@ -2,6 +2,8 @@
 
 /** A member with a rate of 1,000 reads this many requests in 200 ms. */
 const UNREAD_LIMIT = 200;
+/** A member stops reading at 1,000 unanswered releases and cancels, and would then see no renewal. */
+const ENDING_LIMIT = 400;
 
 /**
  * Keeps the client only a little ahead of what its member has read. Nothing overtakes inside a socket, so a burst
@@ -19,6 +21,10 @@ export class SendWindow {
   #backlogByLease = new Map();
   /** @type {Set<number>} */
   #unread = new Set();
+  /** @type {Set<number>} */
+  #unsentEndings = new Set();
+  /** @type {Set<number>} */
+  #sentEndings = new Set();
   /** @type {{id: number, confirms: number[]} | null} */
   #openPing = null;
 
@@ -44,14 +50,18 @@ export class SendWindow {
   }
 
   /**
-   * Sends a request at once, unless it would pass one for the same lease.
+   * Sends a request ahead of the others, unless it would pass one for the same lease.
    *
    * @param {number} id
-   * @param {string} [leaseId]
+   * @param {string | undefined} leaseId
+   * @param {string} op
    */
-  addUrgent(id, leaseId) {
+  addUrgent(id, leaseId, op) {
     if (leaseId !== undefined && this.#backlogByLease.has(leaseId)) {
       this.add(id, leaseId);
+    } else if (['lock.release', 'lock.cancel'].includes(op)) {
+      this.#unsentEndings.add(id);
+      this.flush();
     } else {
       this.#send(id);
     }
@@ -59,7 +69,7 @@ export class SendWindow {
 
   /** @param {number} id */
   holdsBack(id) {
-    return this.#backlog.has(id);
+    return this.#backlog.has(id) || this.#unsentEndings.has(id);
   }
 
   /** @param {number} id of a request or ping that was answered or given up */
@@ -69,6 +79,8 @@ export class SendWindow {
       this.#backlog.delete(id);
     }
     this.#unread.delete(id);
+    this.#unsentEndings.delete(id);
+    this.#sentEndings.delete(id);
     if (this.#openPing && this.#openPing.id === id) {
       this.#openPing.confirms.forEach(read => this.#unread.delete(read));
       this.#openPing = null;
@@ -77,6 +89,14 @@ export class SendWindow {
 
   /** Sends as much as there is room for. */
   flush() {
+    for (const id of this.#unsentEndings) {
+      if (this.#sentEndings.size >= ENDING_LIMIT) {
+        return;
+      }
+      this.#unsentEndings.delete(id);
+      this.#sentEndings.add(id);
+      this.#send(id);
+    }
     for (const id of this.#backlog.keys()) {
       if (this.#unread.size >= UNREAD_LIMIT) {
         this.#openPing ??= { confirms: [...this.#unread], id: this.#ping() };

@@ -208,3 +208,13 @@ test('a refused repeat is cancelled, because the first member may have granted i
 
   assert.deepEqual(locksOf('lock.cancel'), ['0']);
 });
+
+test('a flood of releases leaves the member reading, and lets renewals pass', async () => {
+  const [, ...rest] = await take(1_500);
+  await time.pass(9_000);
+  members.on['lock.release'] = silence;
+  rest.forEach(lease => lease.release().catch(() => {}));
+  await time.pass(1_100);
+
+  assert.deepEqual([members.asked('lock.release').length, members.asked('lock.renew').length], [400, 1]);
+});

@@ -20,20 +20,36 @@ final class SendWindow {
     /** A member with a rate of 1,000 reads this many calls in 200 ms. */
     static final int SIZE = 200;
 
+    /** A member stops reading at 1,000 unanswered releases and cancels, and would then see no renewal. */
+    static final int ENDING_LIMIT = 400;
+
+    private final Set<Long> renewals = new LinkedHashSet<>();
     private final Set<Long> urgent = new LinkedHashSet<>();
     private final Set<Long> ordinary = new LinkedHashSet<>();
     // The calls that were sent and may be unread: those that the open ping will confirm, and the rest.
     private final Set<Long> beforePing = new HashSet<>();
     private final Set<Long> afterPing = new HashSet<>();
+    private final Set<Long> unsentEndings = new HashSet<>();
+    private final Set<Long> sentEndings = new HashSet<>();
     private boolean pinging;
 
     /** Adds a call to the backlog. */
     void add(long id, Request request) {
+        if (request.renews()) {
+            renewals.add(id);
+            return;
+        }
         (request.isUrgent() ? urgent : ordinary).add(id);
+        if (request.isUrgent() || request.cancels()) {
+            unsentEndings.add(id);
+        }
     }
 
     /** Forgets a call that has ended. */
     void remove(long id) {
+        renewals.remove(id);
+        unsentEndings.remove(id);
+        sentEndings.remove(id);
         urgent.remove(id);
         ordinary.remove(id);
         beforePing.remove(id);
@@ -42,6 +58,9 @@ final class SendWindow {
 
     /** Forgets everything, because the socket has ended. */
     void clear() {
+        renewals.clear();
+        unsentEndings.clear();
+        sentEndings.clear();
         urgent.clear();
         ordinary.clear();
         beforePing.clear();
@@ -51,7 +70,7 @@ final class SendWindow {
 
     /** Whether this call has yet to go over the current socket. */
     boolean holdsBack(long id) {
-        return urgent.contains(id) || ordinary.contains(id);
+        return renewals.contains(id) || urgent.contains(id) || ordinary.contains(id);
     }
 
     /** The oldest call in the backlog that is not urgent. */
@@ -65,15 +84,14 @@ final class SendWindow {
 
     /** The call to send now, which counts as sent; empty if there is none, or the window is full. */
     Optional<Long> takeNext() {
-        // Unread acquires leave room for what keeps a lease.
-        if (beforePing.size() + afterPing.size() >= (urgent.isEmpty() ? SIZE : 2 * SIZE)) {
-            return Optional.empty();
-        }
-        Set<Long> from = urgent.isEmpty() ? ordinary : urgent;
-        Optional<Long> next = first(from);
+        Set<Long> from = front();
+        Optional<Long> next = first(from).filter(id -> !isFull() && (sentEndings.size() < ENDING_LIMIT || !unsentEndings.contains(id)));
         next.ifPresent(id -> {
             from.remove(id);
             afterPing.add(id);
+            if (unsentEndings.remove(id)) {
+                sentEndings.add(id);
+            }
         });
         return next;
     }
@@ -83,7 +101,7 @@ final class SendWindow {
      * sent.
      */
     boolean takePing() {
-        if (pinging || (urgent.isEmpty() && ordinary.isEmpty())) {
+        if (pinging || front().isEmpty() || !isFull()) {
             return false;
         }
         pinging = true;
@@ -96,5 +114,18 @@ final class SendWindow {
     void pingAnswered() {
         pinging = false;
         beforePing.clear();
+    }
+
+    private Set<Long> front() {
+        if (!renewals.isEmpty()) {
+            return renewals;
+        }
+        return urgent.isEmpty() ? ordinary : urgent;
+    }
+
+    /** Each kind of call leaves room for the more urgent ones. */
+    private boolean isFull() {
+        int room = urgent.isEmpty() ? SIZE : 2 * SIZE;
+        return beforePing.size() + afterPing.size() >= (renewals.isEmpty() ? room : 3 * SIZE);
     }
 }

@@ -125,4 +125,20 @@ final class CallsTest {
 
         assertThat(many.add(request("lock.renewAll"))).isEqualTo(many.takeNext().orElseThrow().getKey());
     }
+
+    @Test
+    void renewal_behindManyReleases_goesFirst_andFindsTheMemberReading() {
+        Calls many = new Calls(20_000);
+        int sent = 0;
+        for (int i = 0; i < 2_000; i++) {
+            assertThat(many.add(request("lock.release"))).isPositive();
+            sent += many.takeNext().isPresent() ? 1 : 0;
+            if (many.takePing()) {
+                many.pingAnswered();
+            }
+        }
+
+        assertThat(sent).isEqualTo(SendWindow.ENDING_LIMIT);
+        assertThat(many.add(request("lock.renew"))).isEqualTo(many.takeNext().orElseThrow().getKey());
+    }
 }

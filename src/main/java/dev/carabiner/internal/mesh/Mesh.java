@@ -121,7 +121,7 @@ public final class Mesh {
     public static Future<Mesh> open(Vertx vertx, MeshSettings settings, Ticker ticker) {
         // Vert.x closes what belongs to its own close future before verticles stop, and they still
         // need the mesh then.
-        Context context = Contexts.createLasting(vertx);
+        Context context = Contexts.createApart(vertx);
         RefusalLog refusals = new RefusalLog(ticker);
         return CallerPromise.call(vertx, context, () -> {
             // The name of a member may follow from its port, so the port comes first.

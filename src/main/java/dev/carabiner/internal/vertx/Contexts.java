@@ -43,6 +43,20 @@ public final class Contexts {
                 .build();
     }
 
+    /**
+     * The same, on a thread that no verticle shares, so that a busy application delays nothing here.
+     * That is the loop on which Vert.x accepts connections: it is nearly idle, is watched for blocking,
+     * and lives as long as the others.
+     */
+    public static Context createApart(Vertx vertx) {
+        VertxInternal internal = (VertxInternal) vertx;
+        return internal.contextBuilder()
+                .withThreadingModel(ThreadingModel.EVENT_LOOP)
+                .withEventLoop(internal.acceptorEventLoopGroup().next())
+                .withCloseFuture(new CloseFuture())
+                .build();
+    }
+
     /** Returns the context of the caller; null if it has none of this Vert.x. */
     public static @Nullable Context current(Vertx vertx) {
         return ((VertxInternal) vertx).getContext();

@@ -186,4 +186,25 @@ final class BacklogTest {
 
         assertThat(LockTestCluster.code(last)).isEqualTo(ErrorCode.UNAVAILABLE);
     }
+
+    @Test
+    void releases_inAFlood_keepTheirPlacesWhileTheOwnerWorks() {
+        List<Future<Released>> releases = IntStream.range(0, 3_000)
+                .mapToObj(i -> crowd.release(new ReleaseArgs(LAST, Duration.ZERO), Principal.ANYBODY))
+                .toList();
+
+        cluster.time.passMillis(3_000);
+        assertThat(releases.subList(0, 2_000)).extracting(LockTestCluster::code).containsOnly(ErrorCode.LOST);
+
+        cluster.kill("m1");
+        cluster.time.passMillis(2_100);
+        assertThat(LockTestCluster.code(releases.get(2_999))).isEqualTo(ErrorCode.UNAVAILABLE);
+    }
+
+    @Test
+    void wait_thatEndsJustAfterItsTurn_getsTheFreeLock() {
+        burst(4);
+
+        assertThat(cluster.now(crowd.acquire(LockTestCluster.request("a"), 30, false))).isNotNull();
+    }
 }

@@ -26,8 +26,8 @@ final class QueuedMessage {
     final long bytes;
     private final long sinceNanos;
 
-    /** Whether this is a cancel that has removed an acquire. Owned by the event loop of the socket. */
-    boolean cancelled;
+    /** The acquires that this cancel has removed. Owned by the event loop of the socket. */
+    List<Subprotocol.Request> cancelled = List.of();
 
     /** What a backlog tells apart. */
     enum Kind {

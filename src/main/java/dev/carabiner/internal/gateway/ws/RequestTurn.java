@@ -1,5 +1,6 @@
 package dev.carabiner.internal.gateway.ws;
 
+import java.util.List;
 import io.vertx.core.json.JsonObject;
 
 /**
@@ -7,17 +8,17 @@ import io.vertx.core.json.JsonObject;
  *
  * @param tokens how many tokens of the rate it has taken
  * @param queuedMillis how long an acquire was in the backlog; 0 for other requests
- * @param cancelled whether it is a cancel that has removed an acquire from the backlog
+ * @param cancelled the acquires that this cancel has removed from the backlog; they are answered with it
  */
-record RequestTurn(int tokens, long queuedMillis, boolean cancelled) {
-    static final RequestTurn FREE = new RequestTurn(0, 0, false);
-    static final RequestTurn PAID = new RequestTurn(1, 0, false);
+record RequestTurn(int tokens, long queuedMillis, List<Subprotocol.Request> cancelled) {
+    static final RequestTurn FREE = new RequestTurn(0, 0, List.of());
+    static final RequestTurn PAID = new RequestTurn(1, 0, List.of());
 
     /** Adds to a result what the owner cannot know. */
     JsonObject amend(JsonObject result) {
         if (queuedMillis > 0 && result.getValue("waited") instanceof Number waited) {
             return result.copy().put("waited", waited.longValue() + queuedMillis);
         }
-        return cancelled ? result.copy().put("cancelled", true) : result;
+        return cancelled.isEmpty() ? result : result.copy().put("cancelled", true);
     }
 }

@@ -30,6 +30,9 @@ final class SocketIntake {
     private static final int REFUSAL_LIMIT = 500;
 
     private static final long REFUSAL_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+    /** What a wait keeps, however late its turn comes: enough to be granted a free lock. */
+    private static final long LEAST_WAIT_MILLIS = 500;
+
     private static final Set<String> CANCEL_FIELDS = Set.of("lock", "leaseId", "token");
 
     private final Subprotocol subprotocol;
@@ -144,7 +147,7 @@ final class SocketIntake {
         ParsedMessage message = parse(first.text);
         long queued = first.acquires() ? first.queuedMillis(System.nanoTime()) : 0;
         if (first.kind == Kind.WAIT) {
-            message.args().put("wait", Math.max(1, first.waitMillis - queued));
+            message.args().put("wait", Math.max(Math.min(first.waitMillis, LEAST_WAIT_MILLIS), first.waitMillis - queued));
         }
         payAndBegin(message, new RequestTurn(1, queued, first.cancelled));
     }
@@ -194,7 +197,7 @@ final class SocketIntake {
         QueuedMessage upkeep = new QueuedMessage(text, message, now);
         List<QueuedMessage> cancelled =
                 endsWait(message) && !upkeep.leases.isEmpty() ? backlog.takeAcquires(upkeep.leases.get(0)) : List.of();
-        upkeep.cancelled = !cancelled.isEmpty();
+        upkeep.cancelled = cancelled.stream().flatMap(acquire -> parse(acquire.text).request().stream()).map(Subprotocol.Request::withoutArgs).toList();
         UpkeepCharges.Item item = new UpkeepCharges.Item(principal.key(), message.op(), upkeep.leases);
         if (upkeep.leases.stream().noneMatch(backlog::names)
                 && rates.upkeep().map(charges -> charges.tryPass(item, now)).orElse(true)) {
@@ -205,9 +208,6 @@ final class SocketIntake {
             backlog.addUrgent(upkeep);
         } else {
             backlog.add(upkeep); // There is no lease yet, and its acquire must not pass the others.
-        }
-        for (QueuedMessage acquire : cancelled) {
-            refuse(parse(acquire.text), new OperationFailure(ErrorCode.LOST, "the acquire was cancelled"));
         }
     }
 
@@ -220,7 +220,7 @@ final class SocketIntake {
 
     private void queue(String text, ParsedMessage message) {
         QueuedMessage queued = new QueuedMessage(text, message, System.nanoTime());
-        if (queued.kind == Kind.WAIT && backlog.isFull()) {
+        if (queued.acquires() && backlog.isFull()) {
             if (++refusals % REFUSAL_LIMIT == 0) {
                 pause(REFUSAL_DELAY_NANOS);
             }
@@ -250,6 +250,7 @@ final class SocketIntake {
             outlet.begin(message, turn);
         } else {
             refuse(message, rates.tooMany(principal.key()));
+            turn.cancelled().forEach(acquire -> outlet.refuse(acquire, crowded()));
         }
     }
 

@@ -239,6 +239,7 @@ final class WebSocketConnection {
             }
         } catch (RuntimeException refused) {
             fail(request, refused);
+            turn.cancelled().forEach(acquire -> fail(acquire, refused));
         }
     }
 
@@ -249,6 +250,8 @@ final class WebSocketConnection {
         Future<JsonObject> outcome = Failures.call(session, named, request.op(), request.args());
         rates.upkeep().ifPresent(charges -> report(charges, request, turn, outcome));
         outcome.onComplete(done -> {
+            // Only now: an earlier copy of such an acquire may hold the lock until the owner has the cancel.
+            turn.cancelled().forEach(acquire -> fail(acquire, done.succeeded() ? new OperationFailure(ErrorCode.LOST, "the acquire was cancelled") : done.cause()));
             if (done.succeeded()) {
                 succeed(pending, turn.amend(done.result()));
             } else if (!stopping || !isUnavailable(done.cause())) {

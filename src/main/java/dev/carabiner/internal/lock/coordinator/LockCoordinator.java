@@ -189,6 +189,7 @@ public final class LockCoordinator {
     private void begin(PendingAcquire entry, long waitMillis, Optional<Object> connection) {
         entries.put(entry.request.key(), entry);
         memory.addPending(entry.request);
+        entry.renews = connection.isEmpty();
         if (connection.isPresent()) {
             entry.connection = connection.get();
             backlog.enter(entry);
@@ -201,10 +202,7 @@ public final class LockCoordinator {
 
     private void admitted(PendingAcquire entry) {
         capacity.admitted(entry.sinceNanos);
-        if (entry.mayWait && isOver(entry)) {
-            entry.mayWait = false;
-            entry.lastTry = true;
-        }
+        entry.delayed = true;
         watchWait(entry);
         ask(entry);
         entry.followers.ifPresent(Promise::tryComplete);
@@ -250,7 +248,7 @@ public final class LockCoordinator {
 
     /** Ends an acquire that was never sent. The lock may be free, so the caller hears of no time-out. */
     private void missedItsTurn(PendingAcquire entry) {
-        giveUp(entry, router.isSilent(entry.shard)
+        giveUp(entry, router.isSilent(entry.shard, LockRouter.ATTEMPT_TIMEOUT)
                 ? LockFailures.unavailable("the owner of the lock did not respond to earlier requests")
                 : capacity.refuse("acquires waiting for their turn at this member: " + backlog.size()
                         + " (expected: fewer, or a longer wait)"));
@@ -392,6 +390,8 @@ public final class LockCoordinator {
             entry.phase = PendingAcquire.Phase.QUEUED;
             if (entry.leaving) {
                 drop(entry);
+            } else if (entry.delayed && isOver(entry)) {
+                waitIsOver(entry);
             }
         } else if (reply instanceof LockReply.Refused refused) {
             refused(entry, refused);
@@ -424,13 +424,7 @@ public final class LockCoordinator {
     }
 
     private static OperationFailure refusal(PendingAcquire entry, LockReply.Refused refused) {
-        return entry.lastTry && refused.reason() == Refusal.HELD
-                ? timeout()
-                : LockFailures.failure(refused, new Principal(entry.request.subject(), false));
-    }
-
-    private static OperationFailure timeout() {
-        return new OperationFailure(ErrorCode.TIMEOUT, "the lock was not granted in time");
+        return LockFailures.failure(refused, new Principal(entry.request.subject(), false));
     }
 
     private boolean isOver(PendingAcquire entry) {
@@ -458,6 +452,11 @@ public final class LockCoordinator {
     }
 
     private void waitIsOver(PendingAcquire entry) {
+        if (entry.awaitsFirstAnswer()) {
+            // The lock may be free. Under lasting overload, each turn comes just before the end of the
+            // wait, and withdrawing then would grant nothing at all.
+            return;
+        }
         if (entry.copies == 0) {
             missedItsTurn(entry);
         } else if (entry.phase != PendingAcquire.Phase.CONFIRMING || entry.call.isEmpty()) {
@@ -516,7 +515,7 @@ public final class LockCoordinator {
                 entry,
                 cancelled.stands()
                         ? LockFailures.unavailable("the same leaseId is in use by another caller")
-                        : timeout());
+                        : new OperationFailure(ErrorCode.TIMEOUT, "the lock was not granted in time"));
     }
 
     private void remove(PendingAcquire entry) {
@@ -632,7 +631,9 @@ public final class LockCoordinator {
         if (entry == null
                 || entry.invocation != push.invocation().number()
                 || entry.phase == PendingAcquire.Phase.CONFIRMING
-                || entry.phase == PendingAcquire.Phase.WITHDRAWING) {
+                || entry.phase == PendingAcquire.Phase.WITHDRAWING
+                // A confirmation could outlast the caller's limit. The answer to its acquire decides.
+                || (entry.awaitsFirstAnswer() && isOver(entry))) {
             return;
         }
         // The answer that carried the ticket may have been lost. If the grant lapses, the wait

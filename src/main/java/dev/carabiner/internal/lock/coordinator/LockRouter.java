@@ -59,8 +59,8 @@ public final class LockRouter {
      */
     private static final int OPEN_ATTEMPTS = 4;
 
-    /** The pause after {@code moved} grows to this many times {@link #RETRY_DELAY}. */
-    private static final int MOVED_DELAY_LIMIT = 8;
+    /** After so many answers {@code moved}, the ring is slow to arrive, and the pause is so many times as long. */
+    private static final int QUICK_MOVES = 10;
 
     /** The window of all calls is so many times that of new acquires, which thus never fill it. */
     static final int WINDOW_FACTOR = 4;
@@ -285,7 +285,7 @@ public final class LockRouter {
             // A newer ring redirects every call that it concerns, at once. Until it arrives, or if
             // the owner knows an older ring than this member, the call can only ask again.
             ring.hint(version);
-            again(RETRY_DELAY.multipliedBy(Math.min(++moves, MOVED_DELAY_LIMIT)));
+            again(RETRY_DELAY.multipliedBy(++moves > QUICK_MOVES ? QUICK_MOVES : 1));
         }
     }
 
@@ -344,10 +344,10 @@ public final class LockRouter {
         }
     }
 
-    /** Whether the shard has no owner, or that has answered nothing for a second although it was asked. */
-    boolean isSilent(int shard) {
+    /** Whether the shard has no owner, or that has answered nothing for so long although it was asked. */
+    public boolean isSilent(int shard, Duration time) {
         OptionalLong since = lines.get(shard).silentNanos;
-        return ownerOf(shard).isEmpty() || (since.isPresent() && ticker.nanoTime() - since.getAsLong() >= ATTEMPT_TIMEOUT.toNanos());
+        return ownerOf(shard).isEmpty() || (since.isPresent() && ticker.nanoTime() - since.getAsLong() >= time.toNanos());
     }
 
     /**

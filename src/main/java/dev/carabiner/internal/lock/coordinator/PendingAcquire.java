@@ -48,8 +48,12 @@ final class PendingAcquire {
     long deadlineNanos;
     boolean mayWait;
 
-    /** Whether its wait ended in the backlog. It then asks as a try does, for the lock may be free. */
-    boolean lastTry;
+    /** Whether it has spent a part of its wait in the backlog. */
+    boolean delayed;
+
+    /** Whether it repeats the acquire of a live lease, and so renews that. */
+    boolean renews;
+
     /** How many copies of the acquire were sent. All but the answered one may still take effect. */
     int copies;
 
@@ -149,10 +153,15 @@ final class PendingAcquire {
     /** Describes the call of this phase. An early confirmation must stay behind the release that it follows. */
     Errand errand() {
         return switch (phase) {
-            case BACKLOG, ASKING -> Errand.asking(shard, request.key());
+            case BACKLOG, ASKING -> renews ? Errand.keeping(shard, List.of(request.key())) : Errand.asking(shard, request.key());
             case CONFIRMING -> Errand.keeping(shard, List.of(request.key()));
             case QUEUED, WITHDRAWING -> Errand.about(shard, request.key());
         };
+    }
+
+    /** Whether it has come from the backlog, and the owner has not yet said if it must wait at all. */
+    boolean awaitsFirstAnswer() {
+        return delayed && phase == Phase.ASKING && ticket.isEmpty();
     }
 
     boolean isOverAt(long nowNanos) {

@@ -45,7 +45,9 @@ final class UnsentCalls {
 
         private void count(Errand errand, int sign) {
             for (LeaseKey key : errand.leases()) {
-                byLease.merge(key, sign, (count, more) -> count + more == 0 ? null : count + more);
+                if (!errand.urgent()) { // Or a renewal that waits here would draw all its repeats after it.
+ byLease.merge(key, sign, (count, more) -> count + more == 0 ? null : count + more);
+}
                 byLock.merge(key.lock(), sign, (count, more) -> count + more == 0 ? null : count + more);
             }
         }

@@ -112,7 +112,7 @@ public final class LaneContext {
     }
 
     LaneInbox newInbox() {
-        return new LaneInbox(ackWatermarks, inboxes);
+        return new LaneInbox(ackWatermarks, inboxes, ticker::nanoTime);
     }
 
     /** Returns the size of the commands that wait in all lanes. */

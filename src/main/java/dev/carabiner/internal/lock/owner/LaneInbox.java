@@ -1,5 +1,7 @@
 package dev.carabiner.internal.lock.owner;
 
+import java.time.Duration;
+import java.util.function.LongSupplier;
 import java.util.Collection;
 import dev.carabiner.internal.lock.rules.Refusal;
 import dev.carabiner.internal.lock.rules.LockCommand;
@@ -30,14 +32,19 @@ final class LaneInbox {
     /** So many waits of a reclaim make as much work as one command. */
     private static final int WAITS_A_COMMAND = 4;
 
+    /** By then, the coordinator has given up on a command, unless it is a wait. */
+    private static final Duration STALE_TIMEOUT = Duration.ofSeconds(4);
+
     private final AckWatermarks ackWatermarks;
     private final InboxMemory memory;
+    private final LongSupplier clock;
 
     // Owned by the coordination context.
     private final ArrayDeque<Slot> slots = new ArrayDeque<>();
     private final Map<Repeat, Slot> repeats = new HashMap<>();
     private int weight;
     private int reclaims;
+    private long sweptNanos;
 
     /** What a command has in common with the later copies that say all that it says. */
     private sealed interface Repeat {}
@@ -50,6 +57,7 @@ final class LaneInbox {
     private static final class Slot {
         LockCommand command;
         int bytes;
+        boolean seenBySweep;
         final Optional<Repeat> repeat;
 
         Slot(LockCommand command) {
@@ -59,7 +67,9 @@ final class LaneInbox {
         }
     }
 
-    LaneInbox(AckWatermarks ackWatermarks, InboxMemory memory) {
+    LaneInbox(AckWatermarks ackWatermarks, InboxMemory memory, LongSupplier clock) {
+        this.clock = clock;
+        this.sweptNanos = clock.getAsLong();
         this.ackWatermarks = ackWatermarks;
         this.memory = memory;
     }
@@ -74,6 +84,9 @@ final class LaneInbox {
         }
         while (!slots.isEmpty() && isClosed(slots.element().command)) {
             forget(slots.remove());
+        }
+        if (memory.bytes > memory.limitBytes / 8 || slots.size() > COMMAND_LIMIT / 4) {
+            sweep();
         }
         Slot slot = new Slot(command);
         Slot earlier = slot.repeat.map(repeats::get).orElse(null);
@@ -90,6 +103,29 @@ final class LaneInbox {
             add(slot);
         }
         return Optional.empty();
+    }
+
+    /**
+     * Drops what has gathered in an outage, as if it had been lost on its way. The watermark cannot: a long
+     * wait keeps its attempt open. Without this, fresh renewals would queue behind the dead ones.
+     */
+    private void sweep() {
+        if (clock.getAsLong() - sweptNanos < STALE_TIMEOUT.toNanos()) {
+            return;
+        }
+        sweptNanos = clock.getAsLong();
+        for (int left = slots.size(); left > 0; left--) {
+            Slot slot = slots.remove();
+            boolean lasts = slot.command instanceof LockCommand.Reclaim
+                    || slot.command instanceof LockCommand.Forget
+                    || (slot.command instanceof LockCommand.Acquire acquire && acquire.mayWait());
+            if (slot.seenBySweep && !lasts) {
+                forget(slot);
+            } else {
+                slot.seenBySweep = true;
+                slots.add(slot);
+            }
+        }
     }
 
     private static Optional<LockReply> refusal(String what, long found, long limit) {

@@ -56,6 +56,11 @@ public final class LockMember {
      */
     public static final int CALL_LIMIT = 100_000;
 
+    /** With so many calls under way, a release has {@link #FLOOD_TIMEOUT}. */
+    private static final int FLOOD_CALLS = 1_000;
+
+    private static final Duration FLOOD_TIMEOUT = Duration.ofSeconds(10);
+
     private static final Logger LOG = System.getLogger(LockMember.class.getName());
 
     private final LockPorts ports;
@@ -221,7 +226,13 @@ public final class LockMember {
      */
     public LockRouter.Call call(
             Errand errand, Duration limit, Function<AttemptId, LockCommand> command, BooleanSupplier isWanted) {
-        return router.call(errand, command, ports.ticker().nanoTime() + limit.toNanos(), isWanted);
+        long now = ports.ticker().nanoTime();
+        if (errand.kind() != Errand.Kind.ENDING || router.underWay(errand) < FLOOD_CALLS) {
+            return router.call(errand, command, now + limit.toNanos(), isWanted);
+        }
+        // While its owner works, a release keeps its place: a failure would only come back as a retry.
+        return router.call(errand, command, now + FLOOD_TIMEOUT.toNanos(), () -> isWanted.getAsBoolean()
+                && (ports.ticker().nanoTime() - now < limit.toNanos() || !router.isSilent(errand.shard(), limit)));
     }
 
     /** Handles the end of the connection to a member, or that it could not be made. */

@@ -100,7 +100,10 @@ public final class SharedDataLocks implements MemberLocks {
         gone.onSuccess(undeployed -> context.run(() -> {
             Future<?> unused = withdraw(request, "the verticle that asked for the lock is undeployed");
         }));
-        send(request, wait, caller);
+        Runnable send = () -> send(request, wait, caller);
+        if (flow.retries().join(wait.sinceNanos(), wait.deadlineNanos(), send).isEmpty()) {
+            send.run();
+        }
     }
 
     private void send(LeaseRequest request, Wait wait, Promise<Lock> caller) {

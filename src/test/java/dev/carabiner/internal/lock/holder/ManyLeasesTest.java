@@ -125,7 +125,7 @@ final class ManyLeasesTest {
         Future<Lease> brief = locks.acquire("brief", OPTIONS.waitingFor(Duration.ofSeconds(2)));
 
         cluster.time.passMillis(5_500);
-        assertThat(requests).hasSizeBetween(3_001, 4_000);
+        assertThat(requests).hasSizeBetween(1_001, 2_000);
         assertThat(((LockException) brief.cause()).code()).isEqualTo("too_many");
 
         cluster.loseNothing();
@@ -143,7 +143,7 @@ final class ManyLeasesTest {
         cluster.time.passMillis(2_000);
 
         assertThat(all).allMatch(Future::succeeded);
-        assertThat(requests).hasSize(1_400);
+        assertThat(requests).hasSize(1_201);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.owner;
 
+import dev.carabiner.internal.ports.ManualTime;
 import dev.carabiner.internal.lock.rules.LockMode;
 import java.util.stream.IntStream;
 import dev.carabiner.internal.lock.rules.Part;
@@ -14,8 +15,9 @@ import dev.carabiner.internal.lock.rules.LockCommand;
 import static org.assertj.core.api.Assertions.assertThat;
 
 final class LaneInboxTest {
+    private final ManualTime time = new ManualTime();
     private final InboxMemory memory = new InboxMemory(0);
-    private final LaneInbox inbox = new LaneInbox(new AckWatermarks(), memory);
+    private final LaneInbox inbox = new LaneInbox(new AckWatermarks(), memory, time::nanoTime);
     private long attempts;
 
     private AttemptId next() {
@@ -75,8 +77,21 @@ final class LaneInboxTest {
         assertThat(taken * 1_000L).isBetween(memory.limitBytes / 2, memory.limitBytes);
 
         offer(release("other"));
-        assertThat(new LaneInbox(new AckWatermarks(), memory).offer(acquire(0, 0))).isEmpty();
+        assertThat(new LaneInbox(new AckWatermarks(), memory, time::nanoTime).offer(acquire(0, 0))).isEmpty();
         assertThat(inbox.drain()).hasSize(taken + 1);
         assertThat(memory.bytes).isLessThan(2_000);
+    }
+
+    @Test
+    void offer_inALongOutage_dropsWhatWasGivenUpButNoWait() {
+        LockCommand wait = acquire(1, 0);
+        offer(wait);
+        for (int second = 0; second < 60; second++) {
+            IntStream.range(0, 1_000).forEach(i -> offer(release("r" + i)));
+            time.passMillis(1_000);
+        }
+
+        assertThat(inbox.size()).isLessThan(10_000);
+        assertThat(inbox.next(1)).containsExactly(wait);
     }
 }

@@ -150,7 +150,7 @@ public final class Acquisition implements LockRequest {
             return;
         }
         outcome.future().onComplete(decided -> forgetLeaseId());
-        ask();
+        flow.retries().join(sinceNanos, deadlineNanos, this::ask).ifPresentOrElse(this::replaceTimer, this::ask);
     }
 
     private void drawLeaseId() {

@@ -30,6 +30,8 @@ public final class JsonLink implements LockLink {
     private final BiFunction<String, JsonObject, Future<JsonObject>> calls;
     private final IntSupplier bulkBytes;
     private volatile long acceptedHoldMillis;
+    private Future<Void> holdCheck = Future.succeededFuture();
+    private long checkedHoldMillis;
     private volatile Listener listener = (leaseId, token, how, reason) -> {};
 
     /** @param calls sends an operation with its arguments to a member */
@@ -103,6 +105,14 @@ public final class JsonLink implements LockLink {
         if (millis <= acceptedHoldMillis) {
             return Future.succeededFuture();
         }
+        if (holdCheck.isComplete() || millis != checkedHoldMillis) {
+            checkedHoldMillis = millis;
+            holdCheck = askForHold(unused, millis);
+        }
+        return holdCheck; // A burst of acquires shares one, or these would crowd out the real renewals.
+    }
+
+    private Future<Void> askForHold(LeaseKey unused, long millis) {
         return call(Op.LOCK_RENEW, lease(unused).put("ttl", millis))
                 .<Void>mapEmpty()
                 .recover(failure -> {

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.holder.lease;
 
+import dev.carabiner.internal.lock.rules.Ascii;
 import dev.carabiner.internal.protocol.RenewAllArgs;
 import io.vertx.core.AsyncResult;
 import java.util.Optional;
@@ -164,10 +165,12 @@ public final class RenewalSchedule {
             return Duration.ofMillis(Math.min(Math.max(ttlMillis / divisor, leastMillis), mostMillis));
         }
 
-        /** No UTF-16 unit of a name takes more than three bytes in JSON. */
-        private int bytes() {
-            return LEASE_BYTES + 3 * (grant.key().lock().value().length() + grant.key().leaseId().value().length());
-        }
+    }
+
+    /** JSON escapes quotes and backslashes. No other UTF-16 unit of a name takes more than three bytes. */
+    private static int bytesOf(String text) {
+        boolean plain = Ascii.isPrintable(text) && text.indexOf('"') < 0 && text.indexOf('\\') < 0;
+        return plain ? text.length() : 3 * text.length();
     }
 
     private static int byTime(Entry a, Entry b) {
@@ -209,7 +212,7 @@ public final class RenewalSchedule {
             List<Entry> entries = new ArrayList<>();
             long room = link.bulkBytes();
             for (Entry entry : due) {
-                room -= entry.bytes();
+                room -= LEASE_BYTES + bytesOf(entry.grant.key().lock().value()) + bytesOf(entry.grant.key().leaseId().value());
                 if ((room < 0 && !entries.isEmpty()) || entries.size() == Math.min(window, RenewAllArgs.LEASE_LIMIT)) {
                     break;
                 }

@@ -42,6 +42,19 @@ public final class RetryQueue {
         return added;
     }
 
+    /**
+     * Puts a new acquire behind the refused ones, which newcomers would otherwise starve. At its deadline it
+     * is sent in any case. Returns empty, and does nothing, if none waits or it has no time to.
+     */
+    public Optional<Timers.Timer> join(long sinceNanos, long deadlineNanos, Runnable send) {
+        if (waiting.isEmpty() || deadlineNanos - context.nanoTime() <= 0) {
+            return Optional.empty();
+        }
+        Retry added = new Retry(sinceNanos, deadlineNanos, send, send);
+        waiting.add(added);
+        return Optional.of(added);
+    }
+
     private void resumeAfter(Duration delay) {
         timer.ifPresent(Timers.Timer::cancel);
         timer = Optional.of(context.after(delay, this::resume));

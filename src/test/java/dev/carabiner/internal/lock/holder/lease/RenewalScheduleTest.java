@@ -79,4 +79,14 @@ final class RenewalScheduleTest {
         time.passMillis(20_000);
         assertThat(renewals).isEqualTo(10_000);
     }
+
+    @Test
+    void holdChecks_ofABurst_shareOneRenewal() {
+        JsonLink link = new JsonLink((op, args) -> respond(args));
+        for (int i = 0; i < 100; i++) {
+            var unused = link.checkHold(new LeaseKey(new LockName("l" + i), new LeaseId("a")), 60_000);
+        }
+
+        assertThat(inFlight).isOne();
+    }
 }
