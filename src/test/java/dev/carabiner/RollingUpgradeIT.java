@@ -120,7 +120,8 @@ final class RollingUpgradeIT {
 
         whileAClientWorks(() -> {
             rollThrough();
-            new FormatThree(vertx, url(0)).assertOldCommandsWork(release(OUTDATED).orElseThrow(), folder);
+            new FormatThree(vertx, url(0))
+                    .assertOldCommandsWork(release(OUTDATED).orElseThrow(), folder);
             OutdatedGreeting.assertRefused(cluster, ports.get(0));
             for (int i = 0; i < voters; i++) {
                 durable.add(i);
@@ -171,7 +172,8 @@ final class RollingUpgradeIT {
         HttpMember old = new HttpMember(url(2));
         written.assertHeldAt(old);
         written.assertSucceededAt(old);
-        assertThat(HttpMember.settled(() -> old.post("passed-on", "renew", "successor")).getLong("token"))
+        assertThat(HttpMember.settled(() -> old.post("passed-on", "renew", "successor"))
+                        .getLong("token"))
                 .isPositive();
     }
 
@@ -284,7 +286,9 @@ final class RollingUpgradeIT {
                 ports.get(8 + i).toString()));
         environment.put(
                 "CARABINER_CLUSTER_JOIN",
-                IntStream.range(0, voters).mapToObj(n -> "127.0.0.1:" + ports.get(n)).collect(Collectors.joining(",")));
+                IntStream.range(0, voters)
+                        .mapToObj(n -> "127.0.0.1:" + ports.get(n))
+                        .collect(Collectors.joining(",")));
         if (durable.contains(i)) {
             environment.put("CARABINER_DATA_DIR", folder.resolve("node-" + i).toString());
         }

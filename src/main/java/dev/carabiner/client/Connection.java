@@ -1,16 +1,16 @@
 package dev.carabiner.client;
 
-import io.vertx.core.json.JsonArray;
-import dev.carabiner.internal.protocol.Op;
-import java.util.List;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.vertx.HostNames;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -111,7 +111,10 @@ final class Connection implements MemberSocket.Listener {
         HostNames.resolveAll(vertx.getOrCreateContext(), address.host())
                 .onSuccess(resolved -> {
                     if (isCurrent(socket)) {
-                        socket.connect(rotation.choose(resolved), shown, offersSubprotocol ? List.of(Discovery.SUBPROTOCOL) : List.of());
+                        socket.connect(
+                                rotation.choose(resolved),
+                                shown,
+                                offersSubprotocol ? List.of(Discovery.SUBPROTOCOL) : List.of());
                     }
                 })
                 .onFailure(unknown -> ended(socket, CloseReason.of(unknown)));
@@ -193,7 +196,8 @@ final class Connection implements MemberSocket.Listener {
     }
 
     private void welcomed(MemberSocket from, JsonObject welcome) {
-        renewsInBulk = welcome.getValue("features") instanceof JsonArray features && features.contains(Op.LOCK_RENEW_ALL.label());
+        renewsInBulk = welcome.getValue("features") instanceof JsonArray features
+                && features.contains(Op.LOCK_RENEW_ALL.label());
         if (!options.discovering()) {
             return;
         }

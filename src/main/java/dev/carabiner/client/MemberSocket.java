@@ -1,6 +1,5 @@
 package dev.carabiner.client;
 
-import java.util.List;
 import dev.carabiner.internal.base.timing.PeerSilence;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.vertx.Channels;
@@ -13,6 +12,7 @@ import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.http.WebSocketConnectOptions;
 import io.vertx.core.http.WebSocketFrame;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 

@@ -108,9 +108,7 @@ final class Request {
 
     /** Whether this call keeps, shares or ends a lease, and so must not queue behind other calls. */
     boolean isUrgent() {
-        return renews()
-                || op.equals(Op.LOCK_RELEASE.label())
-                || op.equals(Op.LOCK_DOWNGRADE.label());
+        return renews() || op.equals(Op.LOCK_RELEASE.label()) || op.equals(Op.LOCK_DOWNGRADE.label());
     }
 
     /** The length of the last message in characters; 0 before the first. */

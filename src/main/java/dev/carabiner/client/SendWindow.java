@@ -85,7 +85,8 @@ final class SendWindow {
     /** The call to send now, which counts as sent; empty if there is none, or the window is full. */
     Optional<Long> takeNext() {
         Set<Long> from = front();
-        Optional<Long> next = first(from).filter(id -> !isFull() && (sentEndings.size() < ENDING_LIMIT || !unsentEndings.contains(id)));
+        Optional<Long> next = first(from)
+                .filter(id -> !isFull() && (sentEndings.size() < ENDING_LIMIT || !unsentEndings.contains(id)));
         next.ifPresent(id -> {
             from.remove(id);
             afterPing.add(id);

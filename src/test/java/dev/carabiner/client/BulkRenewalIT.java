@@ -1,18 +1,19 @@
 package dev.carabiner.client;
 
-import dev.carabiner.Locks;
-import io.vertx.core.json.JsonArray;
-import dev.carabiner.cluster.TestCluster;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import io.vertx.core.json.JsonObject;
-import io.vertx.core.http.HttpServerOptions;
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
-import dev.carabiner.LockOptions;
-import java.util.stream.IntStream;
 import static dev.carabiner.cluster.TestCluster.await;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.LockOptions;
+import dev.carabiner.Locks;
+import dev.carabiner.cluster.TestCluster;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 
 /** Tests that the client decides for each connection how it renews. */
 final class BulkRenewalIT {
@@ -37,17 +38,25 @@ final class BulkRenewalIT {
         FakeMember member = new FakeMember(vertx);
         member.greet(socket -> {
             FakeMember.say(socket, JsonObject.of("event", "hello", "data", JsonObject.of("frame", FRAME)));
-            FakeMember.say(socket, JsonObject.of("event", "welcome", "data", JsonObject.of("features", JsonArray.of("lock.renewAll"))));
+            FakeMember.say(
+                    socket,
+                    JsonObject.of(
+                            "event", "welcome", "data", JsonObject.of("features", JsonArray.of("lock.renewAll"))));
         });
         Locks locks = connect(member).locks();
-        await(Future.all(IntStream.range(0, 60).mapToObj(i -> locks.acquire("€".repeat(50) + i, LockOptions.defaults())).toList()));
+        await(Future.all(IntStream.range(0, 60)
+                .mapToObj(i -> locks.acquire("€".repeat(50) + i, LockOptions.defaults()))
+                .toList()));
 
-        TestCluster.awaitUntil("renewals in bulk", () -> member.asked("lock.renewAll").size() > 1);
+        TestCluster.awaitUntil(
+                "renewals in bulk", () -> member.asked("lock.renewAll").size() > 1);
         assertThat(member.asked()).allMatch(request -> request.toBuffer().length() <= FRAME);
 
         member.greet(socket -> {});
         member.close(1001);
-        TestCluster.awaitUntil("a renewal of each", () -> member.asked("lock.renew").stream().distinct().count() == 60);
+        TestCluster.awaitUntil(
+                "a renewal of each",
+                () -> member.asked("lock.renew").stream().distinct().count() == 60);
     }
 
     @Test
@@ -60,6 +69,8 @@ final class BulkRenewalIT {
         };
         FakeMember member = new FakeMember(vertx, without.setHost("127.0.0.1").setPort(0));
 
-        assertThat(await(connect(member).locks().acquire("a", LockOptions.defaults())).token()).isOne();
+        assertThat(await(connect(member).locks().acquire("a", LockOptions.defaults()))
+                        .token())
+                .isOne();
     }
 }

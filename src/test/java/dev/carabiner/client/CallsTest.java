@@ -120,10 +120,12 @@ final class CallsTest {
     void renewal_behindOtherCalls_findsRoomInTheBoundAndInTheWindow() {
         Calls many = new Calls(SendWindow.SIZE);
         for (int i = 0; i < SendWindow.SIZE; i++) {
-            assertThat(many.add(request("lock.get"))).isEqualTo(many.takeNext().orElseThrow().getKey());
+            assertThat(many.add(request("lock.get")))
+                    .isEqualTo(many.takeNext().orElseThrow().getKey());
         }
 
-        assertThat(many.add(request("lock.renewAll"))).isEqualTo(many.takeNext().orElseThrow().getKey());
+        assertThat(many.add(request("lock.renewAll")))
+                .isEqualTo(many.takeNext().orElseThrow().getKey());
     }
 
     @Test
@@ -139,6 +141,7 @@ final class CallsTest {
         }
 
         assertThat(sent).isEqualTo(SendWindow.ENDING_LIMIT);
-        assertThat(many.add(request("lock.renew"))).isEqualTo(many.takeNext().orElseThrow().getKey());
+        assertThat(many.add(request("lock.renew")))
+                .isEqualTo(many.takeNext().orElseThrow().getKey());
     }
 }

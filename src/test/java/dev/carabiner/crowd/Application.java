@@ -46,8 +46,9 @@ interface Application {
 
     /** Connects a client that knows all these members, and begins at the one with this index. */
     static CarabinerClient connect(Vertx vertx, List<Integer> ports, int index) {
-        ClientOptions options = ClientOptions.of(
-                ports.stream().map(port -> URI.create("http://127.0.0.1:" + port)).toList());
+        ClientOptions options = ClientOptions.of(ports.stream()
+                .map(port -> URI.create("http://127.0.0.1:" + port))
+                .toList());
         while (true) { // A client chooses at random.
             CarabinerClient client = CarabinerClient.connect(vertx, options).await();
             if (client.member().map(URI::getPort).equals(Optional.of(ports.get(index)))) {

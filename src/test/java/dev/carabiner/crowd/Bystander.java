@@ -13,7 +13,8 @@ import java.util.Optional;
 /** A client at a follower that holds 32 leases of 10 s, and takes a free lock every 50 ms. */
 final class Bystander implements Application {
     private static final Duration TTL = Duration.ofSeconds(10);
-    private static final LockOptions OPTIONS = LockOptions.defaults().withTtl(TTL).waitingFor(WAIT);
+    private static final LockOptions OPTIONS =
+            LockOptions.defaults().withTtl(TTL).waitingFor(WAIT);
 
     private final Vertx vertx = Vertx.vertx();
     private final Tally tally = new Tally();
@@ -37,14 +38,17 @@ final class Bystander implements Application {
                 Locks locks = Application.connect(vertx, ports, 0).locks();
                 connected = Optional.of(locks);
                 for (int i = 0; i < 32; i++) {
-                    locks.acquire("bystander-held-" + i, OPTIONS).map(tally::hold).await();
+                    locks.acquire("bystander-held-" + i, OPTIONS)
+                            .map(tally::hold)
+                            .await();
                 }
             }
             case "probe" -> timer = vertx.setPeriodic(50, tick -> probe(connected.orElseThrow()));
             case "settle" -> {
                 tally.awaitRenewals(TTL);
                 vertx.cancelTimer(timer);
-                Application.awaitUntil(() -> tally.open() == 0 || tally.sinceLastOutcome().compareTo(TTL) > 0);
+                Application.awaitUntil(
+                        () -> tally.open() == 0 || tally.sinceLastOutcome().compareTo(TTL) > 0);
             }
             default -> throw new IllegalArgumentException("unknown step: " + step);
         }

@@ -33,7 +33,8 @@ import java.util.stream.IntStream;
 /** The application that causes the load. Its arguments are the case and the number of calls. */
 final class Crowd implements Application {
     private static final Duration TTL = Duration.ofSeconds(30);
-    private static final LockOptions OPTIONS = LockOptions.defaults().withTtl(TTL).waitingFor(WAIT);
+    private static final LockOptions OPTIONS =
+            LockOptions.defaults().withTtl(TTL).waitingFor(WAIT);
     private static final int WARM_UP_CYCLES = 2_000;
     private static final int AT_ONCE = 128;
 
@@ -69,12 +70,14 @@ final class Crowd implements Application {
                 for (int i = 0; i < load.clients(); i++) {
                     clients.add(Application.connect(vertx, known, i % known.size()));
                 }
-                Future.all(paced(WARM_UP_CYCLES, i -> cycle("warm-" + i, i, ports))).await();
+                Future.all(paced(WARM_UP_CYCLES, i -> cycle("warm-" + i, i, ports)))
+                        .await();
             }
             case "burst" -> IntStream.range(0, size).forEach(i -> tally.count(cycle("orders-" + i, i, ports)));
             case "finish" -> finish();
-            case "hold" -> paced(size, i -> locks(i).acquire("orders-" + i, OPTIONS).map(tally::hold))
-                    .forEach(tally::count);
+            case "hold" ->
+                paced(size, i -> locks(i).acquire("orders-" + i, OPTIONS).map(tally::hold))
+                        .forEach(tally::count);
             case "read" -> read();
             case "renew" -> tally.awaitRenewals(TTL);
             default -> throw new IllegalArgumentException("unknown step: " + step);
@@ -111,7 +114,8 @@ final class Crowd implements Application {
     /** Acquires a lock, and releases it at once. */
     private Future<?> cycle(String name, int call, List<Integer> ports) {
         return switch (load) {
-            case BURST_GET_LOCK -> vertx.sharedData().getLockWithTimeout(name, WAIT.toMillis()).onSuccess(Lock::release);
+            case BURST_GET_LOCK ->
+                vertx.sharedData().getLockWithTimeout(name, WAIT.toMillis()).onSuccess(Lock::release);
             case BURST_HTTP -> cycleByHand(name, (op, args) -> post(ports.get(call % ports.size()), op, args));
             case BURST_EVENT_BUS -> cycleByHand(name, this::send);
             case NO_QUORUM -> cycleByHand(name, clients.get(0)::call);
@@ -137,7 +141,8 @@ final class Crowd implements Application {
 
     private Future<?> post(int port, String op, JsonObject args) {
         String path = "/v1/locks/" + args.remove("lock") + op.replace("lock.", "/");
-        return pools.computeIfAbsent(op, first -> vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(CONNECTION_LIMIT)))
+        return pools.computeIfAbsent(
+                        op, first -> vertx.createHttpClient(new PoolOptions().setHttp1MaxSize(CONNECTION_LIMIT)))
                 .request(HttpMethod.POST, port, "127.0.0.1", path)
                 .compose(request -> request.send(args.toBuffer()).compose(HttpClientResponse::body))
                 .map(body -> body.toJsonObject().getJsonObject("error", JsonObject.of()))
@@ -148,14 +153,16 @@ final class Crowd implements Application {
 
     private Future<?> send(String op, JsonObject args) {
         long millis = WAIT.plusSeconds(10).toMillis();
-        DeliveryOptions patient = new DeliveryOptions().setSendTimeout(millis).addHeader("timeout", String.valueOf(millis));
+        DeliveryOptions patient =
+                new DeliveryOptions().setSendTimeout(millis).addHeader("timeout", String.valueOf(millis));
         return vertx.eventBus().request("carabiner", JsonObject.of("op", op, "args", args), patient);
     }
 
     /** Waits for the releases too: {@code getLock} does not, and {@code withLock} only for 2 s. */
     private void finish() throws InterruptedException {
         Application.awaitUntil(() -> tally.open() == 0);
-        awaitAnswer("lock.list", JsonObject.of("prefix", "orders-", "count", 1), page -> page.getJsonArray("locks").isEmpty());
+        awaitAnswer("lock.list", JsonObject.of("prefix", "orders-", "count", 1), page -> page.getJsonArray("locks")
+                .isEmpty());
     }
 
     /** Queues the readers behind a writer, who leaves. Returns a time to live after the last grant or refusal. */
@@ -168,10 +175,13 @@ final class Crowd implements Application {
         long leftNanos = System.nanoTime();
         System.out.println(Instant.now() + " the writer leaves");
         writer.close();
-        Application.awaitUntil(() -> System.nanoTime() - leftNanos > TTL.toNanos() && tally.sinceLastOutcome().compareTo(TTL) > 0);
+        Application.awaitUntil(() -> System.nanoTime() - leftNanos > TTL.toNanos()
+                && tally.sinceLastOutcome().compareTo(TTL) > 0);
     }
 
-    private void awaitAnswer(String op, JsonObject args, Function<JsonObject, Boolean> wanted) throws InterruptedException {
-        Application.awaitUntil(() -> clients.get(0).call(op, args).map(wanted).otherwise(false).await());
+    private void awaitAnswer(String op, JsonObject args, Function<JsonObject, Boolean> wanted)
+            throws InterruptedException {
+        Application.awaitUntil(
+                () -> clients.get(0).call(op, args).map(wanted).otherwise(false).await());
     }
 }

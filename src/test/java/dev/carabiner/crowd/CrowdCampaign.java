@@ -41,7 +41,8 @@ final class CrowdCampaign {
     @Test
     void cases_inEveryRound_areRight(@TempDir Path directories) throws IOException, InterruptedException {
         Platform.assumeSignals();
-        List<Case> chosen = Setup.words("cases", ",").stream().map(Case::valueOf).toList();
+        List<Case> chosen =
+                Setup.words("cases", ",").stream().map(Case::valueOf).toList();
         List<Path> wrong = new ArrayList<>();
         for (int round = 0; round < ROUNDS; round++) {
             for (Case load : chosen.isEmpty() ? List.of(Case.values()) : chosen) {

@@ -43,13 +43,15 @@ final class CrowdRun {
                 play();
             } catch (IOException | RuntimeException | AssertionError failure) {
                 faults.add("broke off in " + phasesByMillis.lastEntry().getValue() + ", see failure.txt");
-                Files.writeString(setup.logs().resolve("failure.txt"), failure + "\n" + List.of(failure.getStackTrace()));
+                Files.writeString(
+                        setup.logs().resolve("failure.txt"), failure + "\n" + List.of(failure.getStackTrace()));
             }
             processes.running().forEach((name, child) -> check(child.process().isAlive(), name + " died"));
             processes.state("crowd").ifPresent(this::judgeCrowd);
             processes.state("bystander").ifPresent(this::judgeBystander);
         }
-        return (faults.isEmpty() ? "right" : "WRONG " + faults) + "; " + String.join("; ", findings) + "; " + durations();
+        return (faults.isEmpty() ? "right" : "WRONG " + faults) + "; " + String.join("; ", findings) + "; "
+                + durations();
     }
 
     private void play() throws IOException, InterruptedException {
@@ -133,7 +135,14 @@ final class CrowdRun {
     private void judgeCrowd(JsonObject state) {
         if (setup.load() == Case.BURST_GET_LOCK) {
             String log = String.join("\n", processes.named("crowd").err());
-            state.put("lost", LOGGED_LOSS.matcher(log).results().map(loss -> loss.group(1)).distinct().count());
+            state.put(
+                    "lost",
+                    LOGGED_LOSS
+                            .matcher(log)
+                            .results()
+                            .map(loss -> loss.group(1))
+                            .distinct()
+                            .count());
         }
         judge("crowd", state, setup.load().crowdRefusals());
         check(state.getInteger("open") == 0 || setup.load() == Case.READERS_DEFAULT_MEMORY, "crowd still waits");
@@ -146,13 +155,18 @@ final class CrowdRun {
         check(millis <= setup.load().bystanderWaitLimit().toMillis(), "bystander waited too long");
         Optional.ofNullable(phasesByMillis.floorEntry(fromMillis))
                 .ifPresent(phase -> findings.add("longest wait %d ms, from %s into %s (%s)"
-                        .formatted(millis, seconds(fromMillis - phase.getKey()), phase.getValue(), Instant.ofEpochMilli(fromMillis))));
+                        .formatted(
+                                millis,
+                                seconds(fromMillis - phase.getKey()),
+                                phase.getValue(),
+                                Instant.ofEpochMilli(fromMillis))));
     }
 
     private void judge(String who, JsonObject state, Set<String> allowed) {
         JsonObject failures = state.getJsonObject("failures");
         findings.add("%s lost %d, served %d, open %d, failed %s"
-                .formatted(who, state.getInteger("lost"), state.getInteger("served"), state.getInteger("open"), failures));
+                .formatted(
+                        who, state.getInteger("lost"), state.getInteger("served"), state.getInteger("open"), failures));
         check(state.getInteger("lost") == 0, who + " lost leases");
         check(state.getInteger("served") > 0, who + " got nothing");
         check(allowed.containsAll(failures.fieldNames()), who + " had failures");
@@ -167,8 +181,8 @@ final class CrowdRun {
     private String durations() {
         long nowMillis = System.currentTimeMillis();
         List<String> parts = new ArrayList<>();
-        phasesByMillis.forEach((from, phase) -> parts.add(
-                phase + " " + seconds(Optional.ofNullable(phasesByMillis.higherKey(from)).orElse(nowMillis) - from)));
+        phasesByMillis.forEach((from, phase) -> parts.add(phase + " "
+                + seconds(Optional.ofNullable(phasesByMillis.higherKey(from)).orElse(nowMillis) - from)));
         return "took " + seconds(nowMillis - phasesByMillis.firstKey()) + " " + parts;
     }
 

@@ -47,7 +47,10 @@ final class Processes implements AutoCloseable {
             startMember(i);
         }
         Path jar = setup.load() == Case.RATE_BURST_OLD_CLIENT ? Setup.FORMAT_4 : setup.jar();
-        launch("crowd", jar, List.of("-Xmx2g", Crowd.class.getName(), setup.load().name(), String.valueOf(setup.size())));
+        launch(
+                "crowd",
+                jar,
+                List.of("-Xmx2g", Crowd.class.getName(), setup.load().name(), String.valueOf(setup.size())));
         for (int i = 0; i < 3; i++) {
             member(i).awaitStart(TIMEOUT);
         }
@@ -56,8 +59,16 @@ final class Processes implements AutoCloseable {
 
     void startMember(int i) throws IOException {
         List<String> words = new ArrayList<>(List.of(setup.load().heapFlag(), Main.class.getName(), "node"));
-        words.addAll(List.of("--name", "n" + i, "--data-dir", setup.directories().resolve(cluster + "-n" + i).toString()));
-        words.addAll(List.of("--mesh-port", ports.get(i).toString(), "--port", ports.get(3 + i).toString()));
+        words.addAll(List.of(
+                "--name",
+                "n" + i,
+                "--data-dir",
+                setup.directories().resolve(cluster + "-n" + i).toString()));
+        words.addAll(List.of(
+                "--mesh-port",
+                ports.get(i).toString(),
+                "--port",
+                ports.get(3 + i).toString()));
         launch("n" + i, setup.jar(), words);
     }
 
@@ -94,7 +105,10 @@ final class Processes implements AutoCloseable {
     int awaitLeader() {
         int asked = running.containsKey("n0") ? 0 : 1;
         JsonObject said = new JsonObject();
-        TestCluster.awaitUntil("a leader", TIMEOUT, () -> running.containsKey(said.mergeIn(raft(asked)).getString("leader", "")));
+        TestCluster.awaitUntil(
+                "a leader",
+                TIMEOUT,
+                () -> running.containsKey(said.mergeIn(raft(asked)).getString("leader", "")));
         return Integer.parseInt(said.getString("leader").substring(1));
     }
 
@@ -126,10 +140,17 @@ final class Processes implements AutoCloseable {
     long liveMebibytes(int i) throws IOException, InterruptedException {
         member(i).assertRuns();
         String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        ProcessBuilder command = new ProcessBuilder(jcmd, String.valueOf(member(i).process().pid()), "GC.class_histogram");
-        try (ChildProcess histogram = ChildProcess.start(Files.createDirectories(setup.logs().resolve("heap")), command)) {
-            assertThat(histogram.awaitExit(TIMEOUT)).as("the exit status of jcmd").isZero();
-            String total = histogram.out().stream().filter(line -> line.startsWith("Total")).findFirst().orElseThrow();
+        ProcessBuilder command =
+                new ProcessBuilder(jcmd, String.valueOf(member(i).process().pid()), "GC.class_histogram");
+        try (ChildProcess histogram =
+                ChildProcess.start(Files.createDirectories(setup.logs().resolve("heap")), command)) {
+            assertThat(histogram.awaitExit(TIMEOUT))
+                    .as("the exit status of jcmd")
+                    .isZero();
+            String total = histogram.out().stream()
+                    .filter(line -> line.startsWith("Total"))
+                    .findFirst()
+                    .orElseThrow();
             return Long.parseLong(total.split(" +", -1)[2]) >> 20;
         }
     }
@@ -141,7 +162,8 @@ final class Processes implements AutoCloseable {
     }
 
     private JsonObject raft(int i) {
-        return Optional.ofNullable(new HttpMember("http://127.0.0.1:" + ports.get(3 + i)).raft()).orElseGet(JsonObject::new);
+        return Optional.ofNullable(new HttpMember("http://127.0.0.1:" + ports.get(3 + i)).raft())
+                .orElseGet(JsonObject::new);
     }
 
     private void launch(String name, Path jar, List<String> words) throws IOException {
@@ -158,7 +180,9 @@ final class Processes implements AutoCloseable {
         environment.put("CARABINER_CLUSTER_NAME", cluster);
         environment.put("CARABINER_CLUSTER_RAFT", "3");
         environment.put("CARABINER_CLUSTER_PORT", "0");
-        environment.put("CARABINER_CLUSTER_JOIN", ports.stream().limit(3).map(port -> "127.0.0.1:" + port).collect(Collectors.joining(",")));
+        environment.put(
+                "CARABINER_CLUSTER_JOIN",
+                ports.stream().limit(3).map(port -> "127.0.0.1:" + port).collect(Collectors.joining(",")));
         running.put(name, ChildProcess.start(folder, builder));
     }
 
@@ -169,10 +193,13 @@ final class Processes implements AutoCloseable {
             if (contents.getEntry("io/vertx/core/Vertx.class") == null) {
                 Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                         .map(Path::of)
-                        .filter(entry -> !entry.toAbsolutePath().startsWith(Path.of("target").toAbsolutePath()))
+                        .filter(entry -> !entry.toAbsolutePath()
+                                .startsWith(Path.of("target").toAbsolutePath()))
                         .forEach(entries::add);
             }
         }
-        return entries.stream().map(entry -> entry.toAbsolutePath().toString()).collect(Collectors.joining(File.pathSeparator));
+        return entries.stream()
+                .map(entry -> entry.toAbsolutePath().toString())
+                .collect(Collectors.joining(File.pathSeparator));
     }
 }

@@ -21,7 +21,9 @@ record Setup(Case load, Path jar, Path logs, Path directories) {
     }
 
     static List<String> words(String property, String separator) {
-        return Stream.of(property(property, "").split(separator, -1)).filter(word -> !word.isEmpty()).toList();
+        return Stream.of(property(property, "").split(separator, -1))
+                .filter(word -> !word.isEmpty())
+                .toList();
     }
 
     /** Lets the load last for this long. A scaled-down run shortens the time too. */

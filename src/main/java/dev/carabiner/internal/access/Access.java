@@ -1,6 +1,5 @@
 package dev.carabiner.internal.access;
 
-import java.util.Optional;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.BadRequests;
@@ -11,6 +10,7 @@ import dev.carabiner.internal.protocol.Topic;
 import dev.carabiner.internal.protocol.WatchArgs;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Optional;
 
 /** Decides which right each operation needs, and on which lock names. Pure. */
 public final class Access {

@@ -128,7 +128,8 @@ public final class Consensus {
 
     /** Returns one register. */
     public Register register(String name) {
-        return new VersionedRegister(name, operations, turns, this::asLeader, environment.tokens(), () -> seat.map(Seat::now));
+        return new VersionedRegister(
+                name, operations, turns, this::asLeader, environment.tokens(), () -> seat.map(Seat::now));
     }
 
     /**

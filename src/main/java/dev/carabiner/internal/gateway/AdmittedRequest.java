@@ -17,12 +17,24 @@ import java.util.regex.Pattern;
  * @param rates has counted the request already, unless it is {@link Upkeep}
  */
 public record AdmittedRequest(
-        RoutingContext context, RawTarget target, ClientSide client, Sender sender, String base, ClientRates rates, Exchange exchange) {
+        RoutingContext context,
+        RawTarget target,
+        ClientSide client,
+        Sender sender,
+        String base,
+        ClientRates rates,
+        Exchange exchange) {
     private static final String KEY = AdmittedRequest.class.getName();
     private static final Pattern HOST = Pattern.compile("[\\w.:\\[\\]-]+");
 
     /** Admits the request: the routes that follow can find it in its context. */
-    public static void admit(RoutingContext context, RawTarget target, ClientSide client, Sender sender, String base, ClientRates rates) {
+    public static void admit(
+            RoutingContext context,
+            RawTarget target,
+            ClientSide client,
+            Sender sender,
+            String base,
+            ClientRates rates) {
         Exchange exchange = new Exchange(context.request(), target.query());
         context.put(KEY, new AdmittedRequest(context, target, client, sender, base, rates, exchange));
     }

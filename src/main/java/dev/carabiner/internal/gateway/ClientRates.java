@@ -1,8 +1,8 @@
 package dev.carabiner.internal.gateway;
 
-import dev.carabiner.internal.protocol.Upkeep;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.protocol.Upkeep;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.Map;

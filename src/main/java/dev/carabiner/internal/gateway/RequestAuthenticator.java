@@ -1,12 +1,12 @@
 package dev.carabiner.internal.gateway;
 
-import dev.carabiner.internal.protocol.Upkeep;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Identity;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.access.Authenticator;
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.protocol.BadRequests;
+import dev.carabiner.internal.protocol.Upkeep;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;

@@ -1,10 +1,10 @@
 package dev.carabiner.internal.gateway;
 
-import dev.carabiner.internal.protocol.Upkeep;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RenewedAll;
+import dev.carabiner.internal.protocol.Upkeep;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

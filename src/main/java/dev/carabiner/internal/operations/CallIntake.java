@@ -1,20 +1,14 @@
 package dev.carabiner.internal.operations;
 
+import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.base.timing.Pacer;
+import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.Upkeep;
-import java.util.function.Function;
-import io.vertx.core.json.JsonArray;
-import java.util.Set;
-import java.util.stream.Stream;
-import java.util.Map;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
-import java.util.stream.Collectors;
-import dev.carabiner.internal.base.timing.Pacer;
-import dev.carabiner.internal.protocol.LockFailures;
 import java.util.List;
-import dev.carabiner.internal.ports.Timers;
-import dev.carabiner.internal.protocol.Op;
-import dev.carabiner.OperationFailure;
+import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Lets the calls of the gateways onto the coordination context in pieces, in their order. Calls that
@@ -23,7 +17,6 @@ import dev.carabiner.OperationFailure;
 final class CallIntake {
     private static final int TURN_LIMIT = 512;
     private static final int WAITING_LIMIT = 100_000;
-
 
     private final Function<String, OperationFailure> refusal;
 
@@ -53,11 +46,13 @@ final class CallIntake {
             return;
         }
         if (pacer.waiting() >= WAITING_LIMIT) {
-            throw refusal.apply("requests waiting at this member: " + pacer.waiting() + " (expected: below " + WAITING_LIMIT + ")");
+            throw refusal.apply(
+                    "requests waiting at this member: " + pacer.waiting() + " (expected: below " + WAITING_LIMIT + ")");
         }
         leases.forEach(lease -> waitingByLease.merge(lease, 1, Integer::sum));
         pacer.run(1, () -> {
-            leases.forEach(lease -> waitingByLease.computeIfPresent(lease, (same, count) -> count == 1 ? null : count - 1));
+            leases.forEach(
+                    lease -> waitingByLease.computeIfPresent(lease, (same, count) -> count == 1 ? null : count - 1));
             call.run();
         });
     }
@@ -66,5 +61,4 @@ final class CallIntake {
     void afterCalls(Runnable task) {
         pacer.run(0, task);
     }
-
 }

@@ -1,9 +1,5 @@
 package dev.carabiner.internal.operations;
 
-import dev.carabiner.internal.protocol.RenewedAll;
-import dev.carabiner.internal.protocol.RenewAllArgs;
-import java.util.List;
-import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.Leader;
 import dev.carabiner.Lease;
 import dev.carabiner.OperationFailure;
@@ -13,6 +9,7 @@ import dev.carabiner.internal.lock.coordinator.Watches;
 import dev.carabiner.internal.lock.holder.lease.LockLink;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.Grant;
+import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.Principal;
@@ -25,10 +22,13 @@ import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.ReleaseArgs;
+import dev.carabiner.internal.protocol.RenewAllArgs;
 import dev.carabiner.internal.protocol.RenewArgs;
+import dev.carabiner.internal.protocol.RenewedAll;
 import dev.carabiner.internal.protocol.Topic;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -98,7 +98,8 @@ public final class CoordinatorLink implements LockLink {
 
     @Override
     public Future<RenewedAll> renewAll(List<GrantId> grants) {
-        RenewAllArgs args = new RenewAllArgs(grants.stream().map(grant -> lease(grant.key(), grant.token())).toList());
+        RenewAllArgs args = new RenewAllArgs(
+                grants.stream().map(grant -> lease(grant.key(), grant.token())).toList());
         return call(Op.LOCK_RENEW_ALL, here -> here.leases().renewAll(args, principal, lock -> Optional.empty()));
     }
 

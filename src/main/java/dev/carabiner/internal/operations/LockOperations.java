@@ -1,15 +1,15 @@
 package dev.carabiner.internal.operations;
 
-import dev.carabiner.internal.lock.rules.GrantId;
-import dev.carabiner.internal.lock.coordinator.Errand;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Member;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.Shards;
+import dev.carabiner.internal.lock.coordinator.Errand;
 import dev.carabiner.internal.lock.coordinator.LockCoordinator;
 import dev.carabiner.internal.lock.coordinator.LockRouter;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LeaseId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
@@ -30,7 +30,6 @@ import dev.carabiner.internal.protocol.LeaseArgs;
 import dev.carabiner.internal.protocol.LockDocument;
 import dev.carabiner.internal.protocol.LockDocuments;
 import dev.carabiner.internal.protocol.LockFailures;
-import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.ReleaseArgs;
 import dev.carabiner.internal.protocol.Released;
 import dev.carabiner.internal.protocol.RenewArgs;
@@ -42,7 +41,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /**
  * Carries out the lock operations of the gateways, by asking the owners of the locks. Used on the
@@ -71,11 +69,14 @@ public final class LockOperations {
         OptionalLong ttl =
                 args.ttl().map(value -> OptionalLong.of(value.toMillis())).orElse(OptionalLong.empty());
         return ask(
-                inOrder(new LeaseArgs(args.lock(), args.leaseId(), args.token()), principal, limit -> call(
-                        Errand.keeping(locks.shardOf(key), List.of(key)),
-                        limit,
-                        origin -> new LockCommand.Renew(origin, key, args.token(), ttl, principal),
-                        isOpen)),
+                inOrder(
+                        new LeaseArgs(args.lock(), args.leaseId(), args.token()),
+                        principal,
+                        limit -> call(
+                                Errand.keeping(locks.shardOf(key), List.of(key)),
+                                limit,
+                                origin -> new LockCommand.Renew(origin, key, args.token(), ttl, principal),
+                                isOpen)),
                 LockReply.Renewed.class,
                 reply -> new Renewed(
                         args.lock(), args.leaseId(), reply.token().value(), Duration.ofMillis(reply.ttlMillis())));
@@ -89,7 +90,8 @@ public final class LockOperations {
     /** Renews leases of one shard with one command, and returns the answer for each. */
     Future<List<LockReply>> renewAll(int shard, List<GrantId> grants, Principal principal, BooleanSupplier isOpen) {
         return ask(
-                call(Errand.keeping(shard, grants.stream().map(GrantId::key).toList()),
+                call(
+                        Errand.keeping(shard, grants.stream().map(GrantId::key).toList()),
                         LockCoordinator.ANSWER_TIMEOUT,
                         origin -> new LockCommand.RenewAll(origin, grants, principal),
                         isOpen),
@@ -102,9 +104,12 @@ public final class LockOperations {
         LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
         long afterMillis = release.after().toMillis();
         Future<Released> released = ask(
-                about(args, principal, origin -> afterMillis > 0
-                        ? new LockCommand.Keep(origin, key, args.token(), afterMillis, principal)
-                        : new LockCommand.Release(origin, key, args.token(), principal)),
+                about(
+                        args,
+                        principal,
+                        origin -> afterMillis > 0
+                                ? new LockCommand.Keep(origin, key, args.token(), afterMillis, principal)
+                                : new LockCommand.Release(origin, key, args.token(), principal)),
                 LockReply.Released.class,
                 reply -> new Released(args.lock(), args.leaseId(), reply.token().value()));
         if (afterMillis == 0 && !released.failed()) {
@@ -116,7 +121,7 @@ public final class LockOperations {
     public Future<Downgraded> downgrade(LeaseArgs args, Principal principal) {
         LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
         return ask(
-about(args, principal, origin -> new LockCommand.Downgrade(origin, key, args.token(), principal)),
+                about(args, principal, origin -> new LockCommand.Downgrade(origin, key, args.token(), principal)),
                 LockReply.Downgraded.class,
                 reply -> new Downgraded(
                         args.lock(), args.leaseId(), reply.token().value()));
@@ -129,7 +134,11 @@ about(args, principal, origin -> new LockCommand.Downgrade(origin, key, args.tok
     Future<Void> close(LeaseKey key, FencingToken token) {
         long lastAttempt = locks.lastAttempt();
         return ask(
-call(Errand.about(locks.shardOf(key), key), LockCoordinator.ANSWER_TIMEOUT, origin -> new LockCommand.Close(origin, key, token, lastAttempt), () -> true),
+                call(
+                        Errand.about(locks.shardOf(key), key),
+                        LockCoordinator.ANSWER_TIMEOUT,
+                        origin -> new LockCommand.Close(origin, key, token, lastAttempt),
+                        () -> true),
                 LockReply.Released.class,
                 reply -> null);
     }
@@ -137,8 +146,10 @@ call(Errand.about(locks.shardOf(key), key), LockCoordinator.ANSWER_TIMEOUT, orig
     Future<Cancelled> cancel(LeaseArgs args, Principal principal) {
         LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
         // The owner hears of it all the same: an earlier copy of the acquire may have come another way.
-        Optional<Runnable> removed = args.token().isEmpty() ? locks.coordinator().cancelling(key, principal) : Optional.empty();
-        return ask(about(args, principal, origin -> new LockCommand.Cancel(origin, key, args.token(), principal)),
+        Optional<Runnable> removed =
+                args.token().isEmpty() ? locks.coordinator().cancelling(key, principal) : Optional.empty();
+        return ask(
+                        about(args, principal, origin -> new LockCommand.Cancel(origin, key, args.token(), principal)),
                         LockReply.Cancelled.class,
                         reply -> new Cancelled(
                                 args.lock(),
@@ -251,7 +262,8 @@ call(Errand.about(locks.shardOf(key), key), LockCoordinator.ANSWER_TIMEOUT, orig
         return ask(call(Errand.of(shard), limit, command, () -> true), expected, result);
     }
 
-    private static <T extends LockReply, R> Future<R> ask(Future<LockRouter.Answered> call, Class<T> expected, Function<T, R> result) {
+    private static <T extends LockReply, R> Future<R> ask(
+            Future<LockRouter.Answered> call, Class<T> expected, Function<T, R> result) {
         return call.map(answered -> {
             if (answered.reply() instanceof LockReply.Refused refused) {
                 // These callers are not told how the lock stands.
@@ -261,9 +273,11 @@ call(Errand.about(locks.shardOf(key), key), LockCoordinator.ANSWER_TIMEOUT, orig
         });
     }
 
-    private Future<LockRouter.Answered> about(LeaseArgs lease, Principal principal, Function<AttemptId, LockCommand> command) {
+    private Future<LockRouter.Answered> about(
+            LeaseArgs lease, Principal principal, Function<AttemptId, LockCommand> command) {
         LeaseKey key = new LeaseKey(lease.lock(), lease.leaseId());
-        return inOrder(lease, principal, limit -> call(Errand.about(locks.shardOf(key), key), limit, command, () -> true));
+        return inOrder(
+                lease, principal, limit -> call(Errand.about(locks.shardOf(key), key), limit, command, () -> true));
     }
 
     /**
@@ -278,12 +292,18 @@ call(Errand.about(locks.shardOf(key), key), LockCoordinator.ANSWER_TIMEOUT, orig
             return call.apply(LockCoordinator.ANSWER_TIMEOUT);
         }
         long sinceNanos = locks.ticker().nanoTime();
-        return turn.get().compose(sent -> call.apply(LockCoordinator.ANSWER_TIMEOUT.minusNanos(locks.ticker().nanoTime() - sinceNanos)));
+        return turn.get()
+                .compose(sent -> call.apply(
+                        LockCoordinator.ANSWER_TIMEOUT.minusNanos(locks.ticker().nanoTime() - sinceNanos)));
     }
 
-    private Future<LockRouter.Answered> call(Errand errand, Duration limit, Function<AttemptId, LockCommand> command, BooleanSupplier isWanted) {
+    private Future<LockRouter.Answered> call(
+            Errand errand, Duration limit, Function<AttemptId, LockCommand> command, BooleanSupplier isWanted) {
         if (locks.isBusy(errand)) {
-            return Future.failedFuture(locks.coordinator().capacity().refuse("requests in flight at this member: " + LockMember.CALL_LIMIT + " (expected: below " + LockMember.CALL_LIMIT + ")"));
+            return Future.failedFuture(locks.coordinator()
+                    .capacity()
+                    .refuse("requests in flight at this member: " + LockMember.CALL_LIMIT + " (expected: below "
+                            + LockMember.CALL_LIMIT + ")"));
         }
         return locks.call(errand, limit, command, isWanted)
                 .future()

@@ -1,8 +1,5 @@
 package dev.carabiner.internal.operations;
 
-import dev.carabiner.internal.protocol.RenewAllArgs;
-import io.vertx.core.json.JsonArray;
-import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.access.Access;
@@ -41,18 +38,21 @@ import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.OwnerArgs;
 import dev.carabiner.internal.protocol.ReleaseArgs;
 import dev.carabiner.internal.protocol.Released;
+import dev.carabiner.internal.protocol.RenewAllArgs;
 import dev.carabiner.internal.protocol.RenewArgs;
 import dev.carabiner.internal.protocol.Renewed;
 import dev.carabiner.internal.protocol.RingDocuments;
 import dev.carabiner.internal.protocol.WatchArgs;
 import dev.carabiner.internal.protocol.WelcomeDocument;
 import dev.carabiner.internal.vertx.CallerPromise;
+import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.ring.HashRing;
 import dev.carabiner.ring.MovedRange;
 import io.vertx.core.Completable;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -109,7 +109,8 @@ public final class MemberOperations implements Operations {
         this.cluster = cluster;
         this.drain = drain;
         this.hotKeys = hotKeys;
-        this.intake = new CallIntake(new ContextTimers(coordination), locks.coordinator().capacity()::refuse);
+        this.intake = new CallIntake(
+                new ContextTimers(coordination), locks.coordinator().capacity()::refuse);
     }
 
     @Override
@@ -143,7 +144,11 @@ public final class MemberOperations implements Operations {
         CallerPromise<JsonObject> answer = CallerPromise.here(vertx);
         return answer.completedBy(
                 coordination,
-                () -> intake.take(op, args, () -> serve(session, request, op, () -> checkAndCarryOut(session, Op.parse(op), args), answer)));
+                () -> intake.take(
+                        op,
+                        args,
+                        () -> serve(
+                                session, request, op, () -> checkAndCarryOut(session, Op.parse(op), args), answer)));
     }
 
     private <T> void serve(

@@ -1,34 +1,34 @@
 package dev.carabiner.internal.operations;
 
-import dev.carabiner.internal.protocol.RenewedAll;
-import java.util.function.Function;
-import dev.carabiner.internal.protocol.RenewAllArgs;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import dev.carabiner.internal.lock.rules.LockName;
-import dev.carabiner.internal.protocol.LockFailures;
-import java.util.List;
-import java.util.Optional;
-import dev.carabiner.internal.lock.rules.GrantId;
-import dev.carabiner.internal.lock.rules.LockReply;
-import java.util.ArrayList;
-import java.util.Arrays;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.coordinator.LossSubscriptions;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.Grant;
+import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.protocol.Cancelled;
 import dev.carabiner.internal.protocol.LeaseArgs;
+import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.ReleaseArgs;
 import dev.carabiner.internal.protocol.Released;
+import dev.carabiner.internal.protocol.RenewAllArgs;
 import dev.carabiner.internal.protocol.RenewArgs;
 import dev.carabiner.internal.protocol.Renewed;
+import dev.carabiner.internal.protocol.RenewedAll;
 import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Acquires, renews and ends leases for one session, and keeps track of those that it holds. The
@@ -61,8 +61,7 @@ public final class SessionLeases {
         Future<Grant> grant = held.isLive(key)
                 ? locks.coordinator().acquireAgain(request, waitMillis)
                 : locks.coordinator().acquireInTurn(request, waitMillis, this);
-        return grant
-                .onSuccess(granted -> held.granted(key, asked, granted.token(), granted.ttlMillis(), closes))
+        return grant.onSuccess(granted -> held.granted(key, asked, granted.token(), granted.ttlMillis(), closes))
                 .onFailure(failure -> refused(key, asked, failure));
     }
 
@@ -84,7 +83,8 @@ public final class SessionLeases {
      *
      * @param access returns why the caller may not renew a lease of that lock, if so
      */
-    public Future<RenewedAll> renewAll(RenewAllArgs args, Principal principal, Function<LockName, Optional<OperationFailure>> access) {
+    public Future<RenewedAll> renewAll(
+            RenewAllArgs args, Principal principal, Function<LockName, Optional<OperationFailure>> access) {
         RenewedAll.Outcome[] outcomes = new RenewedAll.Outcome[args.leases().size()];
         Map<Integer, List<Renewal>> byShard = new LinkedHashMap<>();
         List<Future<?>> calls = new ArrayList<>();
@@ -100,15 +100,20 @@ public final class SessionLeases {
                 byShard.computeIfAbsent(locks.shardOf(key), shard -> new ArrayList<>())
                         .add(new Renewal(i, new GrantId(key, lease.token().get()), held.asks(key)));
             } else {
-                calls.add(renew(new RenewArgs(lease.lock(), lease.leaseId(), lease.token(), Optional.empty()), principal)
-                        .andThen(one -> outcomes[index] = one.succeeded() ? new RenewedAll.Kept(one.result().ttl().toMillis()) : failed(one.cause())));
+                calls.add(
+                        renew(new RenewArgs(lease.lock(), lease.leaseId(), lease.token(), Optional.empty()), principal)
+                                .andThen(one -> outcomes[index] = one.succeeded()
+                                        ? new RenewedAll.Kept(one.result().ttl().toMillis())
+                                        : failed(one.cause())));
             }
         }
         byShard.forEach((shard, some) -> calls.add(operations
                 .renewAll(shard, some.stream().map(Renewal::grant).toList(), principal, () -> !closed)
                 .andThen(replies -> {
                     for (int i = 0; i < some.size(); i++) {
-                        outcomes[some.get(i).index()] = replies.succeeded() ? answered(some.get(i), replies.result().get(i)) : failed(replies.cause());
+                        outcomes[some.get(i).index()] = replies.succeeded()
+                                ? answered(some.get(i), replies.result().get(i))
+                                : failed(replies.cause());
                     }
                 })));
         return Future.join(calls).transform(all -> Future.succeededFuture(new RenewedAll(Arrays.asList(outcomes))));

@@ -1,6 +1,5 @@
 package dev.carabiner.internal.protocol;
 
-import java.time.Duration;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.rules.LockReply;
@@ -8,6 +7,7 @@ import dev.carabiner.internal.lock.rules.LockView;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.rules.Refusal;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.Optional;
 
 /** Translates the refusals of a shard into the errors that gateways return. */

@@ -1,10 +1,10 @@
 package dev.carabiner.internal.protocol;
 
+import dev.carabiner.OperationFailure;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import dev.carabiner.OperationFailure;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
 
 /** The arguments of {@code lock.renewAll}. */
 public record RenewAllArgs(List<LeaseArgs> leases) {

@@ -1,14 +1,14 @@
 package dev.carabiner.internal.protocol;
 
-import io.vertx.core.json.JsonArray;
-import java.util.Collections;
-import java.util.Optional;
 import dev.carabiner.ErrorCode;
-import io.vertx.core.json.JsonObject;
 import dev.carabiner.OperationFailure;
-import java.util.List;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The result of {@code lock.renewAll}. As JSON it lists only the leases that differ from the first
@@ -37,16 +37,21 @@ public record RenewedAll(List<Outcome> outcomes) {
      *     then knows that it may be better off at another member
      */
     public JsonObject toJson(RenewAllArgs asked) {
-        if (outcomes.stream().allMatch(one -> one instanceof Failed failed && failed.why().code() == ErrorCode.UNAVAILABLE)) {
+        if (outcomes.stream()
+                .allMatch(one -> one instanceof Failed failed && failed.why().code() == ErrorCode.UNAVAILABLE)) {
             throw ((Failed) outcomes.get(0)).why();
         }
-        Optional<Kept> usual = outcomes.stream().filter(Kept.class::isInstance).map(Kept.class::cast).findFirst();
+        Optional<Kept> usual = outcomes.stream()
+                .filter(Kept.class::isInstance)
+                .map(Kept.class::cast)
+                .findFirst();
         JsonArray others = new JsonArray();
         JsonArray failures = new JsonArray();
         for (int i = 0; i < outcomes.size(); i++) {
             if (outcomes.get(i) instanceof Failed failed) {
                 failures.add(entry(asked, i).put("error", failed.why().toJson()));
-            } else if (outcomes.get(i) instanceof Kept kept && kept.ttlMillis() != usual.orElseThrow().ttlMillis()) {
+            } else if (outcomes.get(i) instanceof Kept kept
+                    && kept.ttlMillis() != usual.orElseThrow().ttlMillis()) {
                 others.add(entry(asked, i).put("ttl", kept.ttlMillis()));
             }
         }
@@ -57,7 +62,13 @@ public record RenewedAll(List<Outcome> outcomes) {
 
     private static JsonObject entry(RenewAllArgs asked, int index) {
         LeaseArgs lease = asked.leases().get(index);
-        return JsonObject.of("index", index, "lock", lease.lock().value(), "leaseId", lease.leaseId().value());
+        return JsonObject.of(
+                "index",
+                index,
+                "lock",
+                lease.lock().value(),
+                "leaseId",
+                lease.leaseId().value());
     }
 
     /** Reads the response to a request for so many leases. */
@@ -74,7 +85,8 @@ public record RenewedAll(List<Outcome> outcomes) {
                     .filter(known -> known.label().equals(error.getString("code")))
                     .findFirst()
                     .orElse(ErrorCode.INTERNAL);
-            outcomes.set(failed.getInteger("index"), new Failed(new OperationFailure(code, error.getString("message"))));
+            outcomes.set(
+                    failed.getInteger("index"), new Failed(new OperationFailure(code, error.getString("message"))));
         }
         return new RenewedAll(outcomes);
     }

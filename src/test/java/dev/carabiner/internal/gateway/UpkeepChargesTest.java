@@ -73,7 +73,8 @@ class UpkeepChargesTest {
         JsonArray failed = JsonArray.of(
                 JsonObject.of("index", 1, "error", failure(ErrorCode.LOST).toJson()),
                 JsonObject.of("index", 2, "error", failure(ErrorCode.LOST).toJson()),
-                JsonObject.of("index", 3, "error", failure(ErrorCode.UNAVAILABLE).toJson()));
+                JsonObject.of(
+                        "index", 3, "error", failure(ErrorCode.UNAVAILABLE).toJson()));
         JsonObject result = JsonObject.of("ttl", 10_000, "otherTtl", JsonArray.of(), "failed", failed);
 
         charges.settle(UpkeepCharges.Item.of(CLIENT, "lock.renewAll", args), 0, Future.succeededFuture(result), 0);

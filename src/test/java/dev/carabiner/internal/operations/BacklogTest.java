@@ -1,31 +1,32 @@
 package dev.carabiner.internal.operations;
 
-import dev.carabiner.internal.lock.rules.LeaseId;
-import dev.carabiner.internal.protocol.LockFailures;
-import dev.carabiner.internal.protocol.Released;
-import dev.carabiner.internal.lock.rules.LockMode;
-import java.util.stream.IntStream;
-import dev.carabiner.ErrorCode;
-import io.vertx.core.Future;
-import dev.carabiner.internal.lock.rules.LeaseKey;
-import dev.carabiner.internal.lock.service.LockMember;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import dev.carabiner.internal.protocol.LeaseArgs;
-import dev.carabiner.internal.lock.rules.LockLimits;
-import java.util.Optional;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
-import java.util.stream.Stream;
-import dev.carabiner.internal.lock.messages.MemberMessage;
-import java.time.Duration;
-import dev.carabiner.internal.protocol.ReleaseArgs;
-import dev.carabiner.internal.lock.rules.Principal;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import dev.carabiner.internal.lock.rules.LockName;
-import dev.carabiner.internal.lock.service.LockTestCluster;
-import dev.carabiner.internal.lock.rules.LockCommand;
-import dev.carabiner.internal.lock.rules.Grant;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.carabiner.ErrorCode;
+import dev.carabiner.internal.lock.messages.MemberMessage;
+import dev.carabiner.internal.lock.rules.Grant;
+import dev.carabiner.internal.lock.rules.LeaseId;
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.lock.rules.LockCommand;
+import dev.carabiner.internal.lock.rules.LockLimits;
+import dev.carabiner.internal.lock.rules.LockMode;
+import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.lock.rules.Principal;
+import dev.carabiner.internal.lock.service.LockMember;
+import dev.carabiner.internal.lock.service.LockTestCluster;
+import dev.carabiner.internal.protocol.LeaseArgs;
+import dev.carabiner.internal.protocol.LockFailures;
+import dev.carabiner.internal.protocol.ReleaseArgs;
+import dev.carabiner.internal.protocol.Released;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** Tests bursts of acquires at {@code m2}, whose window has four places, while {@code m1} owns the shard. */
 final class BacklogTest {
@@ -52,7 +53,8 @@ final class BacklogTest {
     private List<Future<Grant>> burst(int count) {
         return IntStream.range(0, count)
                 .mapToObj(i -> new LeaseKey(new LockName("order/" + i), new LeaseId("a")))
-                .map(key -> crowd.acquire(new LeaseRequest(key, LockMode.EXCLUSIVE, 1, 1, 60_000, "", "{}", ""), 60_000, false))
+                .map(key -> crowd.acquire(
+                        new LeaseRequest(key, LockMode.EXCLUSIVE, 1, 1, 60_000, "", "{}", ""), 60_000, false))
                 .toList();
     }
 
@@ -106,7 +108,9 @@ final class BacklogTest {
         Grant held = cluster.now(crowd.acquire(LockTestCluster.request("a"), 0, false));
         burst(1_000);
 
-        assertThat(cluster.now(crowd.acquire(LockTestCluster.request("a"), 0, false)).token()).isEqualTo(held.token());
+        assertThat(cluster.now(crowd.acquire(LockTestCluster.request("a"), 0, false))
+                        .token())
+                .isEqualTo(held.token());
     }
 
     @Test
@@ -114,7 +118,8 @@ final class BacklogTest {
         burst(100);
         Future<Grant> last = crowd.acquire(LockTestCluster.request("last"), 60_000, false);
 
-        assertThat(cluster.now(crowd.cancel(LAST, Principal.ANYBODY)).cancelled()).isTrue();
+        assertThat(cluster.now(crowd.cancel(LAST, Principal.ANYBODY)).cancelled())
+                .isTrue();
 
         cluster.time.passMillis(2_000);
         assertThat(LockTestCluster.code(last)).isEqualTo(ErrorCode.LOST);
@@ -142,7 +147,8 @@ final class BacklogTest {
                 crowd.acquire(LockTestCluster.request("wait"), 100, false));
 
         cluster.time.passMillis(1_300);
-        assertThat(late).allSatisfy(one -> assertThat(LockFailures.retryAfter(one.cause())).isPresent());
+        assertThat(late).allSatisfy(one -> assertThat(LockFailures.retryAfter(one.cause()))
+                .isPresent());
 
         cluster.time.passMillis(5_000);
         assertThat(sent(LockCommand.Acquire.class)).isEqualTo(400);
@@ -205,6 +211,7 @@ final class BacklogTest {
     void wait_thatEndsJustAfterItsTurn_getsTheFreeLock() {
         burst(4);
 
-        assertThat(cluster.now(crowd.acquire(LockTestCluster.request("a"), 30, false))).isNotNull();
+        assertThat(cluster.now(crowd.acquire(LockTestCluster.request("a"), 30, false)))
+                .isNotNull();
     }
 }

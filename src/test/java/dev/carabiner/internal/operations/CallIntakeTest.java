@@ -1,14 +1,15 @@
 package dev.carabiner.internal.operations;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.internal.ports.ManualTime;
+import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.LockFailures;
 import io.vertx.core.json.JsonObject;
-import java.util.stream.IntStream;
-import dev.carabiner.internal.ports.Timers;
-import org.junit.jupiter.api.Test;
-import java.util.List;
 import java.util.ArrayList;
-import dev.carabiner.internal.ports.ManualTime;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 final class CallIntakeTest {
     private final ManualTime time = new ManualTime();

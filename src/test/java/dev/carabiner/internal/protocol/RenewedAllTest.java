@@ -1,14 +1,15 @@
 package dev.carabiner.internal.protocol;
 
-import io.vertx.core.json.JsonObject;
-import java.util.Collections;
-import dev.carabiner.ErrorCode;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import dev.carabiner.OperationFailure;
-import io.vertx.core.json.JsonArray;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.carabiner.ErrorCode;
+import dev.carabiner.OperationFailure;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 
 final class RenewedAllTest {
     private static final JsonObject LEASE = JsonObject.of("lock", "a", "leaseId", "x", "token", 7);
@@ -21,7 +22,9 @@ final class RenewedAllTest {
     void toJson_listsOnlyWhatDiffers_andReadsBack() {
         RenewedAll all = new RenewedAll(List.of(
                 new RenewedAll.Failed(new OperationFailure(ErrorCode.LOST, "gone")),
-                new RenewedAll.Kept(30_000), new RenewedAll.Kept(5_000), new RenewedAll.Kept(30_000)));
+                new RenewedAll.Kept(30_000),
+                new RenewedAll.Kept(5_000),
+                new RenewedAll.Kept(30_000)));
         RenewAllArgs asked = args(Collections.nCopies(4, LEASE));
 
         JsonObject json = new JsonObject(all.toJson(asked).encode());
@@ -37,7 +40,8 @@ final class RenewedAllTest {
     void toJson_ifNoOwnerResponded_failsAsAWhole() {
         OperationFailure silent = LockFailures.unavailable("silent");
 
-        assertThatThrownBy(() -> new RenewedAll(List.of(new RenewedAll.Failed(silent))).toJson(args(List.of(LEASE)))).isSameAs(silent);
+        assertThatThrownBy(() -> new RenewedAll(List.of(new RenewedAll.Failed(silent))).toJson(args(List.of(LEASE))))
+                .isSameAs(silent);
     }
 
     @Test
@@ -45,6 +49,7 @@ final class RenewedAllTest {
         assertThatThrownBy(() -> args(List.of())).hasMessage("leases: 0 values (expected: a list of 1 to 1000 leases)");
         assertThatThrownBy(() -> args(Collections.nCopies(1_001, LEASE))).hasMessageStartingWith("leases: 1001 values");
         assertThatThrownBy(() -> args(List.of(LEASE, 5))).hasMessageStartingWith("leases[1]: 5 (expected: an object");
-        assertThatThrownBy(() -> args(List.of(LEASE.copy().put("token", 0)))).hasMessageStartingWith("leases[0].token: 0 (");
+        assertThatThrownBy(() -> args(List.of(LEASE.copy().put("token", 0))))
+                .hasMessageStartingWith("leases[0].token: 0 (");
     }
 }

@@ -1,10 +1,10 @@
 package dev.carabiner.sim.locks;
 
 import dev.carabiner.internal.lock.rules.LeaseKey;
-import java.util.Optional;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A command that a coordinator sent, and the members where it arrived. */
 public final class Asked {

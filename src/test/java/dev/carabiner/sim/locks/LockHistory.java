@@ -274,7 +274,11 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
             said.add(new Said(owner, to, reply, now()));
         }
         for (int i = 0; asked.containsKey(partOf(to, i)); i++) {
-            said.add(new Said(owner, partOf(to, i), reply instanceof LockReply.Each each ? each.replies().get(i) : reply, now()));
+            said.add(new Said(
+                    owner,
+                    partOf(to, i),
+                    reply instanceof LockReply.Each each ? each.replies().get(i) : reply,
+                    now()));
         }
     }
 
@@ -315,7 +319,8 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
                 reached("a renewal in bulk");
                 int index = 0;
                 for (LockCommand.Renew one : all.each()) {
-                    items.add(asked.computeIfAbsent(partOf(all.origin(), index++), name -> new Asked(item.shard(), one, now())));
+                    items.add(asked.computeIfAbsent(
+                            partOf(all.origin(), index++), name -> new Asked(item.shard(), one, now())));
                 }
                 continue;
             }
@@ -479,7 +484,8 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
     Map<LeaseKey, List<Asked>> commandsByKey() {
         Map<LeaseKey, List<Asked>> byKey = new HashMap<>();
         for (Asked command : asked.values()) {
-            command.key().ifPresent(key -> byKey.computeIfAbsent(key, one -> new ArrayList<>()).add(command));
+            command.key().ifPresent(key -> byKey.computeIfAbsent(key, one -> new ArrayList<>())
+                    .add(command));
         }
         return byKey;
     }

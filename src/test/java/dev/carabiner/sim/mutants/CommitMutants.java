@@ -90,7 +90,10 @@ final class CommitMutants {
             Mutant.of(
                     "a commit leaves out the locks that are free",
                     "What a commit writes behind the state before makes it the next state.",
-                    edit("Batch", "changedGrants.add(lease.id());", "if (!held.isEmpty()) { changedGrants.add(lease.id()); }")),
+                    edit(
+                            "Batch",
+                            "changedGrants.add(lease.id());",
+                            "if (!held.isEmpty()) { changedGrants.add(lease.id()); }")),
             Mutant.of(
                     "a lost batch is applied again",
                     "A lane that loses a compare-and-set refuses its whole batch and never applies it again.",

@@ -20,7 +20,8 @@ final class FloorMutants {
                     "floor: only the creator of a shard reads it",
                     "The creator may die before it has raised the shard.",
                     failing(TEST + "claim_ofAShardThatAnotherMemberCreatedBelowTheFloor_failsAndRaisesTheShard"),
-                    edit(REGISTER, "applied.value().orElse(null), false)", "applied.value().orElse(null), true)"), edit(REGISTER, "copy.value().orElse(null), false)", "copy.value().orElse(null), true)")),
+                    edit(REGISTER, "applied.value().orElse(null), false)", "applied.value().orElse(null), true)"),
+                    edit(REGISTER, "copy.value().orElse(null), false)", "copy.value().orElse(null), true)")),
             Mutant.of(
                     "floor: the next group forgets it",
                     "A floor that no shard has reached yet binds the next group too.",

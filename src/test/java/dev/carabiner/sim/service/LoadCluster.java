@@ -26,7 +26,7 @@ final class LoadCluster {
     private static final int SCALE = 16;
     private static final int SHARDS = 4;
     private static final LockLimits LIMITS = new LockLimits(
-            100_000, 200_000, 65_536, LockLimits.DEFAULT.batch() / SCALE, LockLimits.DEFAULT.bulk() / SCALE)
+                    100_000, 200_000, 65_536, LockLimits.DEFAULT.batch() / SCALE, LockLimits.DEFAULT.bulk() / SCALE)
             .withWindow(LockLimits.DEFAULT.window() / SCALE);
     private static final LockSettings SETTINGS =
             new LockSettings(SHARDS, true, false, Duration.ofSeconds(1), LIMITS, 100_000, Long.MAX_VALUE);
@@ -53,7 +53,8 @@ final class LoadCluster {
         this.members = new SimMembers(seed, Duration.ZERO);
         this.scheduler = members.scheduler();
         this.bus = SimBus.onConnections(members.network());
-        this.traffic = new LoadTraffic(Duration.ofNanos(600_000L + scheduler.random().nextInt(600_000)));
+        this.traffic =
+                new LoadTraffic(Duration.ofNanos(600_000L + scheduler.random().nextInt(600_000)));
         bus.tap(traffic);
         members.drift(0.001);
         members.registerBytes(() -> SCALE * registerBytes());
@@ -67,7 +68,9 @@ final class LoadCluster {
 
     private long registerBytes() {
         return registers.stream()
-                .mapToLong(register -> Optional.ofNullable(register.value()).map(Buffer::length).orElse(0))
+                .mapToLong(register -> Optional.ofNullable(register.value())
+                        .map(Buffer::length)
+                        .orElse(0))
                 .sum();
     }
 

@@ -125,7 +125,10 @@ final class LoadSimulation {
         pass(Duration.ofMillis(between(0, 5_000)));
         LoadCluster.Host owner = cluster.running().get(0);
         if (load == Load.DRAIN) {
-            owner.member().context().run(() -> owner.member().membership().leave().onSuccess(left -> owner.locks().nudge()));
+            owner.member()
+                    .context()
+                    .run(() -> owner.member().membership().leave().onSuccess(left -> owner.locks()
+                            .nudge()));
             passUntil(HANDOVER_TIMEOUT, owner.locks()::isIdle);
         }
         cluster.kill(owner);
@@ -187,10 +190,12 @@ final class LoadSimulation {
         long endNanos = scheduler.nowNanos() + limit.toNanos();
         while (scheduler.nowNanos() < endNanos && !condition.getAsBoolean()) {
             cluster.pass(SAMPLE_INTERVAL);
-            List<LockStats> all = cluster.running().stream().map(LoadCluster.Host::stats).toList();
+            List<LockStats> all =
+                    cluster.running().stream().map(LoadCluster.Host::stats).toList();
             long inboxBytes = all.stream().mapToLong(LockStats::inboxBytes).sum();
             mostQueuedBytes = Math.max(mostQueuedBytes, inboxBytes + cluster.traffic.flyingBytes());
-            mostQueuedWaits = Math.max(mostQueuedWaits, all.stream().mapToInt(LockStats::queued).sum());
+            mostQueuedWaits = Math.max(
+                    mostQueuedWaits, all.stream().mapToInt(LockStats::queued).sum());
         }
     }
 

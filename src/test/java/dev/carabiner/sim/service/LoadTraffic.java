@@ -42,7 +42,9 @@ final class LoadTraffic implements SimBus.Tap {
 
     /** The size of the messages between living members that were sent and not yet handled. */
     long flyingBytes() {
-        flyingBytes.keySet().removeIf(path -> path.from().isKilled() || path.to().isKilled());
+        flyingBytes
+                .keySet()
+                .removeIf(path -> path.from().isKilled() || path.to().isKilled());
         return flyingBytes.values().stream().mapToLong(Long::longValue).sum();
     }
 
@@ -51,7 +53,9 @@ final class LoadTraffic implements SimBus.Tap {
         Path path = new Path(Objects.requireNonNull(contexts.get(from)), Objects.requireNonNull(contexts.get(to)));
         MemberMessage message = MemberMessageCodec.decode(bytes);
         if (message instanceof MemberMessage.Ask ask) {
-            commands += ask.items().stream().filter(item -> !isPeriodic(item.command())).count();
+            commands += ask.items().stream()
+                    .filter(item -> !isPeriodic(item.command()))
+                    .count();
         }
         long length = bytes.length();
         long nanos = nanosOfBytes(length) + nanosOf(message);

@@ -1,9 +1,5 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.internal.lock.rules.GrantId;
-import java.util.List;
-import dev.carabiner.internal.protocol.RenewedAll;
-import java.util.ArrayList;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Leader;
 import dev.carabiner.Lease;
@@ -11,14 +7,18 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.holder.lease.LockLink;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.Grant;
+import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.protocol.RenewedAll;
 import dev.carabiner.sim.locks.Call;
 import dev.carabiner.sim.locks.Demand;
 import dev.carabiner.sim.locks.LockHistory;
 import dev.carabiner.sim.locks.Outcome;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -119,7 +119,8 @@ final class SimulationLink implements LockLink {
             Future<RenewedAll> answer = link.renewAll(grants);
             for (int i = 0; i < calls.size(); i++) {
                 Call call = calls.get(i);
-                Future<Outcome> unused = node.track(call, 0, ttlOf(answer, i).map(ttl -> Outcome.renewed(call.token, ttl)));
+                Future<Outcome> unused =
+                        node.track(call, 0, ttlOf(answer, i).map(ttl -> Outcome.renewed(call.token, ttl)));
             }
             return answer;
         });
@@ -132,7 +133,9 @@ final class SimulationLink implements LockLink {
 
     private static Future<Long> ttlOf(Future<RenewedAll> answer, int index) {
         return answer.map(all -> all.outcomes().get(index))
-                .compose(one -> one instanceof RenewedAll.Kept kept ? Future.succeededFuture(kept.ttlMillis()) : Future.failedFuture(((RenewedAll.Failed) one).why()));
+                .compose(one -> one instanceof RenewedAll.Kept kept
+                        ? Future.succeededFuture(kept.ttlMillis())
+                        : Future.failedFuture(((RenewedAll.Failed) one).why()));
     }
 
     @Override

@@ -1,8 +1,8 @@
 package dev.carabiner.internal.base.timing;
 
+import dev.carabiner.internal.ports.Timers;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import dev.carabiner.internal.ports.Timers;
 
 /**
  * Spreads a burst of tasks over several turns of the event loop, in order, so that the loop reads

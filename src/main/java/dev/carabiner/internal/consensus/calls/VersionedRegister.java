@@ -1,9 +1,8 @@
 package dev.carabiner.internal.consensus.calls;
 
-import java.util.function.Supplier;
-import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Tokens;
 import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.ports.Register;
@@ -12,6 +11,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**

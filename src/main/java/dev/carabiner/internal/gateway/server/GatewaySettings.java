@@ -65,15 +65,18 @@ public record GatewaySettings(
     }
 
     public GatewaySettings withGuard(GatewaySecurity other) {
-        return new GatewaySettings(host, port, portRange, frame, body, headers, connections, rate, subjectRate, other, auth);
+        return new GatewaySettings(
+                host, port, portRange, frame, body, headers, connections, rate, subjectRate, other, auth);
     }
 
     GatewaySettings withoutPort() {
-        return new GatewaySettings(host, OptionalInt.empty(), 1, frame, body, headers, connections, rate, subjectRate, guard, auth);
+        return new GatewaySettings(
+                host, OptionalInt.empty(), 1, frame, body, headers, connections, rate, subjectRate, guard, auth);
     }
 
     GatewaySettings withAuth(AuthOptions other) {
-        return new GatewaySettings(host, port, portRange, frame, body, headers, connections, rate, subjectRate, guard, other);
+        return new GatewaySettings(
+                host, port, portRange, frame, body, headers, connections, rate, subjectRate, guard, other);
     }
 
     private static void requireWithin(String name, int value, int min, int max) {

@@ -1,10 +1,10 @@
 package dev.carabiner.internal.gateway.ws;
 
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.protocol.Upkeep;
 import dev.carabiner.internal.gateway.ws.ReadBackpressure.Reason;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.protocol.Upkeep;
 
 /**
  * Bounds the unanswered requests of one peer. A wait may take an hour, so waits have their own

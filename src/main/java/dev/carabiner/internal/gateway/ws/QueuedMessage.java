@@ -1,8 +1,8 @@
 package dev.carabiner.internal.gateway.ws;
 
-import dev.carabiner.internal.protocol.Upkeep;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RequestFrame;
+import dev.carabiner.internal.protocol.Upkeep;
 import dev.carabiner.internal.protocol.WholeNumber;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

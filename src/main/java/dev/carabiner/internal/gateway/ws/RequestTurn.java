@@ -1,7 +1,7 @@
 package dev.carabiner.internal.gateway.ws;
 
-import java.util.List;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 
 /**
  * What happened to a request before it is carried out.

@@ -86,7 +86,10 @@ final class SocketBacklog {
 
     /** The message whose turn is next; there must be one. */
     QueuedMessage first() {
-        return (urgent.messages.isEmpty() ? ordinary : urgent).messages.iterator().next();
+        return (urgent.messages.isEmpty() ? ordinary : urgent)
+                .messages
+                .iterator()
+                .next();
     }
 
     /** Removes a message, if it is still queued. */
@@ -186,7 +189,8 @@ final class SocketBacklog {
 
         boolean leadsItsLease(QueuedMessage message) {
             return messages.contains(message)
-                    && message.leases.stream().allMatch(lease -> of(lease).iterator().next().equals(message));
+                    && message.leases.stream()
+                            .allMatch(lease -> of(lease).iterator().next().equals(message));
         }
 
         void add(QueuedMessage message) {

@@ -1,15 +1,14 @@
 package dev.carabiner.internal.gateway.ws;
 
-import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.gateway.ClientRates;
-import dev.carabiner.internal.protocol.Upkeep;
 import dev.carabiner.internal.gateway.UpkeepCharges;
 import dev.carabiner.internal.gateway.ws.QueuedMessage.Kind;
 import dev.carabiner.internal.gateway.ws.ReadBackpressure.Reason;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RequestFrame;
+import dev.carabiner.internal.protocol.Upkeep;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -147,7 +146,8 @@ final class SocketIntake {
         ParsedMessage message = parse(first.text);
         long queued = first.acquires() ? first.queuedMillis(System.nanoTime()) : 0;
         if (first.kind == Kind.WAIT) {
-            message.args().put("wait", Math.max(Math.min(first.waitMillis, LEAST_WAIT_MILLIS), first.waitMillis - queued));
+            message.args()
+                    .put("wait", Math.max(Math.min(first.waitMillis, LEAST_WAIT_MILLIS), first.waitMillis - queued));
         }
         payAndBegin(message, new RequestTurn(1, queued, first.cancelled));
     }
@@ -197,7 +197,10 @@ final class SocketIntake {
         QueuedMessage upkeep = new QueuedMessage(text, message, now);
         List<QueuedMessage> cancelled =
                 endsWait(message) && !upkeep.leases.isEmpty() ? backlog.takeAcquires(upkeep.leases.get(0)) : List.of();
-        upkeep.cancelled = cancelled.stream().flatMap(acquire -> parse(acquire.text).request().stream()).map(Subprotocol.Request::withoutArgs).toList();
+        upkeep.cancelled = cancelled.stream()
+                .flatMap(acquire -> parse(acquire.text).request().stream())
+                .map(Subprotocol.Request::withoutArgs)
+                .toList();
         UpkeepCharges.Item item = new UpkeepCharges.Item(principal.key(), message.op(), upkeep.leases);
         if (upkeep.leases.stream().noneMatch(backlog::names)
                 && rates.upkeep().map(charges -> charges.tryPass(item, now)).orElse(true)) {

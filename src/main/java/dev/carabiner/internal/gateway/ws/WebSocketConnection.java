@@ -7,7 +7,6 @@ import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.gateway.ClientRates;
 import dev.carabiner.internal.gateway.Failures;
 import dev.carabiner.internal.gateway.ObservedOperations;
-import dev.carabiner.internal.protocol.Upkeep;
 import dev.carabiner.internal.gateway.UpkeepCharges;
 import dev.carabiner.internal.gateway.ws.MessageAssembler.Unacceptable;
 import dev.carabiner.internal.gateway.ws.ReadBackpressure.Reason;
@@ -15,6 +14,7 @@ import dev.carabiner.internal.operations.Session;
 import dev.carabiner.internal.operations.Session.Close;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RequestFrame;
+import dev.carabiner.internal.protocol.Upkeep;
 import dev.carabiner.internal.vertx.Channels;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
@@ -251,7 +251,12 @@ final class WebSocketConnection {
         rates.upkeep().ifPresent(charges -> report(charges, request, turn, outcome));
         outcome.onComplete(done -> {
             // Only now: an earlier copy of such an acquire may hold the lock until the owner has the cancel.
-            turn.cancelled().forEach(acquire -> fail(acquire, done.succeeded() ? new OperationFailure(ErrorCode.LOST, "the acquire was cancelled") : done.cause()));
+            turn.cancelled()
+                    .forEach(acquire -> fail(
+                            acquire,
+                            done.succeeded()
+                                    ? new OperationFailure(ErrorCode.LOST, "the acquire was cancelled")
+                                    : done.cause()));
             if (done.succeeded()) {
                 succeed(pending, turn.amend(done.result()));
             } else if (!stopping || !isUnavailable(done.cause())) {

@@ -1,18 +1,18 @@
 package dev.carabiner.internal.lock.coordinator;
 
-import java.util.Set;
-import java.util.LinkedHashSet;
 import dev.carabiner.internal.lock.LockSettings;
-import java.util.Map;
 import dev.carabiner.internal.lock.rules.LockName;
-import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.HashMap;
-import java.util.BitSet;
-import java.util.List;
-import java.util.function.Consumer;
 import dev.carabiner.internal.ports.Timers;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Keeps new acquires at the member where they entered, until the {@link Window} has room for them.
@@ -103,7 +103,9 @@ final class AcquireBacklog {
     }
 
     private void lineUp(PendingAcquire entry) {
-        turns.get(entry.shard).computeIfAbsent(entry.connection, first -> new LinkedHashSet<>()).add(entry);
+        turns.get(entry.shard)
+                .computeIfAbsent(entry.connection, first -> new LinkedHashSet<>())
+                .add(entry);
     }
 
     private void unlink(PendingAcquire entry) {
@@ -125,6 +127,7 @@ final class AcquireBacklog {
         if (behind != null) {
             lineUp(behind);
         }
-        turns.get(entry.shard).computeIfPresent(entry.connection, (same, line) -> line.remove(entry) && line.isEmpty() ? null : line);
+        turns.get(entry.shard)
+                .computeIfPresent(entry.connection, (same, line) -> line.remove(entry) && line.isEmpty() ? null : line);
     }
 }

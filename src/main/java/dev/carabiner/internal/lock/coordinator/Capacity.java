@@ -1,12 +1,12 @@
 package dev.carabiner.internal.lock.coordinator;
 
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.protocol.LockFailures;
-import java.util.Optional;
-import java.util.OptionalLong;
 import dev.carabiner.internal.lock.rules.WaitMemory;
 import dev.carabiner.internal.ports.Ticker;
+import dev.carabiner.internal.protocol.LockFailures;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Decides whether a member takes another acquire, and knows whether it has lately been at its limits. */
 public final class Capacity {
@@ -52,6 +52,7 @@ public final class Capacity {
     }
 
     public boolean isSaturated() {
-        return saturatedNanos.isPresent() && ticker.nanoTime() - saturatedNanos.getAsLong() < SATURATION_TIMEOUT.toNanos();
+        return saturatedNanos.isPresent()
+                && ticker.nanoTime() - saturatedNanos.getAsLong() < SATURATION_TIMEOUT.toNanos();
     }
 }

@@ -166,7 +166,8 @@ public final class LockCoordinator {
             return Future.failedFuture(new OperationFailure(
                     ErrorCode.FORBIDDEN, "leaseId: " + request.key().leaseId() + " belongs to another subject"));
         }
-        Optional<OperationFailure> full = entry == null && connection.isPresent() ? capacity.refusal(entries.size()) : Optional.empty();
+        Optional<OperationFailure> full =
+                entry == null && connection.isPresent() ? capacity.refusal(entries.size()) : Optional.empty();
         if (full.isPresent()) {
             return Future.failedFuture(full.get());
         }
@@ -182,8 +183,10 @@ public final class LockCoordinator {
         return caller.future();
     }
 
-    private PendingAcquire newEntry(LeaseRequest request, long arrivedNanos, Promise<Grant> caller, CurrentRequest.Taken cause) {
-        return new PendingAcquire(++lastInvocation, request, shards.of(request.key().lock()), arrivedNanos, caller, cause);
+    private PendingAcquire newEntry(
+            LeaseRequest request, long arrivedNanos, Promise<Grant> caller, CurrentRequest.Taken cause) {
+        return new PendingAcquire(
+                ++lastInvocation, request, shards.of(request.key().lock()), arrivedNanos, caller, cause);
     }
 
     private void begin(PendingAcquire entry, long waitMillis, Optional<Object> connection) {
@@ -243,15 +246,18 @@ public final class LockCoordinator {
 
     private Optional<PendingAcquire> inBacklog(LeaseKey key, Principal principal) {
         return Optional.ofNullable(backlog.size() == 0 ? null : entries.get(key))
-                .filter(entry -> entry.phase == PendingAcquire.Phase.BACKLOG && principal.speaksFor(entry.request.subject()));
+                .filter(entry ->
+                        entry.phase == PendingAcquire.Phase.BACKLOG && principal.speaksFor(entry.request.subject()));
     }
 
     /** Ends an acquire that was never sent. The lock may be free, so the caller hears of no time-out. */
     private void missedItsTurn(PendingAcquire entry) {
-        giveUp(entry, router.isSilent(entry.shard, LockRouter.ATTEMPT_TIMEOUT)
-                ? LockFailures.unavailable("the owner of the lock did not respond to earlier requests")
-                : capacity.refuse("acquires waiting for their turn at this member: " + backlog.size()
-                        + " (expected: fewer, or a longer wait)"));
+        giveUp(
+                entry,
+                router.isSilent(entry.shard, LockRouter.ATTEMPT_TIMEOUT)
+                        ? LockFailures.unavailable("the owner of the lock did not respond to earlier requests")
+                        : capacity.refuse("acquires waiting for their turn at this member: " + backlog.size()
+                                + " (expected: fewer, or a longer wait)"));
     }
 
     /**
@@ -359,7 +365,8 @@ public final class LockCoordinator {
     private Future<LockRouter.Answered> send(
             PendingAcquire entry, long deadlineNanos, Function<AttemptId, LockCommand> command) {
         entry.call.ifPresent(LockRouter.Call::abandon);
-        LockRouter.Call call = entry.cause.resume(() -> router.call(entry.errand(), command, deadlineNanos, () -> true));
+        LockRouter.Call call =
+                entry.cause.resume(() -> router.call(entry.errand(), command, deadlineNanos, () -> true));
         entry.call = Optional.of(call);
         return call.future();
     }
@@ -509,8 +516,10 @@ public final class LockCoordinator {
         }
         remove(entry);
         entry.takeNext()
-                .ifPresent(next ->
-                        begin(newEntry(next.request(), next.arrivedNanos(), next.caller(), next.cause()), next.waitMillis(), Optional.of(entry.connection)));
+                .ifPresent(next -> begin(
+                        newEntry(next.request(), next.arrivedNanos(), next.caller(), next.cause()),
+                        next.waitMillis(),
+                        Optional.of(entry.connection)));
         fail(
                 entry,
                 cancelled.stands()

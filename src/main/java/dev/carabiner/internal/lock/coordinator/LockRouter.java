@@ -1,12 +1,8 @@
 package dev.carabiner.internal.lock.coordinator;
 
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import java.util.Comparator;
-import java.util.OptionalLong;
-import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.lock.LockPorts;
+import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.Shards;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessage.Ask;
@@ -21,16 +17,19 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,7 +152,8 @@ public final class LockRouter {
         private long lastSentNanos;
         private Optional<Timers.Timer> timer = Optional.empty();
 
-        private Call(Errand errand, Function<AttemptId, LockCommand> command, long deadlineNanos, BooleanSupplier isWanted) {
+        private Call(
+                Errand errand, Function<AttemptId, LockCommand> command, long deadlineNanos, BooleanSupplier isWanted) {
             this.errand = errand;
             this.shard = errand.shard();
             this.line = lines.get(shard);
@@ -347,7 +347,8 @@ public final class LockRouter {
     /** Whether the shard has no owner, or that has answered nothing for so long although it was asked. */
     public boolean isSilent(int shard, Duration time) {
         OptionalLong since = lines.get(shard).silentNanos;
-        return ownerOf(shard).isEmpty() || (since.isPresent() && ticker.nanoTime() - since.getAsLong() >= time.toNanos());
+        return ownerOf(shard).isEmpty()
+                || (since.isPresent() && ticker.nanoTime() - since.getAsLong() >= time.toNanos());
     }
 
     /**

@@ -1,9 +1,9 @@
 package dev.carabiner.internal.lock.coordinator;
 
-import java.util.Set;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Tells a lost command from a slow owner, as TCP's tail loss probe does (RFC 8985). An owner answers
@@ -22,7 +22,8 @@ final class LossProbe {
             return true;
         }
         // A little less than the time-out, whose timer may round.
-        if (probedNanos.isEmpty() || nowNanos - probedNanos.getAsLong() >= LockRouter.ATTEMPT_TIMEOUT.toNanos() / 10 * 9) {
+        if (probedNanos.isEmpty()
+                || nowNanos - probedNanos.getAsLong() >= LockRouter.ATTEMPT_TIMEOUT.toNanos() / 10 * 9) {
             probedNanos = OptionalLong.of(nowNanos);
             return true;
         }

@@ -1,7 +1,5 @@
 package dev.carabiner.internal.lock.coordinator;
 
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.Grant;
@@ -10,8 +8,10 @@ import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.Ticket;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Promise;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One invocation at the coordinator: a caller's request for a lease, until it is delivered, refused
@@ -76,9 +76,11 @@ final class PendingAcquire {
     boolean inWindow;
 
     /** Its neighbours among the acquires of its lock in the backlog. */
-    @Nullable PendingAcquire ahead;
+    @Nullable
+    PendingAcquire ahead;
 
-    @Nullable PendingAcquire behind;
+    @Nullable
+    PendingAcquire behind;
 
     /** Completes when it has left the backlog, if later requests for its lease id wait for that. */
     Optional<Promise<Void>> followers = Optional.empty();
@@ -153,7 +155,8 @@ final class PendingAcquire {
     /** Describes the call of this phase. An early confirmation must stay behind the release that it follows. */
     Errand errand() {
         return switch (phase) {
-            case BACKLOG, ASKING -> renews ? Errand.keeping(shard, List.of(request.key())) : Errand.asking(shard, request.key());
+            case BACKLOG, ASKING ->
+                renews ? Errand.keeping(shard, List.of(request.key())) : Errand.asking(shard, request.key());
             case CONFIRMING -> Errand.keeping(shard, List.of(request.key()));
             case QUEUED, WITHDRAWING -> Errand.about(shard, request.key());
         };

@@ -1,11 +1,11 @@
 package dev.carabiner.internal.lock.coordinator;
 
-import dev.carabiner.internal.lock.rules.LockName;
-import java.util.Set;
-import java.util.Map;
-import java.util.LinkedHashSet;
 import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LockName;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * The calls for one shard that wait for room in the window. Renewals go first. Of the rest, every
@@ -29,7 +29,8 @@ final class UnsentCalls {
         final Map<LockName, Integer> byLock = new HashMap<>();
 
         boolean precedes(Errand later) {
-            return later.leases().stream().anyMatch(key -> later.urgent() ? byLease.containsKey(key) : byLock.containsKey(key.lock()));
+            return later.leases().stream()
+                    .anyMatch(key -> later.urgent() ? byLease.containsKey(key) : byLock.containsKey(key.lock()));
         }
 
         void add(LockRouter.Call call) {
@@ -46,8 +47,8 @@ final class UnsentCalls {
         private void count(Errand errand, int sign) {
             for (LeaseKey key : errand.leases()) {
                 if (!errand.urgent()) { // Or a renewal that waits here would draw all its repeats after it.
- byLease.merge(key, sign, (count, more) -> count + more == 0 ? null : count + more);
-}
+                    byLease.merge(key, sign, (count, more) -> count + more == 0 ? null : count + more);
+                }
                 byLock.merge(key.lock(), sign, (count, more) -> count + more == 0 ? null : count + more);
             }
         }

@@ -1,6 +1,5 @@
 package dev.carabiner.internal.lock.holder;
 
-import dev.carabiner.internal.lock.holder.lease.HolderFlow;
 import dev.carabiner.BlockingLocks;
 import dev.carabiner.Election;
 import dev.carabiner.Lease;
@@ -15,9 +14,9 @@ import dev.carabiner.internal.lock.holder.blocking.LinkedBlockingLocks;
 import dev.carabiner.internal.lock.holder.lease.Acquisition;
 import dev.carabiner.internal.lock.holder.lease.HolderContext;
 import dev.carabiner.internal.lock.holder.lease.HolderContext.CallingVerticle;
+import dev.carabiner.internal.lock.holder.lease.HolderFlow;
 import dev.carabiner.internal.lock.holder.lease.LinkedLease;
 import dev.carabiner.internal.lock.holder.lease.LockLink;
-import dev.carabiner.internal.lock.holder.lease.MaxWait;
 import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
 import dev.carabiner.internal.lock.holder.recipes.Deployer;
 import dev.carabiner.internal.lock.holder.recipes.LeaderWatches;
@@ -341,11 +340,11 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         @Override
         public void reconnected() {
             context.run(() -> {
- int told = 0;
- for (LinkedLease lease : held.values()) {
- lease.reconnected(told++);
-}
-});
+                int told = 0;
+                for (LinkedLease lease : held.values()) {
+                    lease.reconnected(told++);
+                }
+            });
         }
     }
 }

@@ -1,11 +1,11 @@
 package dev.carabiner.internal.lock.messages;
 
-import dev.carabiner.internal.lock.rules.GrantId;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.Part;
@@ -64,7 +64,11 @@ final class BinaryCommands {
                         in.optional(BinaryLocks::readToken),
                         in.flag() ? OptionalLong.of(in.number()) : OptionalLong.empty(),
                         readPrincipal(in));
-            case RENEW_ALL -> new LockCommand.RenewAll(origin, in.list(r -> new GrantId(BinaryLocks.readKey(r), BinaryLocks.readToken(r))), readPrincipal(in));
+            case RENEW_ALL ->
+                new LockCommand.RenewAll(
+                        origin,
+                        in.list(r -> new GrantId(BinaryLocks.readKey(r), BinaryLocks.readToken(r))),
+                        readPrincipal(in));
             case CONFIRM ->
                 new LockCommand.Confirm(origin, in.number(), BinaryLocks.readKey(in), BinaryLocks.readToken(in));
             case RELEASE ->

@@ -1,16 +1,16 @@
 package dev.carabiner.internal.lock.messages;
 
-import java.util.Set;
-import dev.carabiner.internal.lock.rules.Holders;
-import dev.carabiner.internal.lock.rules.ShardState;
-import java.util.Map;
-import dev.carabiner.internal.lock.rules.LockName;
-import dev.carabiner.internal.base.binary.BinaryWriter;
-import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.base.binary.BinaryReader;
-import java.util.List;
-import java.util.Optional;
+import dev.carabiner.internal.base.binary.BinaryWriter;
 import dev.carabiner.internal.lock.rules.GrantId;
+import dev.carabiner.internal.lock.rules.HeldLease;
+import dev.carabiner.internal.lock.rules.Holders;
+import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.lock.rules.ShardState;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * The form of the leases that one commit has changed. From format 5 on, each lease stands alone.
@@ -23,12 +23,15 @@ final class ShardChanges {
 
     static void write(BinaryWriter out, ShardState next, Set<GrantId> changed) {
         if (out.format() < BY_LEASE_FORMAT) {
-            List<LockName> locks = changed.stream().map(grant -> grant.key().lock()).distinct().toList();
-            out.list(locks, (to, lock) -> to.text(lock.value()).list(held(next.leases(), lock), ShardChanges::writeLease));
+            List<LockName> locks =
+                    changed.stream().map(grant -> grant.key().lock()).distinct().toList();
+            out.list(locks, (to, lock) -> to.text(lock.value())
+                    .list(held(next.leases(), lock), ShardChanges::writeLease));
             return;
         }
         out.list(changed, (to, grant) -> {
-            Optional<HeldLease> lease = Holders.find(held(next.leases(), grant.key().lock()), grant.token());
+            Optional<HeldLease> lease =
+                    Holders.find(held(next.leases(), grant.key().lock()), grant.token());
             if (lease.isPresent()) {
                 writeLease(to.flag(true), lease.get());
             } else {

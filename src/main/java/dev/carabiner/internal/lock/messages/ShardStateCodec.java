@@ -1,15 +1,15 @@
 package dev.carabiner.internal.lock.messages;
 
-import dev.carabiner.internal.lock.rules.GrantId;
-import dev.carabiner.internal.lock.rules.Holders;
-import dev.carabiner.internal.lock.rules.Ownership;
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
 import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.HeldLease;
+import dev.carabiner.internal.lock.rules.Holders;
 import dev.carabiner.internal.lock.rules.InvocationId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.lock.rules.Ownership;
 import dev.carabiner.internal.lock.rules.ShardState;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;

@@ -1,8 +1,7 @@
 package dev.carabiner.internal.lock.messages;
 
-import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.base.binary.GrowingBytes;
-import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.ShardState;
 import io.vertx.core.buffer.Buffer;
 import java.util.Optional;

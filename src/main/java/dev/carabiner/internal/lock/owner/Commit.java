@@ -1,8 +1,7 @@
 package dev.carabiner.internal.lock.owner;
 
-import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.messages.StoredShard;
-import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.ShardState;
 import dev.carabiner.internal.ports.Register;
 import dev.carabiner.internal.ports.Timers;

@@ -1,9 +1,7 @@
 package dev.carabiner.internal.lock.owner;
 
-import dev.carabiner.internal.base.timing.Pacer;
-import io.vertx.core.buffer.Buffer;
-import org.jspecify.annotations.Nullable;
 import dev.carabiner.internal.base.timing.Deadlines;
+import dev.carabiner.internal.base.timing.Pacer;
 import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
@@ -19,7 +17,9 @@ import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** What all lanes of one member share. */
 public final class LaneContext {

@@ -1,22 +1,22 @@
 package dev.carabiner.internal.lock.owner;
 
-import java.time.Duration;
-import java.util.function.LongSupplier;
-import java.util.Collection;
-import dev.carabiner.internal.lock.rules.Refusal;
-import dev.carabiner.internal.lock.rules.LockCommand;
-import java.util.List;
 import dev.carabiner.internal.lock.rules.AttemptId;
-import java.util.ArrayDeque;
-import java.util.Optional;
-import dev.carabiner.internal.lock.rules.LockReply;
-import java.util.ArrayList;
-import java.util.Set;
-import java.util.Collections;
-import java.util.Map;
-import java.util.HashMap;
 import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LockCommand;
+import dev.carabiner.internal.lock.rules.LockReply;
+import dev.carabiner.internal.lock.rules.Refusal;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
  * The commands that wait for the next batch of a shard. Bounded, without those of closed attempts,
@@ -90,7 +90,8 @@ final class LaneInbox {
         }
         Slot slot = new Slot(command);
         Slot earlier = slot.repeat.map(repeats::get).orElse(null);
-        if (earlier != null && earlier.command.origin().number() < command.origin().number()) {
+        if (earlier != null
+                && earlier.command.origin().number() < command.origin().number()) {
             count(earlier, -1);
             earlier.command = command;
             earlier.bytes = slot.bytes;
@@ -210,7 +211,8 @@ final class LaneInbox {
 
     /** Empties the inbox, and returns the attempts that its commands came from. */
     List<AttemptId> drain() {
-        List<AttemptId> origins = slots.stream().map(slot -> slot.command.origin()).toList();
+        List<AttemptId> origins =
+                slots.stream().map(slot -> slot.command.origin()).toList();
         slots.forEach(this::forget);
         slots.clear();
         return origins;
@@ -237,6 +239,8 @@ final class LaneInbox {
         if (command instanceof LockCommand.RenewAll all) {
             return all.grants().size();
         }
-        return command instanceof LockCommand.Reclaim reclaim ? 1 + reclaim.waits().size() / WAITS_A_COMMAND : 1;
+        return command instanceof LockCommand.Reclaim reclaim
+                ? 1 + reclaim.waits().size() / WAITS_A_COMMAND
+                : 1;
     }
 }

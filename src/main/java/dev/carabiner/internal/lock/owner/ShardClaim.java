@@ -1,7 +1,5 @@
 package dev.carabiner.internal.lock.owner;
 
-import java.util.function.Supplier;
-import java.util.function.Consumer;
 import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.Handed;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
 import dev.carabiner.internal.lock.messages.StoredShard;
@@ -21,7 +19,9 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -140,7 +140,11 @@ final class ShardClaim {
                 if (living.isPresent() && !asked.equals(living)) {
                     askToHandOver(living.get());
                 } else {
-                    context.inTurn(bytes, () -> ifReadable(() -> Optional.ofNullable(bytes).map(ShardStateCodec::decode), state -> claim(bytes, state)));
+                    context.inTurn(
+                            bytes,
+                            () -> ifReadable(
+                                    () -> Optional.ofNullable(bytes).map(ShardStateCodec::decode),
+                                    state -> claim(bytes, state)));
                 }
             });
         });
@@ -197,20 +201,22 @@ final class ShardClaim {
             return;
         }
         ShardState next = Ownership.claim(found, context.memberId(), !context.replicated(), context.now());
-        new Commit(context, register, bytes, next).run().onComplete(outcomeOfWrite -> context.inTurn(bytes, () -> {
-            boolean stands =
-                    outcomeOfWrite.succeeded() && outcomeOfWrite.result().isPresent();
-            if (stands && !isRingOld()) {
-                outcome.complete(
-                        Optional.of(begin(found, outcomeOfWrite.result().get())));
-            } else {
-                // Another member commits to this register, and perhaps the former owner never
-                // received the request. Or the claim stands, but took so long that it has to be
-                // made anew.
-                asked = Optional.empty();
-                later(this::look);
-            }
-        }));
+        new Commit(context, register, bytes, next)
+                .run()
+                .onComplete(outcomeOfWrite -> context.inTurn(bytes, () -> {
+                    boolean stands = outcomeOfWrite.succeeded()
+                            && outcomeOfWrite.result().isPresent();
+                    if (stands && !isRingOld()) {
+                        outcome.complete(
+                                Optional.of(begin(found, outcomeOfWrite.result().get())));
+                    } else {
+                        // Another member commits to this register, and perhaps the former owner never
+                        // received the request. Or the claim stands, but took so long that it has to be
+                        // made anew.
+                        asked = Optional.empty();
+                        later(this::look);
+                    }
+                }));
     }
 
     private boolean isRingOld() {

@@ -1,13 +1,13 @@
 package dev.carabiner.internal.lock.rules;
 
-import java.util.LinkedHashMap;
-import java.util.Objects;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -81,9 +81,12 @@ final class Batch {
             return answer;
         }
         if (answer.reply() instanceof LockReply.Each each) {
-            return new LockStep.Answer(answer.to(), new LockReply.Each(each.replies().stream()
-                    .map(reply -> unlessItHasEnded(new LockStep.Answer(answer.to(), reply)).reply())
-                    .toList()));
+            return new LockStep.Answer(
+                    answer.to(),
+                    new LockReply.Each(each.replies().stream()
+                            .map(reply -> unlessItHasEnded(new LockStep.Answer(answer.to(), reply))
+                                    .reply())
+                            .toList()));
         }
         FencingToken token = FencingToken.NONE;
         if (answer.reply() instanceof LockReply.Granted granted) {
@@ -220,7 +223,8 @@ final class Batch {
 
     /** Notes what happened to a lease, for the clients that watch its lock. */
     void happened(HeldLease lease, LockChange.Cause cause) {
-        boolean held = cause == LockChange.Cause.RENEWED || !held(lease.key().lock()).isEmpty();
+        boolean held =
+                cause == LockChange.Cause.RENEWED || !held(lease.key().lock()).isEmpty();
         changes.add(LockChange.of(lease, cause, held));
     }
 

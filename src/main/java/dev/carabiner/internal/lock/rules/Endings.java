@@ -1,7 +1,7 @@
 package dev.carabiner.internal.lock.rules;
 
-import java.util.HashSet;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -74,7 +74,9 @@ final class Endings {
      */
     void expireDue() {
         int left = batch.limits.piece();
-        while (left-- > 0 && !soft.deadlines.isEmpty() && batch.now.nanos() - soft.deadlines.first().deadlineNanos >= 0) {
+        while (left-- > 0
+                && !soft.deadlines.isEmpty()
+                && batch.now.nanos() - soft.deadlines.first().deadlineNanos >= 0) {
             expire(soft.deadlines.first());
         }
     }

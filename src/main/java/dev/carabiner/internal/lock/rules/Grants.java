@@ -1,8 +1,8 @@
 package dev.carabiner.internal.lock.rules;
 
-import java.util.Objects;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Grants locks: at once, or from the queue in its order. */
@@ -86,7 +86,8 @@ final class Grants {
     private boolean awaitsConfirmations(LockName lock) {
         List<HeldLease> held = batch.held(lock);
         int oldest = held.size() - batch.limits.piece();
-        return oldest >= 0 && Objects.requireNonNull(soft.timers.get(held.get(oldest).key())).unconfirmed;
+        return oldest >= 0
+                && Objects.requireNonNull(soft.timers.get(held.get(oldest).key())).unconfirmed;
     }
 
     /** Grants to the waiters that fitted but had to wait, if the shard has room. */

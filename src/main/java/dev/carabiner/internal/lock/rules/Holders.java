@@ -1,12 +1,12 @@
 package dev.carabiner.internal.lock.rules;
 
-import org.pcollections.TreePVector;
+import java.util.AbstractList;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.AbstractList;
 import java.util.Optional;
-import java.util.ArrayList;
 import org.pcollections.PVector;
+import org.pcollections.TreePVector;
 
 /**
  * The leases of one lock, in the order of their tokens. Immutable. A few are a plain list. Many are
@@ -39,7 +39,9 @@ public final class Holders extends AbstractList<HeldLease> {
             long permits = many.permits + lease.request().permits();
             return at < 0
                     ? new Holders(many.leases.plus(-at - 1, lease), permits)
-                    : new Holders(many.leases.with(at, lease), permits - held.get(at).request().permits());
+                    : new Holders(
+                            many.leases.with(at, lease),
+                            permits - held.get(at).request().permits());
         }
         List<HeldLease> next = new ArrayList<>(held);
         if (at < 0) {
@@ -57,7 +59,8 @@ public final class Holders extends AbstractList<HeldLease> {
             return held;
         }
         if (held instanceof Holders many) {
-            return of(new Holders(many.leases.minus(at), many.permits - held.get(at).request().permits()));
+            return of(new Holders(
+                    many.leases.minus(at), many.permits - held.get(at).request().permits()));
         }
         List<HeldLease> next = new ArrayList<>(held);
         next.remove(at);

@@ -120,7 +120,8 @@ public sealed interface LockCommand {
         /** Returns the renewals that this command stands for. */
         public List<Renew> each() {
             return grants.stream()
-                    .map(grant -> new Renew(origin, grant.key(), Optional.of(grant.token()), OptionalLong.empty(), principal))
+                    .map(grant ->
+                            new Renew(origin, grant.key(), Optional.of(grant.token()), OptionalLong.empty(), principal))
                     .toList();
         }
 

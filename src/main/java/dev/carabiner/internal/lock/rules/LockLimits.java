@@ -71,7 +71,14 @@ public record LockLimits(
 
     public LockLimits withWaitersPerLock(int waiters) {
         return new LockLimits(
-                waiters, Math.max(waiters, waitersPerShard), leasesPerShard, batch, bulk, tombstoneBytes, leaseBytes, window);
+                waiters,
+                Math.max(waiters, waitersPerShard),
+                leasesPerShard,
+                batch,
+                bulk,
+                tombstoneBytes,
+                leaseBytes,
+                window);
     }
 
     public LockLimits withTombstoneBytes(long bytes) {
@@ -79,10 +86,12 @@ public record LockLimits(
     }
 
     public LockLimits withLeaseBytes(int bytes) {
-        return new LockLimits(waitersPerLock, waitersPerShard, leasesPerShard, batch, bulk, tombstoneBytes, bytes, window);
+        return new LockLimits(
+                waitersPerLock, waitersPerShard, leasesPerShard, batch, bulk, tombstoneBytes, bytes, window);
     }
 
     public LockLimits withWindow(int acquires) {
-        return new LockLimits(waitersPerLock, waitersPerShard, leasesPerShard, batch, bulk, tombstoneBytes, leaseBytes, acquires);
+        return new LockLimits(
+                waitersPerLock, waitersPerShard, leasesPerShard, batch, bulk, tombstoneBytes, leaseBytes, acquires);
     }
 }

@@ -1,9 +1,9 @@
 package dev.carabiner.internal.lock.rules;
 
-import java.util.OptionalLong;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Applies batches of commands to a shard by the rules of locks. A pure function, except that it
@@ -133,7 +133,8 @@ public final class LockRules {
 
         @Override
         public Optional<LockReply> renewAll(LockCommand.RenewAll command) {
-            return Optional.of(new LockReply.Each(command.each().stream().map(renewals::renew).toList()));
+            return Optional.of(new LockReply.Each(
+                    command.each().stream().map(renewals::renew).toList()));
         }
 
         @Override

@@ -193,7 +193,8 @@ public final class SoftState {
     boolean endReclaiming(long nowNanos) {
         boolean before = isReclaiming();
         if (reclaimEndNanos.isPresent()
-                && (awaitedCoordinators.isEmpty() || (nowNanos - reclaimEndNanos.getAsLong() >= 0 && !hasUnreadReclaims))) {
+                && (awaitedCoordinators.isEmpty()
+                        || (nowNanos - reclaimEndNanos.getAsLong() >= 0 && !hasUnreadReclaims))) {
             reclaimEndNanos = OptionalLong.empty();
         }
         if (graceEndNanos.isPresent() && nowNanos - graceEndNanos.getAsLong() >= 0) {

@@ -1,6 +1,5 @@
 package dev.carabiner.internal.lock.service;
 
-import dev.carabiner.internal.lock.coordinator.Errand;
 import dev.carabiner.Member;
 import dev.carabiner.MemberState;
 import dev.carabiner.internal.hotkeys.HotLocks;
@@ -9,6 +8,7 @@ import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.Shards;
 import dev.carabiner.internal.lock.coordinator.ClosedConnections;
 import dev.carabiner.internal.lock.coordinator.CurrentRequest;
+import dev.carabiner.internal.lock.coordinator.Errand;
 import dev.carabiner.internal.lock.coordinator.LockCoordinator;
 import dev.carabiner.internal.lock.coordinator.LockRouter;
 import dev.carabiner.internal.lock.coordinator.LossSubscriptions;
@@ -140,7 +140,15 @@ public final class LockMember {
             queued += lane.queued();
         }
         int idle = (int) lanes.stream().filter(ShardLane::isIdle).count();
-        return new LockStats(leases, queued, coordinator.waiting(), serving(), lanes.size() - serving() - idle, coordinator.backlog(), context.inboxBytes(), coordinator.capacity().isSaturated());
+        return new LockStats(
+                leases,
+                queued,
+                coordinator.waiting(),
+                serving(),
+                lanes.size() - serving() - idle,
+                coordinator.backlog(),
+                context.inboxBytes(),
+                coordinator.capacity().isSaturated());
     }
 
     /**
@@ -231,8 +239,13 @@ public final class LockMember {
             return router.call(errand, command, now + limit.toNanos(), isWanted);
         }
         // While its owner works, a release keeps its place: a failure would only come back as a retry.
-        return router.call(errand, command, now + FLOOD_TIMEOUT.toNanos(), () -> isWanted.getAsBoolean()
-                && (ports.ticker().nanoTime() - now < limit.toNanos() || !router.isSilent(errand.shard(), limit)));
+        return router.call(
+                errand,
+                command,
+                now + FLOOD_TIMEOUT.toNanos(),
+                () -> isWanted.getAsBoolean()
+                        && (ports.ticker().nanoTime() - now < limit.toNanos()
+                                || !router.isSilent(errand.shard(), limit)));
     }
 
     /** Handles the end of the connection to a member, or that it could not be made. */

@@ -13,4 +13,12 @@ package dev.carabiner.internal.lock.service;
  * @param saturated whether, in the last 10 s, an acquire waited over a second for its turn, or was
  *     refused for want of room
  */
-public record LockStats(int leases, int queued, int callers, int serving, int claiming, int backlog, long inboxBytes, boolean saturated) {}
+public record LockStats(
+        int leases,
+        int queued,
+        int callers,
+        int serving,
+        int claiming,
+        int backlog,
+        long inboxBytes,
+        boolean saturated) {}

@@ -1,14 +1,14 @@
 package dev.carabiner.internal.lock.shareddata;
 
-import dev.carabiner.internal.lock.rules.GrantId;
-import dev.carabiner.internal.lock.holder.lease.RenewalSchedule;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.holder.lease.HolderContext;
 import dev.carabiner.internal.lock.holder.lease.LockLink;
+import dev.carabiner.internal.lock.holder.lease.RenewalSchedule;
 import dev.carabiner.internal.lock.holder.lease.RetriedRelease;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.Grant;
+import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
@@ -55,7 +55,12 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
     }
 
     /** @param ended called once, when the lock is no longer held */
-    SharedDataLock(HolderContext context, LockLink link, RenewalSchedule schedule, Grant grant, Consumer<SharedDataLock> ended) {
+    SharedDataLock(
+            HolderContext context,
+            LockLink link,
+            RenewalSchedule schedule,
+            Grant grant,
+            Consumer<SharedDataLock> ended) {
         this.context = context;
         this.link = link;
         this.ended = ended;

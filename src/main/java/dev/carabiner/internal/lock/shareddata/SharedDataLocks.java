@@ -1,11 +1,9 @@
 package dev.carabiner.internal.lock.shareddata;
 
-import dev.carabiner.internal.lock.holder.lease.HolderFlow;
-import io.vertx.core.AsyncResult;
-import java.util.Optional;
 import dev.carabiner.Lease;
 import dev.carabiner.internal.base.timing.Deadlines;
 import dev.carabiner.internal.lock.holder.lease.HolderContext;
+import dev.carabiner.internal.lock.holder.lease.HolderFlow;
 import dev.carabiner.internal.lock.holder.lease.LockLink;
 import dev.carabiner.internal.lock.holder.lease.RetriedRelease;
 import dev.carabiner.internal.lock.rules.Grant;
@@ -15,6 +13,7 @@ import dev.carabiner.internal.lock.rules.LockMode;
 import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockFailures;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.shareddata.Lock;
@@ -23,6 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Serves {@code vertx.sharedData().getLock} for a member that has joined. The locks are exclusive,
@@ -113,7 +113,13 @@ public final class SharedDataLocks implements MemberLocks {
         link.acquire(request, wait.leftMillis(context.nanoTime())).onComplete(answer -> {
             Optional<Duration> pause = answer.failed() ? LockFailures.retryAfter(answer.cause()) : Optional.empty();
             if (pause.isPresent()) {
-                var unused = flow.retries().add(pause.get(), wait.sinceNanos(), wait.deadlineNanos(), () -> send(request, wait, caller), () -> answered(request, caller, answer));
+                var unused = flow.retries()
+                        .add(
+                                pause.get(),
+                                wait.sinceNanos(),
+                                wait.deadlineNanos(),
+                                () -> send(request, wait, caller),
+                                () -> answered(request, caller, answer));
             } else {
                 answered(request, caller, answer);
             }

@@ -49,7 +49,8 @@ final class TurnsTest {
     }
 
     private Register register(int shard) {
-        return new VersionedRegister("shard/" + shard, operations, turns, operations::once, ProductionTokens.create(), Optional::empty);
+        return new VersionedRegister(
+                "shard/" + shard, operations, turns, operations::once, ProductionTokens.create(), Optional::empty);
     }
 
     /** Returns three registers that have written the token 2. */

@@ -1,6 +1,5 @@
 package dev.carabiner.internal.consensus.calls;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.base.binary.Format;
@@ -16,6 +15,7 @@ import dev.carabiner.internal.lock.rules.ShardState;
 import dev.carabiner.internal.ports.ManualTime;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +46,8 @@ final class VersionedRegisterTest {
     }
 
     private VersionedRegister register(String name) {
-        return new VersionedRegister(name, operations, new Turns(time, operations), operations::once, TOKENS, () -> replica);
+        return new VersionedRegister(
+                name, operations, new Turns(time, operations), operations::once, TOKENS, () -> replica);
     }
 
     private Optional<String> carry(long id, Operation operation) {

@@ -112,7 +112,8 @@ class PacketCodecTest {
         Buffer next = PacketCodec.encode(PACKETS.get(0), Format.NEWEST + 1);
 
         assertThatThrownBy(() -> PacketCodec.decode("a", next))
-                .hasMessage("packet format: " + (Format.NEWEST + 1) + " (expected: " + Format.rangeFrom(Format.OLDEST) + ")");
+                .hasMessage("packet format: " + (Format.NEWEST + 1) + " (expected: " + Format.rangeFrom(Format.OLDEST)
+                        + ")");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.carabiner.internal.gateway.ws;
 
-import dev.carabiner.internal.protocol.RenewAllArgs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ErrorCode;
@@ -28,6 +27,7 @@ import dev.carabiner.internal.protocol.NoArgs;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.OwnerArgs;
 import dev.carabiner.internal.protocol.ReleaseArgs;
+import dev.carabiner.internal.protocol.RenewAllArgs;
 import dev.carabiner.internal.protocol.RenewArgs;
 import dev.carabiner.internal.protocol.WatchArgs;
 import io.vertx.core.MultiMap;

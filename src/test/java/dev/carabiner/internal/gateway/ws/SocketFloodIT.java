@@ -57,7 +57,8 @@ class SocketFloodIT {
             assertThat(answer.getJsonObject("error").getString("message"))
                     .isEqualTo("waits: 20001 (expected: at most 20000 on a socket)");
             assertThat(answer.getJsonObject("error").getString("code")).isEqualTo("too_many");
-            assertThat(answer.getJsonObject("error").getJsonObject("details").getInteger("retryAfter")).isEqualTo(1);
+            assertThat(answer.getJsonObject("error").getJsonObject("details").getInteger("retryAfter"))
+                    .isEqualTo(1);
 
             operations.waitFor("a7").complete(ScriptedOperations.echo("lock.acquire", new JsonObject()));
             assertThat(peer.readJson().getInteger("id")).isEqualTo(7);

@@ -44,9 +44,11 @@ class UpkeepPriorityIT {
             for (String verb : List.of("renew", "downgrade", "release", "cancel")) {
                 send(peer, "lock." + verb, lease(verb));
                 assertThat(result(peer).getString("op")).isEqualTo("lock." + verb);
-                assertThat(post("/v1/locks/http-" + verb + "/" + verb, JsonObject.of("leaseId", "1"))).isEqualTo(200);
+                assertThat(post("/v1/locks/http-" + verb + "/" + verb, JsonObject.of("leaseId", "1")))
+                        .isEqualTo(200);
             }
-            JsonObject renewed = JsonObject.of("renewed", 1, "ttl", 30_000, "otherTtl", JsonArray.of(), "failed", JsonArray.of());
+            JsonObject renewed =
+                    JsonObject.of("renewed", 1, "ttl", 30_000, "otherTtl", JsonArray.of(), "failed", JsonArray.of());
             operations.scripts.put("lock.renewAll", args -> Future.succeededFuture(renewed));
             JsonObject bulk = JsonObject.of("leases", JsonArray.of(lease("bulk")));
             send(peer, "lock.renewAll", bulk);
@@ -93,7 +95,9 @@ class UpkeepPriorityIT {
         open(OptionalInt.empty());
         Promise<JsonObject> slow = Promise.promise();
         operations.scripts.put("lock.get", args -> slow.future());
-        operations.scripts.put("lock.acquire", args -> Future.succeededFuture(echo("lock.acquire", args).put("waited", 0)));
+        operations.scripts.put(
+                "lock.acquire",
+                args -> Future.succeededFuture(echo("lock.acquire", args).put("waited", 0)));
         operations.scripts.put("lock.renew", args -> {
             long unused = vertx.setTimer(20, id -> slow.complete(echo("lock.get", new JsonObject())));
             return Future.succeededFuture(echo("lock.renew", args));
@@ -111,9 +115,13 @@ class UpkeepPriorityIT {
                 results.add(result(peer));
             }
             results.removeIf(result -> result.getString("op").equals("lock.get"));
-            assertThat(results).map(result -> result.getString("op")).containsExactly("lock.renew", "lock.acquire", "lock.release");
+            assertThat(results)
+                    .map(result -> result.getString("op"))
+                    .containsExactly("lock.renew", "lock.acquire", "lock.release");
             JsonObject grant = results.get(1);
-            assertThat(grant.getLong("waited")).isPositive().isEqualTo(WAIT_MILLIS - grant.getJsonObject("args").getLong("wait"));
+            assertThat(grant.getLong("waited"))
+                    .isPositive()
+                    .isEqualTo(WAIT_MILLIS - grant.getJsonObject("args").getLong("wait"));
         }
     }
 
@@ -123,7 +131,10 @@ class UpkeepPriorityIT {
         try (RawPeer peer = crowded()) {
             String padding = "x".repeat(60_000);
             for (long bytes = 0; bytes < SocketBacklog.BYTES_LIMIT; bytes += 2L * padding.length()) {
-                send(peer, "lock.acquire", lease("big" + bytes).put("wait", WAIT_MILLIS).put("holder", padding));
+                send(
+                        peer,
+                        "lock.acquire",
+                        lease("big" + bytes).put("wait", WAIT_MILLIS).put("holder", padding));
             }
             send(peer, "lock.renew", lease("a"));
 
@@ -138,10 +149,14 @@ class UpkeepPriorityIT {
     @Test
     void renewals_ofNoLease_areLimitedAndDelayNoLiveOne() throws Exception {
         open(OptionalInt.of(5));
-        operations.scripts.put("lock.acquire", args -> Future.succeededFuture(echo("lock.acquire", args).mergeIn(args)));
-        operations.scripts.put("lock.renew", args -> args.getString("lock").equals("live")
-                ? Future.succeededFuture(echo("lock.renew", args))
-                : Future.failedFuture(new OperationFailure(ErrorCode.LOST, "no such lease")));
+        operations.scripts.put(
+                "lock.acquire",
+                args -> Future.succeededFuture(echo("lock.acquire", args).mergeIn(args)));
+        operations.scripts.put(
+                "lock.renew",
+                args -> args.getString("lock").equals("live")
+                        ? Future.succeededFuture(echo("lock.renew", args))
+                        : Future.failedFuture(new OperationFailure(ErrorCode.LOST, "no such lease")));
         try (RawPeer peer = connected()) {
             send(peer, "lock.acquire", lease("live"));
             assertThat(result(peer).getString("lock")).isEqualTo("live");
@@ -153,7 +168,8 @@ class UpkeepPriorityIT {
             for (int lost = 0; !peer.readJson().getBoolean("ok"); lost++) {
                 assertThat(lost).isLessThan(200);
             }
-            assertThat(post("/v1/locks/live/renew", JsonObject.of("leaseId", "1"))).isEqualTo(200);
+            assertThat(post("/v1/locks/live/renew", JsonObject.of("leaseId", "1")))
+                    .isEqualTo(200);
             for (int lost = 0; post("/v1/locks/bogus/renew", JsonObject.of("leaseId", "1")) != 429; lost++) {
                 assertThat(lost).isLessThan(200);
             }
@@ -181,7 +197,8 @@ class UpkeepPriorityIT {
     }
 
     private int post(String path, JsonObject body) throws Exception {
-        return RawPeer.request(port, "POST", path, body.encode(), "Host: localhost:" + port).status();
+        return RawPeer.request(port, "POST", path, body.encode(), "Host: localhost:" + port)
+                .status();
     }
 
     private static void send(RawPeer peer, String op, JsonObject args) throws Exception {

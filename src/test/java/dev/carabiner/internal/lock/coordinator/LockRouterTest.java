@@ -1,21 +1,18 @@
 package dev.carabiner.internal.lock.coordinator;
 
-import dev.carabiner.internal.lock.rules.LeaseKey;
-import dev.carabiner.internal.lock.rules.LeaseId;
-import java.util.stream.IntStream;
-import java.util.stream.LongStream;
-import dev.carabiner.internal.lock.rules.LockName;
-import dev.carabiner.internal.lock.rules.LockLimits;
-import java.time.Duration;
-import dev.carabiner.internal.lock.LockSettings;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.lock.LockPorts;
+import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessage.Answer;
 import dev.carabiner.internal.lock.messages.MemberMessage.Ask;
 import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.LeaseId;
+import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LockCommand;
+import dev.carabiner.internal.lock.rules.LockLimits;
+import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.ports.ManualRing;
@@ -23,8 +20,11 @@ import dev.carabiner.internal.ports.ManualTime;
 import dev.carabiner.internal.ports.ScriptedBus;
 import dev.carabiner.internal.ports.ScriptedRegister;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests attempts, their numbers, and where they are sent; the test acts as the owners. */
@@ -36,7 +36,10 @@ final class LockRouterTest {
     private final List<String> receivers = new ArrayList<>();
     private final List<Ask> asks = new ArrayList<>();
     private final LockRouter router = new LockRouter(
-            new LockPorts("me", time, time, new ScriptedBus(), shard -> new ScriptedRegister(time)), ring, new LockSettings(2, true, false, Duration.ZERO, LockLimits.DEFAULT, 1, 1), this::sent);
+            new LockPorts("me", time, time, new ScriptedBus(), shard -> new ScriptedRegister(time)),
+            ring,
+            new LockSettings(2, true, false, Duration.ZERO, LockLimits.DEFAULT, 1, 1),
+            this::sent);
 
     private void sent(String to, MemberMessage message) {
         receivers.add(to);
@@ -273,11 +276,18 @@ final class LockRouterTest {
     }
 
     private List<LockCommand> commands() {
-        return asks.stream().flatMap(ask -> ask.items().stream()).map(Ask.Asked::command).toList();
+        return asks.stream()
+                .flatMap(ask -> ask.items().stream())
+                .map(Ask.Asked::command)
+                .toList();
     }
 
     private void call(Errand errand, String name) {
-        var unused = router.call(errand, from -> new LockCommand.Get(from, new LockName(name)), time.nanoTime() + 60_000_000_000L, () -> true);
+        var unused = router.call(
+                errand,
+                from -> new LockCommand.Get(from, new LockName(name)),
+                time.nanoTime() + 60_000_000_000L,
+                () -> true);
         time.settle();
     }
 
@@ -308,7 +318,8 @@ final class LockRouterTest {
     @Test
     void calls_beyondTheWindow_waitAndLetRenewalsOfOtherLeasesPass() {
         owner(1, "m1");
-        IntStream.range(0, LockRouter.WINDOW_FACTOR * LockLimits.DEFAULT.window()).forEach(i -> call(Errand.of(0), "a"));
+        IntStream.range(0, LockRouter.WINDOW_FACTOR * LockLimits.DEFAULT.window())
+                .forEach(i -> call(Errand.of(0), "a"));
         asks.clear();
         call(Errand.about(0, LockTestCluster.key("x")), "release x");
         call(Errand.keeping(0, List.of(LockTestCluster.key("x"))), "renew x");
@@ -318,7 +329,8 @@ final class LockRouterTest {
         LongStream.rangeClosed(1, 4).forEach(number -> answer(number, REPLY));
         time.settle();
 
-        assertThat(commands()).extracting(command -> ((LockCommand.Get) command).lock().value())
+        assertThat(commands())
+                .extracting(command -> ((LockCommand.Get) command).lock().value())
                 .containsExactly("another shard", "renew y", "release x", "renew x");
     }
 
@@ -333,7 +345,9 @@ final class LockRouterTest {
         LongStream.rangeClosed(1, 100).forEach(number -> answer(number, REPLY));
         time.settle();
 
-        assertThat(commands()).extracting(command -> ((LockCommand.Get) command).lock().value())
-                .startsWith("release", "release", "release", "other lock").endsWith("release", "same lock");
+        assertThat(commands())
+                .extracting(command -> ((LockCommand.Get) command).lock().value())
+                .startsWith("release", "release", "release", "other lock")
+                .endsWith("release", "same lock");
     }
 }

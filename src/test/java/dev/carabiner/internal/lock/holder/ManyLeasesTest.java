@@ -1,39 +1,41 @@
 package dev.carabiner.internal.lock.holder;
 
-import java.util.OptionalLong;
-import io.vertx.core.shareddata.Lock;
-import dev.carabiner.internal.base.trace.RequestId;
-import io.vertx.core.Future;
-import dev.carabiner.internal.lock.rules.LeaseKey;
-import dev.carabiner.Lease;
-import java.util.Optional;
-import io.vertx.core.Promise;
-import java.time.Duration;
-import dev.carabiner.LockOptions;
-import dev.carabiner.internal.lock.rules.Principal;
-import java.util.List;
-import dev.carabiner.internal.lock.rules.LockName;
-import dev.carabiner.internal.lock.service.LockTestCluster;
-import dev.carabiner.internal.lock.rules.LockCommand;
-import dev.carabiner.internal.lock.rules.LeaseId;
-import dev.carabiner.internal.lock.messages.MemberMessage;
-import java.util.stream.IntStream;
-import dev.carabiner.internal.ports.RingView;
-import dev.carabiner.internal.operations.CoordinatorLink;
-import dev.carabiner.LockException;
-import dev.carabiner.LockRequest;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-import org.junit.jupiter.api.Test;
-import java.util.Objects;
-import dev.carabiner.internal.lock.shareddata.SharedDataLocks;
-import dev.carabiner.internal.protocol.LockBounds;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.Lease;
+import dev.carabiner.LockException;
+import dev.carabiner.LockOptions;
+import dev.carabiner.LockRequest;
+import dev.carabiner.internal.base.trace.RequestId;
+import dev.carabiner.internal.lock.messages.MemberMessage;
+import dev.carabiner.internal.lock.rules.LeaseId;
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LockCommand;
+import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.lock.rules.Principal;
+import dev.carabiner.internal.lock.service.LockTestCluster;
+import dev.carabiner.internal.lock.shareddata.SharedDataLocks;
+import dev.carabiner.internal.operations.CoordinatorLink;
+import dev.carabiner.internal.ports.RingView;
+import dev.carabiner.internal.protocol.LockBounds;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.shareddata.Lock;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 
 /** Tests holders with many leases at {@code m2}, which takes 1,000 acquires, while {@code m1} owns the shard. */
 final class ManyLeasesTest {
-    private static final LockOptions OPTIONS = LockOptions.defaults().withTtl(Duration.ofSeconds(10)).waitingFor(Duration.ofMinutes(1));
+    private static final LockOptions OPTIONS =
+            LockOptions.defaults().withTtl(Duration.ofSeconds(10)).waitingFor(Duration.ofMinutes(1));
 
     private final LockTestCluster cluster = LockTestCluster.served("m2");
     private final TestHolder holder = new TestHolder(cluster.time, cluster.time::nanoTime);
@@ -49,13 +51,19 @@ final class ManyLeasesTest {
             }
         };
         Duration hour = Duration.ofHours(1);
-        CoordinatorLink link = new CoordinatorLink(Principal.ANYBODY, new LockBounds(hour, Duration.ofMillis(100), hour, hour), () -> "", Optional.of(counting));
+        CoordinatorLink link = new CoordinatorLink(
+                Principal.ANYBODY,
+                new LockBounds(hour, Duration.ofMillis(100), hour, hour),
+                () -> "",
+                Optional.of(counting));
         link.joined(cluster.member("m2"), cluster.ringOf("m2"));
         return link;
     }
 
     private List<Future<Lease>> ask(int count, LockOptions options) {
-        return IntStream.range(0, count).mapToObj(i -> locks.acquire("l" + i, options)).toList();
+        return IntStream.range(0, count)
+                .mapToObj(i -> locks.acquire("l" + i, options))
+                .toList();
     }
 
     private List<Lease> hold(int count, LockOptions options) {
@@ -108,9 +116,14 @@ final class ManyLeasesTest {
     @Test
     void renewAll_givesEachLeaseItsOwnOutcome() {
         List<Lease> leases = hold(3, OPTIONS);
-        List<LeaseKey> keys = leases.stream().map(lease -> new LeaseKey(new LockName(lease.lock()), new LeaseId(lease.leaseId()))).toList();
+        List<LeaseKey> keys = leases.stream()
+                .map(lease -> new LeaseKey(new LockName(lease.lock()), new LeaseId(lease.leaseId())))
+                .toList();
         cluster.call("m2", from -> new LockCommand.Release(from, keys.get(0), Optional.empty(), Principal.ANYBODY));
-        cluster.call("m2", from -> new LockCommand.Renew(from, keys.get(1), Optional.empty(), OptionalLong.of(8_000), Principal.ANYBODY));
+        cluster.call(
+                "m2",
+                from -> new LockCommand.Renew(
+                        from, keys.get(1), Optional.empty(), OptionalLong.of(8_000), Principal.ANYBODY));
 
         cluster.time.passMillis(3_400);
 
@@ -137,7 +150,8 @@ final class ManyLeasesTest {
     void getLock_beyondCapacity_isRetried() {
         SharedDataLocks shared = new SharedDataLocks(holder, link(), "m2");
         List<Future<Lock>> all = IntStream.range(0, 1_200)
-                .mapToObj(i -> shared.acquire(new LockName("l" + i), 60_000, Promise.<Void>promise().future()))
+                .mapToObj(i -> shared.acquire(
+                        new LockName("l" + i), 60_000, Promise.<Void>promise().future()))
                 .toList();
 
         cluster.time.passMillis(2_000);

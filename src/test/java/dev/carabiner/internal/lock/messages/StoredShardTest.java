@@ -1,12 +1,11 @@
 package dev.carabiner.internal.lock.messages;
 
-import dev.carabiner.internal.lock.rules.GrantId;
-import net.jqwik.api.constraints.IntRange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.LockValues;
@@ -20,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
 
 /** Tests that a state written by its changes reads back the same as one written whole. */
@@ -59,15 +59,15 @@ final class StoredShardTest {
     }
 
     @Property(tries = 300)
-    void extendedTo_manyChanges_readsBackAsTheLastState(@ForAll long seed, @ForAll @IntRange(min = 3, max = Format.NEWEST) int format) {
+    void extendedTo_manyChanges_readsBackAsTheLastState(
+            @ForAll long seed, @ForAll @IntRange(min = 3, max = Format.NEWEST) int format) {
         LockValues values = new LockValues(seed);
         ShardState state = owned(values);
         StoredShard stored = StoredShard.whole(state, format);
         for (int i = 0; i < 20; i++) {
             Set<GrantId> changed = new HashSet<>();
             ShardState next = mixed(state, owned(values), values, changed);
-            stored = stored.extendedTo(next, changed, format)
-                    .orElseGet(() -> StoredShard.whole(next, format));
+            stored = stored.extendedTo(next, changed, format).orElseGet(() -> StoredShard.whole(next, format));
             state = next;
             assertThat(stored.state()).isEqualTo(state);
             assertThat(StoredShard.read(stored.bytes()).state()).isEqualTo(state);

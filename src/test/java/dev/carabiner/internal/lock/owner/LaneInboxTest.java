@@ -1,18 +1,19 @@
 package dev.carabiner.internal.lock.owner;
 
-import dev.carabiner.internal.ports.ManualTime;
-import dev.carabiner.internal.lock.rules.LockMode;
-import java.util.stream.IntStream;
-import dev.carabiner.internal.lock.rules.Part;
-import dev.carabiner.internal.lock.rules.AttemptId;
-import java.util.Optional;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
-import dev.carabiner.internal.lock.rules.Principal;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import dev.carabiner.internal.lock.service.LockTestCluster;
-import dev.carabiner.internal.lock.rules.LockCommand;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.internal.lock.rules.AttemptId;
+import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.lock.rules.LockCommand;
+import dev.carabiner.internal.lock.rules.LockMode;
+import dev.carabiner.internal.lock.rules.Part;
+import dev.carabiner.internal.lock.rules.Principal;
+import dev.carabiner.internal.lock.service.LockTestCluster;
+import dev.carabiner.internal.ports.ManualTime;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 final class LaneInboxTest {
     private final ManualTime time = new ManualTime();
@@ -25,7 +26,8 @@ final class LaneInboxTest {
     }
 
     private LockCommand acquire(int number, long waitedMillis) {
-        LeaseRequest large = new LeaseRequest(LockTestCluster.key("a" + number), LockMode.SHARED, 1, 1, 1, "", "x".repeat(1_000), "");
+        LeaseRequest large = new LeaseRequest(
+                LockTestCluster.key("a" + number), LockMode.SHARED, 1, 1, 1, "", "x".repeat(1_000), "");
         return new LockCommand.Acquire(next(), number, large, true, Optional.empty(), waitedMillis);
     }
 
@@ -39,7 +41,8 @@ final class LaneInboxTest {
 
     @Test
     void next_ofMoreThanFits_letsAReleasePassAllButItsOwnAcquire() {
-        List<LockCommand> acquires = IntStream.range(0, 5).mapToObj(i -> acquire(i, 0)).toList();
+        List<LockCommand> acquires =
+                IntStream.range(0, 5).mapToObj(i -> acquire(i, 0)).toList();
         LockCommand own = release("a4");
         LockCommand other = release("other");
         acquires.forEach(this::offer);
@@ -77,7 +80,8 @@ final class LaneInboxTest {
         assertThat(taken * 1_000L).isBetween(memory.limitBytes / 2, memory.limitBytes);
 
         offer(release("other"));
-        assertThat(new LaneInbox(new AckWatermarks(), memory, time::nanoTime).offer(acquire(0, 0))).isEmpty();
+        assertThat(new LaneInbox(new AckWatermarks(), memory, time::nanoTime).offer(acquire(0, 0)))
+                .isEmpty();
         assertThat(inbox.drain()).hasSize(taken + 1);
         assertThat(memory.bytes).isLessThan(2_000);
     }

@@ -275,7 +275,8 @@ final class ShardLaneTest {
         cluster.time.passMillis(5);
         List<MemberMessage.Ask.Asked> looks = new ArrayList<>();
         for (int i = 0; i < LaneInbox.COMMAND_LIMIT + 5; i++) {
-            looks.add(new MemberMessage.Ask.Asked(0, new LockCommand.Get(new AttemptId("m9", i), LockTestCluster.LOCK)));
+            looks.add(
+                    new MemberMessage.Ask.Asked(0, new LockCommand.Get(new AttemptId("m9", i), LockTestCluster.LOCK)));
         }
         cluster.sent.clear();
         cluster.replay("m1", new MemberMessage.Ask(1, "m9", 0, looks));

@@ -1,13 +1,5 @@
 package dev.carabiner.internal.lock.rules;
 
-import java.util.stream.IntStream;
-import java.util.Random;
-import java.time.Duration;
-import java.util.LinkedHashMap;
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import java.util.Map;
-import static org.assertj.core.api.Assertions.assertThat;
 import static dev.carabiner.internal.lock.rules.Commands.confirm;
 import static dev.carabiner.internal.lock.rules.Commands.exclusive;
 import static dev.carabiner.internal.lock.rules.Commands.key;
@@ -18,6 +10,15 @@ import static dev.carabiner.internal.lock.rules.Commands.shared;
 import static dev.carabiner.internal.lock.rules.Commands.tryFor;
 import static dev.carabiner.internal.lock.rules.Commands.waitFor;
 import static dev.carabiner.internal.lock.rules.Commands.waiting;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 /** Tests the rules with many holders, many grants at once, and renewals in bulk. */
 final class LockRulesCrowdTest {
@@ -36,7 +37,9 @@ final class LockRulesCrowdTest {
         assertThat(bench.step(release("writer")).pushes()).hasSize(4);
         assertThat(bench.step().pushes()).isEmpty();
         for (int i = 0; i < 46; i++) {
-            assertThat(bench.step(confirm("r" + i, i + 2)).pushes()).extracting(Push::key).containsExactly(key("r" + (i + 4)));
+            assertThat(bench.step(confirm("r" + i, i + 2)).pushes())
+                    .extracting(Push::key)
+                    .containsExactly(key("r" + (i + 4)));
         }
     }
 
@@ -80,7 +83,8 @@ final class LockRulesCrowdTest {
             if (!model.isEmpty() && random.nextInt(10) < (i / 200 % 2 == 0 ? 3 : 7)) {
                 String id = List.copyOf(model.keySet()).get(random.nextInt(model.size()));
                 model.remove(id);
-                assertThat(bench.step(Commands.renew(id), release(id)).changedGrants()).hasSize(1);
+                assertThat(bench.step(Commands.renew(id), release(id)).changedGrants())
+                        .hasSize(1);
             } else {
                 int wanted = 1 + random.nextInt(5);
                 bench.say(tryFor(permits("p" + i, wanted, 100)));
@@ -95,7 +99,10 @@ final class LockRulesCrowdTest {
     @Test
     void renewAll_checksEachLease_andRenewsNoneThatTheBatchEnds() {
         List.of("a", "b", "c").forEach(id -> bench.say(tryFor(shared(id))));
-        LockCommand all = renewAll(new GrantId(key("a"), bench.token(1)), new GrantId(key("b"), bench.token(9)), new GrantId(key("c"), bench.token(3)));
+        LockCommand all = renewAll(
+                new GrantId(key("a"), bench.token(1)),
+                new GrantId(key("b"), bench.token(9)),
+                new GrantId(key("c"), bench.token(3)));
 
         LockStep step = bench.after(Duration.ofSeconds(9)).step(all, release("c"));
 

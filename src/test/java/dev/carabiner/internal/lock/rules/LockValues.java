@@ -159,7 +159,9 @@ public final class LockValues {
             case 10 -> new LockCommand.Close(from, key(), token(), number());
             case 11 -> new LockCommand.Keep(from, key(), maybe(this::token), Math.max(1, positive()), principal());
             case 12 -> new LockCommand.Downgrade(from, key(), maybe(this::token), principal());
-            case 13 -> new LockCommand.RenewAll(from, List.of(new GrantId(key(), token()), new GrantId(key(), token())), principal());
+            case 13 ->
+                new LockCommand.RenewAll(
+                        from, List.of(new GrantId(key(), token()), new GrantId(key(), token())), principal());
             default -> new LockCommand.Confirm(from, number(), key(), token());
         };
     }

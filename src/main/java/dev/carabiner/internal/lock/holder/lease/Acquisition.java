@@ -1,6 +1,5 @@
 package dev.carabiner.internal.lock.holder.lease;
 
-import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
 import dev.carabiner.LockException;
@@ -14,6 +13,7 @@ import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.AcquireArgs;
+import dev.carabiner.internal.protocol.LockFailures;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
@@ -317,7 +317,13 @@ public final class Acquisition implements LockRequest {
         } else if (code == ErrorCode.HELD && !options.waiting().isZero()) {
             fail(ServiceErrors.timeout("the lock was not granted in time"));
         } else if (waiting && retryAfter.isPresent()) {
-            replaceTimer(flow.retries().add(retryAfter.get(), sinceNanos, deadlineNanos, this::ask, () -> fail(ServiceErrors.forCaller(failure))));
+            replaceTimer(flow.retries()
+                    .add(
+                            retryAfter.get(),
+                            sinceNanos,
+                            deadlineNanos,
+                            this::ask,
+                            () -> fail(ServiceErrors.forCaller(failure))));
         } else {
             fail(ServiceErrors.forCaller(failure));
         }

@@ -1,25 +1,25 @@
 package dev.carabiner.internal.lock.holder.lease;
 
-import dev.carabiner.internal.lock.rules.GrantId;
-import dev.carabiner.internal.protocol.RenewedAll;
-import java.util.List;
-import java.util.function.IntSupplier;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Leader;
 import dev.carabiner.Lease;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.Grant;
+import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockMode;
 import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockEvents;
 import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.protocol.RenewedAll;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.IntSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -78,8 +78,10 @@ public final class JsonLink implements LockLink {
     @Override
     public Future<RenewedAll> renewAll(List<GrantId> grants) {
         JsonArray leases = new JsonArray();
-        grants.forEach(grant -> leases.add(lease(grant.key()).put("token", grant.token().value())));
-        return call(Op.LOCK_RENEW_ALL, JsonObject.of("leases", leases)).map(json -> RenewedAll.parse(json, grants.size()));
+        grants.forEach(grant ->
+                leases.add(lease(grant.key()).put("token", grant.token().value())));
+        return call(Op.LOCK_RENEW_ALL, JsonObject.of("leases", leases))
+                .map(json -> RenewedAll.parse(json, grants.size()));
     }
 
     @Override

@@ -1,10 +1,10 @@
 package dev.carabiner.internal.lock.holder.lease;
 
-import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
 import dev.carabiner.internal.base.timing.Deadlines;
 import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;

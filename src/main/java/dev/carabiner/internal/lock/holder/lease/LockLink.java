@@ -1,15 +1,15 @@
 package dev.carabiner.internal.lock.holder.lease;
 
-import dev.carabiner.internal.lock.rules.GrantId;
-import dev.carabiner.internal.protocol.RenewedAll;
-import java.util.List;
 import dev.carabiner.Leader;
 import dev.carabiner.Lease;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.Grant;
+import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.protocol.RenewedAll;
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.Optional;
 
 /**

@@ -1,18 +1,18 @@
 package dev.carabiner.internal.lock.holder.lease;
 
 import dev.carabiner.internal.lock.rules.Ascii;
-import dev.carabiner.internal.protocol.RenewAllArgs;
-import io.vertx.core.AsyncResult;
-import java.util.Optional;
-import java.time.Duration;
-import io.vertx.core.Future;
-import dev.carabiner.internal.protocol.RenewedAll;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
 import dev.carabiner.internal.lock.rules.GrantId;
-import java.util.TreeSet;
 import dev.carabiner.internal.ports.Timers;
+import dev.carabiner.internal.protocol.RenewAllArgs;
+import dev.carabiner.internal.protocol.RenewedAll;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Renews the leases of one holder, with one timer: each a third into its time to live, and soon again
@@ -164,7 +164,6 @@ public final class RenewalSchedule {
         private Duration part(int divisor, long leastMillis, long mostMillis) {
             return Duration.ofMillis(Math.min(Math.max(ttlMillis / divisor, leastMillis), mostMillis));
         }
-
     }
 
     /** JSON escapes quotes and backslashes. No other UTF-16 unit of a name takes more than three bytes. */
@@ -212,7 +211,9 @@ public final class RenewalSchedule {
             List<Entry> entries = new ArrayList<>();
             long room = link.bulkBytes();
             for (Entry entry : due) {
-                room -= LEASE_BYTES + bytesOf(entry.grant.key().lock().value()) + bytesOf(entry.grant.key().leaseId().value());
+                room -= LEASE_BYTES
+                        + bytesOf(entry.grant.key().lock().value())
+                        + bytesOf(entry.grant.key().leaseId().value());
                 if ((room < 0 && !entries.isEmpty()) || entries.size() == Math.min(window, RenewAllArgs.LEASE_LIMIT)) {
                     break;
                 }
@@ -252,7 +253,8 @@ public final class RenewalSchedule {
             count(1);
             GrantId first = entries.get(0).grant;
             Future<RenewedAll> answer = entries.size() == 1
-                    ? link.renew(first.key(), first.token()).map(ttl -> new RenewedAll(List.of(new RenewedAll.Kept(ttl))))
+                    ? link.renew(first.key(), first.token())
+                            .map(ttl -> new RenewedAll(List.of(new RenewedAll.Kept(ttl))))
                     : link.renewAll(entries.stream().map(entry -> entry.grant).toList());
             answer.onComplete(outcome -> context.run(() -> answered(outcome)));
         }

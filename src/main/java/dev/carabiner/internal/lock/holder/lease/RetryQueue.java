@@ -1,9 +1,9 @@
 package dev.carabiner.internal.lock.holder.lease;
 
-import java.util.Optional;
-import java.util.TreeSet;
 import dev.carabiner.internal.ports.Timers;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.TreeSet;
 
 /**
  * Repeats the acquires of one holder that a saturated member has refused. They go in order and in
@@ -95,7 +95,9 @@ public final class RetryQueue {
 
         @Override
         public int compareTo(Retry other) {
-            return sinceNanos == other.sinceNanos ? Long.compare(serial, other.serial) : Long.signum(sinceNanos - other.sinceNanos);
+            return sinceNanos == other.sinceNanos
+                    ? Long.compare(serial, other.serial)
+                    : Long.signum(sinceNanos - other.sinceNanos);
         }
     }
 }

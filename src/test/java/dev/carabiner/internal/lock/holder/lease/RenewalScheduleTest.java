@@ -1,27 +1,29 @@
 package dev.carabiner.internal.lock.holder.lease;
 
-import dev.carabiner.internal.lock.rules.LeaseId;
-import dev.carabiner.internal.lock.rules.GrantId;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.carabiner.internal.lock.holder.ManualHolder;
-import java.util.ArrayList;
-import io.vertx.core.Future;
+import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.GrantId;
+import dev.carabiner.internal.lock.rules.LeaseId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LockName;
-import java.time.Duration;
-import java.util.List;
-import io.vertx.core.json.JsonObject;
-import dev.carabiner.internal.lock.rules.FencingToken;
-import org.junit.jupiter.api.BeforeEach;
+import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import org.junit.jupiter.api.Test;
 import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
-import static org.assertj.core.api.Assertions.assertThat;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 /** Tests that a holder of 10,000 leases does not flood members that are in trouble. */
 final class RenewalScheduleTest {
     private final ManualHolder time = new ManualHolder();
-    private final RenewalSchedule schedule = new RenewalSchedule(time, new JsonLink((op, args) -> respond(args), () -> 64_000));
+    private final RenewalSchedule schedule =
+            new RenewalSchedule(time, new JsonLink((op, args) -> respond(args), () -> 64_000));
     private final List<RenewalSchedule.Entry> entries = new ArrayList<>();
     private Duration delay = Duration.ofMillis(10);
     private int inFlight;
