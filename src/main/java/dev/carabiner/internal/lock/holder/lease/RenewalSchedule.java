@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -81,7 +82,7 @@ public final class RenewalSchedule {
         private boolean stopped;
 
         /** The set that holds it, sorted by {@link #atNanos}. */
-        private @Nullable TreeSet<Entry> place;
+        private @Nullable Set<Entry> place;
 
         private long atNanos;
 
@@ -138,7 +139,7 @@ public final class RenewalSchedule {
             }
         }
 
-        private void enter(TreeSet<Entry> set, long nanos) {
+        private void enter(Set<Entry> set, long nanos) {
             leave();
             atNanos = nanos;
             place = set;
