@@ -23,7 +23,7 @@ import jdk.jfr.consumer.RecordingFile;
 public final class VirtualWaiters {
     private static final int THREADS = 10_000;
     private static final String PINNED = "jdk.VirtualThreadPinned";
-    /** The default of a member that does not listen on loopback. */
+    /** The default for an address, at a member that does not listen on loopback. */
     private static final Map<String, String> SETTINGS = Map.of("limits.rate", "1000");
 
     private final Carabiner member;

@@ -377,8 +377,10 @@ final class SocketLinkIT {
         }
 
         assertThat(failure(link.call("lock.acquire", lock())).code()).isEqualTo(ErrorCode.TOO_MANY);
-        Future<JsonObject> unused = link.call("lock.renew", lease());
-        awaitAsked(first, 10);
+        for (int i = 0; i < 10; i++) {
+            Future<JsonObject> unused = link.call("lock.renew", lease());
+        }
+        awaitAsked(first, 19);
         assertThat(failure(link.call("lock.renew", lease())).code()).isEqualTo(ErrorCode.TOO_MANY);
     }
 

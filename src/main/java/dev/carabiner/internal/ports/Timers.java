@@ -11,6 +11,14 @@ public interface Timers {
     Duration NEXT_TURN = Duration.ofNanos(1);
 
     /**
+     * Returns the delay after a small piece of work that has a deadline. Other tasks run after each piece,
+     * but sockets are read only now and then, because a turn of a busy loop is long.
+     */
+    static Duration afterPiece(int number) {
+        return number % 16 == 0 ? NEXT_TURN : Duration.ZERO;
+    }
+
+    /**
      * Runs {@code task} once, {@code delay} from now. A delay of zero or less runs it as soon as
      * the current task has ended.
      */

@@ -6,8 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.mesh.MeshSettings.Seed;
+import dev.carabiner.internal.vertx.Contexts;
+import io.vertx.core.Context;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetSocket;
@@ -18,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -277,6 +281,15 @@ class MeshIT {
         return Frames.of(
                 Frames.HELLO,
                 Hello.of(cluster, name, life, agreed).numbered(number).toBuffer());
+    }
+
+    @Test
+    void context_sharesItsThreadWithNoOther() throws Exception {
+        Context coordination = member("a").mesh().context();
+
+        assertThat(Stream.generate(() -> Contexts.eventLoop(Contexts.create(coordination.owner())))
+                        .limit(VertxOptions.DEFAULT_EVENT_LOOP_POOL_SIZE))
+                .doesNotContain(Contexts.eventLoop(coordination));
     }
 
     @Test

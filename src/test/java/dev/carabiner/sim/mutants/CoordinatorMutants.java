@@ -59,7 +59,8 @@ final class CoordinatorMutants {
                     edit(
                             COORDINATOR,
                             "askNext(entry, request, waitMillis, now, caller);",
-                            "entry.stop(); begin(request, waitMillis, now, caller, router.current().take());"),
+                            "entry.stop(); begin(newEntry(request, now, caller, router.current().take()),"
+                                    + " waitMillis, connection);"),
                     edit(COORDINATOR, "|| entry.invocation != push.invocation().number()", "")),
             Mutant.of(
                     "a lapsed grant costs its place",

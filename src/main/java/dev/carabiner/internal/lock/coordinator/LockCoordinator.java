@@ -640,15 +640,18 @@ public final class LockCoordinator {
         if (entry == null
                 || entry.invocation != push.invocation().number()
                 || entry.phase == PendingAcquire.Phase.CONFIRMING
-                || entry.phase == PendingAcquire.Phase.WITHDRAWING
-                // A confirmation could outlast the caller's limit. The answer to its acquire decides.
-                || (entry.awaitsFirstAnswer() && isOver(entry))) {
+                || entry.phase == PendingAcquire.Phase.WITHDRAWING) {
             return;
         }
         // The answer that carried the ticket may have been lost. If the grant lapses, the wait
         // needs the ticket to return to its place.
+        boolean late = entry.awaitsFirstAnswer() && isOver(entry);
         entry.ticket = Optional.of(push.ticket());
-        confirm(entry, push.token());
+        if (late) {
+            waitIsOver(entry);
+        } else {
+            confirm(entry, push.token());
+        }
     }
 
     private void confirm(PendingAcquire entry, FencingToken token) {

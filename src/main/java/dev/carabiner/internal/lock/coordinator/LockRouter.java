@@ -74,6 +74,9 @@ public final class LockRouter {
     /** By their numbers, which rise: the first is the lowest. */
     private final Map<Long, Attempt> open = new LinkedHashMap<>();
 
+    /** The numbers under which commands without an answer are still to come, the lowest first. */
+    private final Set<Long> telling = new LinkedHashSet<>();
+
     private final Set<Call> calls = new LinkedHashSet<>();
     private final Window window;
     private final List<Line> lines;
@@ -382,9 +385,15 @@ public final class LockRouter {
         return lastNumber;
     }
 
-    /** Returns the origin of the next attempt, for commands that have no answer. */
+    /** Returns the origin of the next attempt, for commands that have no answer. It is open until {@link #told}. */
     AttemptId nextOrigin() {
-        return new AttemptId(memberId, ++lastNumber);
+        telling.add(++lastNumber);
+        return new AttemptId(memberId, lastNumber);
+    }
+
+    /** Notes that no further command of this origin follows. */
+    void told(AttemptId origin) {
+        telling.remove(origin.number());
     }
 
     /** Sends a command that has no answer, once. */
@@ -464,6 +473,9 @@ public final class LockRouter {
         outbox.clear();
         long ackedBelow =
                 open.isEmpty() ? lastNumber + 1 : open.keySet().iterator().next();
+        if (!telling.isEmpty()) {
+            ackedBelow = Math.min(ackedBelow, telling.iterator().next());
+        }
         for (List<Ask.Asked> asked : ready.values()) {
             // A command that expects no reply counts as open, like any other, until it is sent.
             for (Ask.Asked item : asked) {

@@ -130,6 +130,7 @@ public final class WaitReclaimer {
         private final AttemptId origin = router.nextOrigin();
 
         private final ArrayDeque<Message> left = new ArrayDeque<>();
+        private int pieces;
 
         /**
          * @param owner the recipient; if empty, the member that owns the shard when the
@@ -157,7 +158,9 @@ public final class WaitReclaimer {
                 sent += message.entries().size();
             }
             if (!left.isEmpty() && !closed) {
-                Timers.Timer unused = timers.after(Timers.NEXT_TURN, this::send);
+                Timers.Timer unused = timers.after(Timers.afterPiece(++pieces), this::send);
+            } else {
+                router.told(origin);
             }
         }
 

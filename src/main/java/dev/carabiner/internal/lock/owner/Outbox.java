@@ -129,7 +129,8 @@ public final class Outbox implements LaneOutput {
     private void sendInParts(String successor, int shard, ArrayDeque<Handed> parts) {
         send.accept(successor, new MemberMessage.HandedOver(ring.view().version(), shard, Optional.of(parts.remove())));
         if (!parts.isEmpty()) {
-            Timers.Timer unused = ports.timers().after(Timers.NEXT_TURN, () -> sendInParts(successor, shard, parts));
+            Timers.Timer unused =
+                    ports.timers().after(Timers.afterPiece(parts.size()), () -> sendInParts(successor, shard, parts));
         }
     }
 }

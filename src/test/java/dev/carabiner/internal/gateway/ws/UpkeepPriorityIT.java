@@ -81,8 +81,8 @@ class UpkeepPriorityIT {
         try (RawPeer peer = crowded()) {
             send(peer, "lock.acquire", lease("a").put("wait", WAIT_MILLIS));
             send(peer, "lock.cancel", lease("a"));
-            assertThat(result(peer).getString("op")).isEqualTo("lock.cancel");
             assertThat(peer.readJson().getJsonObject("error").getString("code")).isEqualTo("lost");
+            assertThat(result(peer).getString("op")).isEqualTo("lock.cancel");
 
             send(peer, "lock.acquire", lease("b").put("wait", 100));
             assertSaturated(peer.readJson());

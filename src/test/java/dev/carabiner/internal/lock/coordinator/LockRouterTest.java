@@ -7,6 +7,7 @@ import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessage.Answer;
 import dev.carabiner.internal.lock.messages.MemberMessage.Ask;
+import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.LeaseId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
@@ -349,5 +350,16 @@ final class LockRouterTest {
                 .extracting(command -> ((LockCommand.Get) command).lock().value())
                 .startsWith("release", "release", "release", "other lock")
                 .endsWith("release", "same lock");
+    }
+
+    @Test
+    void ackedBelow_betweenThePartsOfAReclaim_leavesItOpen() {
+        owner(1, "m1");
+        AttemptId reclaim = router.nextOrigin();
+        call(60_000).abandon();
+        router.told(reclaim);
+        call(60_000).abandon();
+
+        assertThat(asks).extracting(Ask::ackedBelow).containsExactly(reclaim.number(), number(1));
     }
 }

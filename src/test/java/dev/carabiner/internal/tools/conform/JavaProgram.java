@@ -3,6 +3,7 @@ package dev.carabiner.internal.tools.conform;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
 import dev.carabiner.client.CarabinerClient;
+import dev.carabiner.client.ClientOptions;
 import dev.carabiner.cluster.TestCluster;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -44,7 +45,8 @@ final class JavaProgram {
     }
 
     private void carryOut(Vertx vertx, JsonObject task) throws InterruptedException {
-        CarabinerClient client = TestCluster.await(CarabinerClient.connect(vertx, kit, "conform"));
+        CarabinerClient client = TestCluster.await(CarabinerClient.connect(
+                vertx, ClientOptions.of(kit).withCredential("conform").discoveringMembers()));
         String topic = "lock:" + task.getString("lock");
         client.call("watch.start", new JsonObject().put("topics", new JsonArray().add(topic)))
                 .onFailure(refused -> {});

@@ -34,10 +34,10 @@ final class MeasuredMember implements Driver {
     private MeasuredMember(Carabiner member) {
         this.member = member;
         this.cluster = ClusterMember.of(member.vertx());
-        this.context = applicationContext();
+        this.context = Contexts.create(member.vertx());
         this.leases = new KeptLeases(member);
         this.queue = new LongQueue(member);
-        this.messages = new MessageLoad(member, context, applicationContext());
+        this.messages = new MessageLoad(member, context, Contexts.create(member.vertx()));
     }
 
     /** Completes when so many members are in the ring, for the owners depend on them. */
@@ -49,17 +49,6 @@ final class MeasuredMember implements Driver {
         return member.ring().snapshot().members().size() >= members
                 ? Future.succeededFuture(new MeasuredMember(member))
                 : member.vertx().timer(POLL_INTERVAL_MILLIS).compose(later -> whenWhole(member, members));
-    }
-
-    /**
-     * Returns a context on another event loop than the lock service's. A verticle may share that
-     * loop by luck, which the figures must not depend on. Vert.x hands out its loops in turn.
-     */
-    private Context applicationContext() {
-        Context next = Contexts.create(member.vertx());
-        boolean lucky = Contexts.eventLoop(next)
-                .equals(Contexts.eventLoop(cluster.mesh().context()));
-        return lucky ? Contexts.create(member.vertx()) : next;
     }
 
     @Override
