@@ -30,6 +30,10 @@ public final class ClientRates {
     public static final long DELAY_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int MAX_CLIENTS = 10_000;
+    private static final int TURN_TOKENS = 32;
+
+    /** Below this rate, the turn of one socket would make the others wait too long. */
+    private static final int TURNS_FROM_RATE = 500;
 
     /** How long a client stays in debt at most, after its last upkeep that was charged. */
     private static final long DEBT_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -112,12 +116,22 @@ public final class ClientRates {
     /**
      * Counts a request on a gateway that can delay the client. Returns for how many nanoseconds to
      * delay it. Empty if the request must be refused, because earlier requests of the same client
-     * have used up {@link #DELAY_LIMIT_NANOS}.
+     * have used up {@link #DELAY_LIMIT_NANOS}, beyond as much for sockets that borrow several tokens.
      */
     public OptionalLong borrow(ClientKey client, long nowNanos) {
-        return perSecond.isEmpty()
-                ? OptionalLong.of(0)
-                : bucketsOf(client, nowNanos).requests.borrow(nowNanos, DELAY_LIMIT_NANOS);
+        if (perSecond.isEmpty()) {
+            return OptionalLong.of(0);
+        }
+        long limitNanos = turnOf(client) > 1 ? 2 * DELAY_LIMIT_NANOS : DELAY_LIMIT_NANOS;
+        return bucketsOf(client, nowNanos).requests.borrow(nowNanos, limitNanos);
+    }
+
+    /**
+     * Returns how many tokens a socket of a limited client may borrow before it waits for them. With only one, a
+     * busy event loop would serve a socket once in each of its turns, and the first socket would take the rest.
+     */
+    public int turnOf(ClientKey client) {
+        return rateOf(client) < TURNS_FROM_RATE ? 1 : TURN_TOKENS;
     }
 
     /** Counts a further credential of a known caller, as {@link #borrow} counts a request. */

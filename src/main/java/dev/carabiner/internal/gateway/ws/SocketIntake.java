@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Decides when each message of one socket is carried out. Nothing overtakes inside TCP, so it reads
  * ahead: {@link Upkeep} passes at once, and what exceeds the rate or the {@link InFlightLimit} waits
- * in a {@link SocketBacklog}. A socket borrows one token at a time, so the sockets of a client take
+ * in a {@link SocketBacklog}. A socket borrows only a few tokens at a time, so the sockets of a client take
  * turns. Owned by the event loop of its socket.
  */
 final class SocketIntake {
@@ -43,12 +43,13 @@ final class SocketIntake {
     /** Messages that arrived with others while reading is paused: at most those of one WebSocket message. */
     private final Deque<String> unread = new ArrayDeque<>();
 
-    /** Set until the borrowed token is due. */
+    /** Set until the borrowed tokens are due. */
     private boolean resting;
 
     private boolean busy;
     private boolean closed;
     private int refusals;
+    private int borrowed;
 
     /** Where messages go when their turn has come. */
     interface Outlet {
@@ -248,7 +249,11 @@ final class SocketIntake {
 
     private void payAndBegin(ParsedMessage message, RequestTurn turn) {
         OptionalLong due = rates.borrow(principal.key(), System.nanoTime());
-        rest(due.orElse(ClientRates.DELAY_LIMIT_NANOS));
+        long nanos = due.orElse(ClientRates.DELAY_LIMIT_NANOS);
+        if (nanos == 0 || nanos >= ClientRates.DELAY_LIMIT_NANOS || ++borrowed >= rates.turnOf(principal.key())) {
+            borrowed = 0;
+            rest(nanos);
+        }
         if (due.isPresent()) {
             outlet.begin(message, turn);
         } else {

@@ -128,7 +128,9 @@ final class WebSocketConnection {
      */
     void onClosed(Runnable action) {
         socket.closeHandler(closed -> {
-            boolean notByClient = broken || output.isBroken() || TlsTruncation.isTruncated(channel);
+            // While reading pauses, the close frame does not reach onFrame.
+            boolean moved = Short.valueOf(MOVED).equals(socket.closeStatusCode());
+            boolean notByClient = moved || broken || output.isBroken() || TlsTruncation.isTruncated(channel);
             end(notByClient ? Close.BY_SERVER : Close.BY_CLIENT);
             action.run();
         });

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.gateway.Await;
 import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.ScriptedOperations;
 import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.ScriptedGateways;
+import dev.carabiner.internal.operations.Session.Close;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -18,6 +20,8 @@ import io.vertx.junit5.VertxExtension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -72,6 +76,50 @@ class UpkeepPriorityIT {
                 assertThat(result(other).getString("op")).isEqualTo("lock.acquire");
             }
             assertThat(result(peer).getString("op")).isEqualTo("lock.get");
+        }
+    }
+
+    @Test
+    void sockets_onASlowEventLoop_eachGetSeveralRequestsInATurn() throws Exception {
+        open(OptionalInt.of(500));
+        AtomicInteger turns = new AtomicInteger();
+        operations.scripts.put("lock.cancel", args -> {
+            long unused = vertx.setPeriodic(1, id -> {
+                turns.incrementAndGet();
+                LockSupport.parkNanos(100_000_000);
+            });
+            return Future.succeededFuture(echo("lock.cancel", args));
+        });
+        try (RawPeer peer = connected();
+                RawPeer other = connected()) {
+            for (int i = 0; i < 8_000; i++) {
+                send(peer, "lock.acquire", lease("order" + i).put("wait", WAIT_MILLIS));
+            }
+            send(peer, "lock.cancel", lease("a"));
+            assertThat(result(peer).getString("op")).isEqualTo("lock.cancel");
+
+            for (int i = 0; i < 200; i++) {
+                send(other, "lock.get", JsonObject.of("lock", "a"));
+            }
+            for (int i = 0; i < 200; i++) {
+                assertThat(result(other).getString("op")).isEqualTo("lock.get");
+            }
+            assertThat(turns).hasValueLessThan(60);
+        }
+    }
+
+    @Test
+    void close_ofAClientThatGoesOnElsewhere_whileReadingPauses_endsNoLease() throws Exception {
+        open(OptionalInt.of(1));
+        try (RawPeer peer = connected()) {
+            for (int i = 0; i < 10; i++) {
+                send(peer, "auth", JsonObject.of("token", "any"));
+            }
+            peer.sendFrame(true, RawPeer.CLOSE, new byte[] {0x0F, (byte) 0xA0}); // 4000
+            peer.socket.shutdownOutput();
+
+            Await.until("closed", () -> !operations.lastSession().closes.isEmpty());
+            assertThat(operations.lastSession().closes).containsExactly(Close.BY_SERVER);
         }
     }
 
