@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests bursts of acquires at {@code m2}, whose window has four places, while {@code m1} owns the shard. */
+/** Tests bursts of acquires at {@code m2}, whose window has 4 + 1 places, while {@code m1} owns the shard. */
 final class BacklogTest {
     private static final LeaseArgs LAST = new LeaseArgs(LockTestCluster.LOCK, new LeaseId("last"), Optional.empty());
 
@@ -68,22 +68,76 @@ final class BacklogTest {
     @Test
     void burst_isSentOnce_andHoldsUpNoOtherConnection() {
         List<Future<Grant>> grants = burst(400);
-        assertThat(member.stats().backlog()).isEqualTo(396);
+        assertThat(member.stats().backlog()).isEqualTo(395);
 
-        cluster.now(session().acquire(LockTestCluster.request("bystander"), 0, false));
+        SessionLeases other = session(); // With two acquires, it is too busy for the spare place.
+        var unused = other.acquire(LockTestCluster.request("bystander"), 0, false);
+        LeaseKey free = new LeaseKey(new LockName("free"), new LeaseId("a"));
+        cluster.now(other.acquire(new LeaseRequest(free, LockMode.EXCLUSIVE, 1, 1, 60_000, "", "{}", ""), 0, false));
         assertThat(member.stats().saturated()).isFalse();
 
         cluster.time.passMillis(5_000);
         assertThat(grants).allMatch(Future::succeeded);
-        assertThat(sent(LockCommand.Acquire.class)).isEqualTo(401);
+        assertThat(sent(LockCommand.Acquire.class)).isEqualTo(402);
         assertThat(member.stats().saturated()).isTrue();
         cluster.time.passMillis(10_000);
         assertThat(member.stats().saturated()).isFalse();
     }
 
     @Test
+    void acquire_ofAQuietConnection_waitsForNoTurn() {
+        burst(400);
+        cluster.time.passMillis(50);
+        int before = member.stats().backlog();
+
+        var unused = crowd.acquire(LockTestCluster.request("busy"), 60_000, false);
+        LeaseKey key = new LeaseKey(new LockName("free"), new LeaseId("quiet"));
+        Future<Grant> quiet =
+                session().acquire(new LeaseRequest(key, LockMode.EXCLUSIVE, 1, 1, 60_000, "", "{}", ""), 0, false);
+
+        assertThat(member.stats().backlog()).isEqualTo(before + 1);
+        cluster.time.passMillis(25);
+        assertThat(quiet.succeeded()).isTrue();
+    }
+
+    @Test
+    void acquire_ofAQuietConnection_getsTheNextSparePlace() {
+        for (int i = 0; i < 50; i++) {
+            SessionLeases busy = session();
+            for (int j = 0; j < 5; j++) {
+                LeaseKey key = new LeaseKey(new LockName(i + "/" + j), new LeaseId("a"));
+                var unused = busy.acquire(
+                        new LeaseRequest(key, LockMode.EXCLUSIVE, 1, 1, 60_000, "", "{}", ""), 60_000, false);
+            }
+        }
+        Future<Grant> quiet = session().acquire(LockTestCluster.request("quiet"), 60_000, false);
+
+        cluster.time.passMillis(50);
+
+        assertThat(quiet.succeeded()).isTrue();
+    }
+
+    @Test
+    void window_whileAnswersAreSlow_shrinks_andGrowsAgain() {
+        cluster.delay(Duration.ofMillis(150));
+        List<Future<Grant>> grants = burst(400);
+
+        cluster.time.passMillis(2_000);
+        assertThat(grants)
+                .filteredOn(grant -> !grant.isComplete())
+                .hasSize(member.stats().backlog() + 1);
+
+        cluster.delay(Duration.ofMillis(10));
+        cluster.time.passMillis(1_000);
+        assertThat(grants)
+                .filteredOn(grant -> !grant.isComplete())
+                .hasSize(member.stats().backlog() + 4);
+    }
+
+    @Test
     void acquires_ofOneLock_keepTheirOrderAcrossConnections() {
         burst(100);
+        cluster.time.passMillis(50); // The spare place is free again.
         Future<Grant> first = crowd.acquire(LockTestCluster.request("first"), 60_000, false);
         Future<Grant> second = session().acquire(LockTestCluster.request("second"), 60_000, false);
 
@@ -184,7 +238,7 @@ final class BacklogTest {
     @Test
     void cancel_thatNoOwnerConfirms_leavesTheOutcomeOfTheAcquireUnknown() {
         cluster.kill("m1");
-        burst(4);
+        burst(5);
         Future<Grant> last = crowd.acquire(LockTestCluster.request("last"), 60_000, false);
         var unused = crowd.cancel(LAST, Principal.ANYBODY);
 
@@ -200,7 +254,7 @@ final class BacklogTest {
                 .toList();
 
         cluster.time.passMillis(3_000);
-        assertThat(releases.subList(0, 2_000)).extracting(LockTestCluster::code).containsOnly(ErrorCode.LOST);
+        assertThat(releases.subList(0, 1_000)).extracting(LockTestCluster::code).containsOnly(ErrorCode.LOST);
 
         cluster.kill("m1");
         cluster.time.passMillis(2_100);
@@ -209,7 +263,7 @@ final class BacklogTest {
 
     @Test
     void wait_thatEndsJustAfterItsTurn_getsTheFreeLock() {
-        burst(4);
+        burst(5);
 
         assertThat(cluster.now(crowd.acquire(LockTestCluster.request("a"), 30, false)))
                 .isNotNull();

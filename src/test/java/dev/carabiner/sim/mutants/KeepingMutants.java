@@ -19,7 +19,7 @@ final class KeepingMutants {
                     edit(
                             ENDINGS,
                             "LockReply keep(LockCommand.Keep command) {",
-                            "LockReply keep(LockCommand.Keep command) { ShardState.find(batch.held(command.key().lock()), command.key())"
+                            "LockReply keep(LockCommand.Keep command) { batch.find(command.key())"
                                     + ".filter(HeldLease::isKept).ifPresent(kept -> batch.keep(kept, kept.keptMillis()));")),
             Mutant.of(
                     "kept: still in use",

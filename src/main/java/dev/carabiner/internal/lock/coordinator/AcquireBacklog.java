@@ -2,11 +2,13 @@ package dev.carabiner.internal.lock.coordinator;
 
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,10 +20,18 @@ import java.util.function.Consumer;
  * Keeps new acquires at the member where they entered, until the {@link Window} has room for them.
  * Connections take turns, but the acquires of one lock keep their order of arrival: only the first of
  * each lock stands in the line of its connection.
+ *
+ * <p>A turn is slow to come where many connections are busy. So there are some spare places beside the
+ * window, for connections that have little beyond it.
  */
 final class AcquireBacklog {
+    /** Each slower answer takes a place from the window: the queue is to be here, where it is fair. */
+    private static final Duration SLOW_ANSWER = Duration.ofMillis(200);
+
+    private final Ticker ticker;
     private final Timers timers;
     private final Window window;
+    private final int sparePlaces;
     private final Consumer<PendingAcquire> send;
 
     // Owned by the coordination context.
@@ -30,13 +40,21 @@ final class AcquireBacklog {
     /** For each shard, the lines of the connections. The first one has the next turn. */
     private final List<Map<Object, Set<PendingAcquire>>> turns = new ArrayList<>();
 
+    /** For each connection, its acquires in the backlog and in spare places. */
+    private final Map<Object, Integer> beyondWindow = new HashMap<>();
+
+    private final Set<PendingAcquire> inSparePlace = new HashSet<>();
+    private final Set<PendingAcquire> awaitingSparePlace = new LinkedHashSet<>();
     private final BitSet stirred = new BitSet();
+    private boolean admitting;
     private int size;
 
     /** @param send gets each acquire of the backlog when it has its place in the window */
-    AcquireBacklog(Timers timers, LockSettings settings, Consumer<PendingAcquire> send) {
+    AcquireBacklog(Ticker ticker, Timers timers, LockSettings settings, Consumer<PendingAcquire> send) {
+        this.ticker = ticker;
         this.timers = timers;
         this.window = new Window(settings.limits().window(), settings.shards());
+        this.sparePlaces = settings.limits().window() / 4;
         this.send = send;
         for (int shard = 0; shard < settings.shards(); shard++) {
             turns.add(new LinkedHashMap<>());
@@ -53,6 +71,15 @@ final class AcquireBacklog {
             occupy(entry);
             return;
         }
+        beyondWindow.merge(entry.connection, 1, Integer::sum);
+        if (isQuiet(entry.connection)
+                && !lastOfLock.containsKey(entry.request.key().lock())) {
+            if (awaitingSparePlace.isEmpty() && inSparePlace.size() < sparePlaces) {
+                inSparePlace.add(entry);
+                return;
+            }
+            awaitingSparePlace.add(entry);
+        }
         entry.phase = PendingAcquire.Phase.BACKLOG;
         size++;
         PendingAcquire ahead = lastOfLock.put(entry.request.key().lock(), entry);
@@ -68,14 +95,48 @@ final class AcquireBacklog {
     void leave(PendingAcquire entry) {
         if (entry.phase == PendingAcquire.Phase.BACKLOG) {
             unlink(entry);
+            uncount(entry);
         } else if (entry.inWindow) {
             entry.inWindow = false;
             window.leave(entry.shard, 1);
+            window.resizeBy(ticker.nanoTime() - entry.admittedNanos > SLOW_ANSWER.toNanos() ? -1 : 1);
             if (!turns.get(entry.shard).isEmpty()) {
-                if (stirred.isEmpty()) {
-                    Timers.Timer unused = timers.after(Duration.ZERO, this::admit);
-                }
+                admitSoon();
                 stirred.set(entry.shard);
+            }
+        } else if (inSparePlace.remove(entry)) {
+            uncount(entry);
+            admitSoon();
+        }
+    }
+
+    private boolean isQuiet(Object connection) {
+        return beyondWindow.getOrDefault(connection, 0) <= (sparePlaces + 1) / 2;
+    }
+
+    private void uncount(PendingAcquire entry) {
+        beyondWindow.computeIfPresent(entry.connection, (same, count) -> count == 1 ? null : count - 1);
+    }
+
+    private void admitSoon() {
+        if (!admitting) {
+            admitting = true;
+            Timers.Timer unused = timers.after(Duration.ZERO, () -> {
+                admitting = false;
+                fillSparePlaces();
+                admit();
+            });
+        }
+    }
+
+    private void fillSparePlaces() {
+        while (!awaitingSparePlace.isEmpty() && inSparePlace.size() < sparePlaces) {
+            PendingAcquire next = awaitingSparePlace.iterator().next();
+            awaitingSparePlace.remove(next);
+            if (isQuiet(next.connection)) { // Otherwise it was the beginning of a burst.
+                unlink(next);
+                inSparePlace.add(next);
+                send.accept(next);
             }
         }
     }
@@ -91,6 +152,7 @@ final class AcquireBacklog {
                 lines.remove(next.connection);
                 lines.put(next.connection, line);
                 unlink(next);
+                uncount(next);
                 occupy(next);
                 send.accept(next);
             }
@@ -99,6 +161,7 @@ final class AcquireBacklog {
 
     private void occupy(PendingAcquire entry) {
         entry.inWindow = true;
+        entry.admittedNanos = ticker.nanoTime();
         window.enter(entry.shard, 1);
     }
 
@@ -115,6 +178,7 @@ final class AcquireBacklog {
         entry.behind = null;
         entry.phase = PendingAcquire.Phase.ASKING;
         size--;
+        awaitingSparePlace.remove(entry);
         if (behind == null) {
             lastOfLock.compute(entry.request.key().lock(), (lock, last) -> ahead);
         } else {

@@ -46,6 +46,6 @@ public record Errand(int shard, List<LeaseKey> leases, Kind kind) {
 
     /** Returns its weight in the window. A renewal in bulk costs a fraction of a call. */
     int places() {
-        return 1 + leases.size() / 4;
+        return 1 + leases.size() / 8;
     }
 }

@@ -80,7 +80,7 @@ public final class LockCoordinator {
         this.timers = ports.timers();
         this.shards = shards;
         this.capacity = new Capacity(ticker, settings.waitersPerMember(), memory);
-        this.backlog = new AcquireBacklog(timers, settings, this::admitted);
+        this.backlog = new AcquireBacklog(ticker, timers, settings, this::admitted);
         this.observer = ports.observer();
         this.reclaims = new WaitReclaimer(
                 ports, router, entries.values(), settings.limits().bulk());

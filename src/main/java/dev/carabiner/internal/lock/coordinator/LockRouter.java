@@ -62,7 +62,7 @@ public final class LockRouter {
     private static final int QUICK_MOVES = 10;
 
     /** The window of all calls is so many times that of new acquires, which thus never fill it. */
-    static final int WINDOW_FACTOR = 4;
+    static final int WINDOW_FACTOR = 2;
 
     private final String memberId;
     private final Ticker ticker;

@@ -75,6 +75,8 @@ final class PendingAcquire {
     /** Whether it counts against the window of new acquires. */
     boolean inWindow;
 
+    long admittedNanos;
+
     /** Its neighbours among the acquires of its lock in the backlog. */
     @Nullable
     PendingAcquire ahead;

@@ -6,21 +6,26 @@ package dev.carabiner.internal.lock.coordinator;
  * flight before it in its shard, whose end makes room.
  */
 final class Window {
-    private final int pool;
-    private final int share;
+    private final int most;
 
     // Owned by the coordination context.
     private final int[] byShard;
+    private int pool;
     private int all;
 
     Window(int pool, int shards) {
         this.pool = pool;
-        this.share = Math.max(1, pool / shards);
+        this.most = pool;
         this.byShard = new int[shards];
     }
 
     boolean hasRoom(int shard) {
-        return all < pool || byShard[shard] < share;
+        return all < pool || byShard[shard] < Math.max(1, pool / byShard.length);
+    }
+
+    /** Changes the size, between a quarter of the first one and that. */
+    void resizeBy(int places) {
+        pool = Math.max(most / 4, Math.min(most, pool + places));
     }
 
     void enter(int shard, int places) {

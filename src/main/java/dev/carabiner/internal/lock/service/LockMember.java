@@ -57,7 +57,7 @@ public final class LockMember {
     public static final int CALL_LIMIT = 100_000;
 
     /** With so many calls under way, a release has {@link #FLOOD_TIMEOUT}. */
-    private static final int FLOOD_CALLS = 1_000;
+    private static final int FLOOD_CALLS = 500;
 
     private static final Duration FLOOD_TIMEOUT = Duration.ofSeconds(10);
 

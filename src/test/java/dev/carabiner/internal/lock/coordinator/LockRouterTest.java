@@ -338,7 +338,7 @@ final class LockRouterTest {
     @Test
     void acquire_behindManyReleases_passesAllButThoseOfItsLock() {
         owner(1, "m1");
-        IntStream.range(0, 1_100).forEach(i -> call(Errand.about(0, LockTestCluster.key("r" + i)), "release"));
+        IntStream.range(0, 588).forEach(i -> call(Errand.about(0, LockTestCluster.key("r" + i)), "release"));
         asks.clear();
         call(Errand.asking(0, LockTestCluster.key("a")), "same lock");
         call(Errand.asking(0, new LeaseKey(new LockName("other"), new LeaseId("a"))), "other lock");
