@@ -77,6 +77,13 @@ final class CrowdCampaign {
         processes.take("warm-up", leader, "crowd");
         processes.take("hold", leader, "crowd");
         Setup.sustain(CrowdRun.REST);
+        String cold = cores(processes);
+        Setup.sustain(Duration.ofSeconds(65)); // The JIT compilers are still busy.
+        return "%s; after 2 minutes %s; crowd %s"
+                .formatted(cold, cores(processes), processes.state("crowd").orElseThrow());
+    }
+
+    private static String cores(Processes processes) throws InterruptedException {
         Map<String, Double> cores = new TreeMap<>();
         long startNanos = System.nanoTime();
         processes.running().forEach((name, child) -> cores.put(name, processorNanos(child)));
@@ -85,13 +92,12 @@ final class CrowdCampaign {
         cores.replaceAll((name, before) -> (processorNanos(processes.named(name)) - before) / nanos);
         return String.format(
                 Locale.ROOT,
-                "%.3f cores %s; leader n%d; crowd %s",
+                "%.3f cores %s; leader n%d",
                 cores.values().stream().mapToDouble(Double::doubleValue).sum(),
                 cores.entrySet().stream()
                         .map(each -> String.format(Locale.ROOT, "%s %.3f", each.getKey(), each.getValue()))
                         .toList(),
-                processes.awaitLeader(),
-                processes.state("crowd").orElseThrow());
+                processes.awaitLeader());
     }
 
     private static double processorNanos(ChildProcess child) {
