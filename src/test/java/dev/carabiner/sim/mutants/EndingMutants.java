@@ -100,7 +100,7 @@ final class EndingMutants {
                     "The last attempt of a coordinator is the one with the greatest number.",
                     failing(
                             "LockRulesEndTest#close_afterAnOvertakenRenewal_leavesTheLeaseToTheLaterSocketOfItsCoordinator"),
-                    edit("LeaseTimer", " || spokeLast.get().number() < attempt.number()", " || true")),
+                    edit("LeaseTimer", "Math.max(lastAttempt, attempt.number())", "attempt.number()")),
             Mutant.of(
                     "a late acquire takes the lease back",
                     "A closed socket ends no lease that the client may use over another socket of the member.",

@@ -96,7 +96,7 @@ final class Endings {
         // on with the same ticket.
         if (!timer.unconfirmed) {
             remember(lease, LeaseTombstone.End.EXPIRED);
-            timer.spokeLast.ifPresent(last -> batch.push(
+            timer.spokeLast().ifPresent(last -> batch.push(
                     new Push.LeaseLost(last.coordinator(), timer.key, lease.token(), Push.Loss.EXPIRED, "")));
         }
         grants.grantNext(timer.key.lock());
@@ -157,7 +157,7 @@ final class Endings {
 
     private Optional<AttemptId> spokeLast(HeldLease lease) {
         LeaseTimer timer = soft.timers.get(lease.key());
-        return timer == null ? Optional.empty() : timer.spokeLast;
+        return timer == null ? Optional.empty() : timer.spokeLast();
     }
 
     private LockReply releaseAgain(LockCommand.Release command) {

@@ -39,12 +39,13 @@ final class LeaseTimer {
      * grant which no coordinator has confirmed belongs to the one that reclaimed it last.
      */
     List<InvocationId> undoableBy = List.of();
-    /**
-     * The last attempt that acquired, confirmed or renewed the lease, as far as this owner knows.
-     */
-    Optional<AttemptId> spokeLast = Optional.empty();
-    /** When that coordinator spoke for the lease last. */
-    private OptionalLong spokeNanos = OptionalLong.empty();
+    // The parts of spokeLast(). An object for each renewal would live for seconds, and burden the collector.
+    private Optional<String> speaker = Optional.empty();
+    private long lastAttempt;
+    /** When that coordinator spoke for the lease last, if {@link #hasSpoken}. */
+    private long spokeNanos;
+
+    private boolean hasSpoken;
     /** When any other coordinator spoke for the lease last. */
     private OptionalLong spokeElsewhereNanos = OptionalLong.empty();
 
@@ -62,14 +63,26 @@ final class LeaseTimer {
      */
     void grantedTo(InvocationId invocation) {
         undoableBy = List.of(invocation);
-        spokeLast = Optional.of(invocation.toAttemptId());
+        noteLast(invocation.toAttemptId());
+    }
+
+    /** The last attempt that acquired, confirmed or renewed the lease, as far as this owner knows. */
+    Optional<AttemptId> spokeLast() {
+        return speaker.map(coordinator -> new AttemptId(coordinator, lastAttempt));
+    }
+
+    private void noteLast(AttemptId attempt) {
+        speaker = Optional.of(attempt.coordinator());
+        lastAttempt = attempt.number();
     }
 
     /** Notes what the register says, as this owner has claimed the shard. */
     void claimed(List<InvocationId> grantedTo) {
         undoableBy = grantedTo;
         // Of several, the client may count on any.
-        spokeLast = grantedTo.size() == 1 ? Optional.of(grantedTo.get(0).toAttemptId()) : Optional.empty();
+        if (grantedTo.size() == 1) {
+            noteLast(grantedTo.get(0).toAttemptId());
+        }
     }
 
     /**
@@ -107,16 +120,16 @@ final class LeaseTimer {
      * socket that has been replaced.
      */
     void spokenForBy(AttemptId attempt, long nowNanos) {
-        boolean sameCoordinator = spokeLast
-                .filter(last -> last.coordinator().equals(attempt.coordinator()))
-                .isPresent();
-        if (!sameCoordinator) {
-            spokeElsewhereNanos = later(spokeElsewhereNanos, spokeNanos);
+        if (speaker.isPresent() && speaker.get().equals(attempt.coordinator())) {
+            lastAttempt = Math.max(lastAttempt, attempt.number());
+        } else {
+            if (hasSpoken) {
+                spokeElsewhereNanos = OptionalLong.of(spokeNanos);
+            }
+            noteLast(attempt);
         }
-        spokeNanos = OptionalLong.of(nowNanos);
-        if (!sameCoordinator || spokeLast.get().number() < attempt.number()) {
-            spokeLast = Optional.of(attempt);
-        }
+        spokeNanos = nowNanos;
+        hasSpoken = true;
     }
 
     /**
@@ -124,18 +137,12 @@ final class LeaseTimer {
      * which coordinators have spoken for it.
      */
     void tookOver(long nowNanos) {
-        if (spokeLast.isPresent()) {
-            spokeNanos = OptionalLong.of(nowNanos);
+        if (speaker.isPresent()) {
+            spokeNanos = nowNanos;
+            hasSpoken = true;
         } else {
             spokeElsewhereNanos = OptionalLong.of(nowNanos);
         }
-    }
-
-    private static OptionalLong later(OptionalLong one, OptionalLong other) {
-        if (one.isEmpty() || other.isEmpty()) {
-            return one.isEmpty() ? other : one;
-        }
-        return one.getAsLong() - other.getAsLong() >= 0 ? one : other;
     }
 
     /**
@@ -151,7 +158,7 @@ final class LeaseTimer {
         boolean countedOnElsewhere = spokeElsewhereNanos.isPresent()
                 && nowNanos - spokeElsewhereNanos.getAsLong() < longestTtlMillis * 1_000_000;
         return !countedOnElsewhere
-                && spokeLast
+                && spokeLast()
                         .filter(word -> word.coordinator().equals(last.coordinator()) && word.number() <= last.number())
                         .isPresent();
     }

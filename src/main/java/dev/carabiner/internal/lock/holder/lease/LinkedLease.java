@@ -64,8 +64,9 @@ public final class LinkedLease implements Lease, Holding {
     private volatile OptionalLong keptUntilNanos = OptionalLong.empty();
 
     // Owned by the holder's context.
-    /** The grant, or the renewal that lasts longest. */
-    private Terms latest;
+    // The grant, or the renewal that lasts longest. As an object, each would burden the collector.
+    private long latestFromNanos;
+    private long latestTtlMillis;
 
     private boolean renewing;
 
@@ -97,7 +98,8 @@ public final class LinkedLease implements Lease, Holding {
         this.key = key;
         this.granted = terms;
         this.renewals = schedule.map(all -> all.entry(new GrantId(key, terms.token()), new Renewals()));
-        this.latest = terms;
+        this.latestFromNanos = terms.countsFromNanos();
+        this.latestTtlMillis = terms.ttlMillis();
         this.renewing = schedule.isPresent();
         this.untilNanos = terms.untilNanos();
     }
@@ -232,7 +234,7 @@ public final class LinkedLease implements Lease, Holding {
 
     public Future<Void> renewHere(long ttlMillis) {
         // Later renewals keep the new time, and the schedule would find out too late that it is shorter.
-        long asked = renewing ? Math.max(ttlMillis, latest.ttlMillis()) : ttlMillis;
+        long asked = renewing ? Math.max(ttlMillis, latestTtlMillis) : ttlMillis;
         return ifHeld(() -> sendRenewal(() -> link.renewFor(key, granted.token(), asked)));
     }
 
@@ -292,7 +294,8 @@ public final class LinkedLease implements Lease, Holding {
         long until = LeaseClock.untilNanos(sentNanos, ttl);
         // Answers can overtake each other, but none may bring the end nearer.
         if (stage == Stage.HELD && until - untilNanos > 0) {
-            latest = new Terms(granted.token(), sentNanos, ttl);
+            latestFromNanos = sentNanos;
+            latestTtlMillis = ttl;
             untilNanos = until;
             renewals.ifPresent(entry -> entry.renewed(sentNanos, ttl));
         }
@@ -376,12 +379,13 @@ public final class LinkedLease implements Lease, Holding {
     private Future<Boolean> sendRelease() {
         RetriedRelease release = minimumHold()
                 .map(RetriedRelease::release)
-                .orElseGet(() -> RetriedRelease.release(context, link, key, granted.token(), latest.ttlMillis()));
+                .orElseGet(() -> RetriedRelease.release(context, link, key, granted.token(), latestTtlMillis));
         return release.answered();
     }
 
     private Optional<MinimumHold> minimumHold() {
         OptionalLong kept = keptUntilNanos;
+        Terms latest = new Terms(granted.token(), latestFromNanos, latestTtlMillis);
         return kept.isPresent()
                 ? Optional.of(new MinimumHold(context, link, key, latest, kept.getAsLong()))
                 : Optional.empty();
