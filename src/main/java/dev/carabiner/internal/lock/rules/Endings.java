@@ -96,8 +96,9 @@ final class Endings {
         // on with the same ticket.
         if (!timer.unconfirmed) {
             remember(lease, LeaseTombstone.End.EXPIRED);
-            timer.spokeLast().ifPresent(last -> batch.push(
-                    new Push.LeaseLost(last.coordinator(), timer.key, lease.token(), Push.Loss.EXPIRED, "")));
+            timer.spokeLast()
+                    .ifPresent(last -> batch.push(
+                            new Push.LeaseLost(last.coordinator(), timer.key, lease.token(), Push.Loss.EXPIRED, "")));
         }
         grants.grantNext(timer.key.lock());
     }
