@@ -26,6 +26,12 @@ final class LockPlacement {
     /** From this size of the registers on, the shards are spread: 5,000 to 10,000 leases. */
     static final long LARGE_BYTES = 1 << 20;
 
+    /**
+     * How long a table is large before its shards leave an active owner. A burst is over by then, and
+     * a move at its peak would stall all callers for seconds.
+     */
+    static final Duration SPREAD_DELAY = Duration.ofSeconds(15);
+
     /** They are gathered only below this one, so that they do not move back and forth. */
     static final long SMALL_BYTES = LARGE_BYTES / 4;
 
@@ -40,6 +46,7 @@ final class LockPlacement {
     /** Since when this member leads, and that one is the owner; empty if it does not lead. */
     private OptionalLong sinceNanos = OptionalLong.empty();
 
+    private OptionalLong largeNanos = OptionalLong.empty();
     private long lookedNanos;
 
     /** @param spread whether this member, as the leader, leaves the shards to the ring */
@@ -53,6 +60,9 @@ final class LockPlacement {
     void look(boolean leads, Optional<String> owner, long nowNanos) {
         long since = owner.equals(seenOwner) ? sinceNanos.orElse(nowNanos) : nowNanos;
         sinceNanos = leads ? OptionalLong.of(since) : OptionalLong.empty();
+        largeNanos = registerBytes.getAsLong() >= LARGE_BYTES
+                ? OptionalLong.of(largeNanos.orElse(nowNanos))
+                : OptionalLong.empty();
         seenOwner = owner;
         lookedNanos = nowNanos;
     }
@@ -80,10 +90,11 @@ final class LockPlacement {
         // Whoever sets weights wants the work to follow them.
         boolean weighted = members.stream().map(Member::weight).distinct().count() > 1;
         boolean large = registerBytes.getAsLong() >= (before.isPresent() ? LARGE_BYTES : SMALL_BYTES);
-        if (weighted || (leads && (spread || large))) {
+        boolean stays = before.filter(id -> isAmong(id, active)).isPresent();
+        boolean lasts = lookedNanos - largeNanos.orElse(lookedNanos) >= SPREAD_DELAY.toNanos();
+        if (weighted || (leads && (spread || (large && (lasts || !stays))))) {
             return Optional.empty();
         }
-        boolean stays = before.filter(id -> isAmong(id, active)).isPresent();
         if (leads && isAmong(selfId, active) && (!stays || delayLeft().isEmpty())) {
             return Optional.of(selfId);
         }

@@ -103,8 +103,25 @@ final class LockPlacementTest {
         assertThat(owner("a", A, B)).contains("a");
         assertThat(owner(null, A, B)).isEmpty();
         registerBytes = LockPlacement.LARGE_BYTES;
-        assertThat(owner("a", A, B)).isEmpty();
+        assertThat(owner("dead", A, B)).isEmpty();
         registerBytes = LockPlacement.SMALL_BYTES - 1;
         assertThat(owner(null, A, B)).contains("a");
+    }
+
+    @Test
+    void table_thatIsLargeOnlyInBursts_staysWithItsOwner() {
+        long delay = LockPlacement.SPREAD_DELAY.toNanos();
+
+        assertThat(ownerAt(0, LockPlacement.LARGE_BYTES)).contains("a");
+        assertThat(ownerAt(1, 0)).contains("a");
+        assertThat(ownerAt(2, LockPlacement.LARGE_BYTES)).contains("a");
+        assertThat(ownerAt(delay + 1, LockPlacement.LARGE_BYTES)).contains("a");
+        assertThat(ownerAt(delay + 2, LockPlacement.LARGE_BYTES)).isEmpty();
+    }
+
+    private Optional<String> ownerAt(long nanos, long bytes) {
+        registerBytes = bytes;
+        placement.look(true, Optional.of("a"), nanos);
+        return owner("a", A, B);
     }
 }

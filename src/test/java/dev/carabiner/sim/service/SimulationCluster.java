@@ -85,10 +85,10 @@ final class SimulationCluster {
                 profile.hasDirectories() ? Optional.of(new SimDirectories(members, history)) : Optional.empty();
     }
 
-    /** Reports a large table twice during the faults, so that the shards are spread and gathered. */
+    /** Reports a large table during the faults, so that the shards are spread and gathered. */
     private long swellingBytes() {
         long seconds = scheduler().elapsed().toSeconds();
-        return seconds < 36 && seconds % 18 >= 9 ? Long.MAX_VALUE : 0;
+        return seconds >= 2 && seconds < 30 ? Long.MAX_VALUE : 0;
     }
 
     /** Draws the token floor of another group, whose clock was up to an hour ahead. */
