@@ -1,5 +1,8 @@
 package dev.carabiner.internal.consensus;
 
+import dev.carabiner.internal.consensus.state.Registers;
+import java.util.Comparator;
+import java.util.Collections;
 import dev.carabiner.internal.consensus.PowerHosts.Incarnation;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.seat.ConsensusListener;
@@ -32,6 +35,7 @@ import java.util.TreeMap;
  *   <li><b>Amnesia</b>: an id whose journal was damaged never comes back, and no other journal counts as
  *       damaged.
  *   <li><b>Dissolved</b>: no voter leaves the group that has been {@linkplain #keep kept}.
+ *   <li><b>EmptyGroup</b>: no group is formed from nothing once the state {@linkplain #keepTheState must last}.
  * </ul>
  */
 final class PowerHistory implements ConsensusListener {
@@ -48,6 +52,7 @@ final class PowerHistory implements ConsensusListener {
     private final Map<String, Integer> reached = new TreeMap<>();
     private Optional<String> kept = Optional.empty();
     private boolean keepsFirst;
+ private boolean keepsState;
     private Optional<Ambush> ambush = Optional.empty();
 
     /** What an ambush may wait for. */
@@ -98,6 +103,17 @@ final class PowerHistory implements ConsensusListener {
     void keep(Optional<String> group) {
         kept = group;
         keepsFirst = false;
+    }
+
+    /** From now on, a group may end, but the next one must begin with its registers. */
+    void keepTheState() {
+        keep(Optional.empty());
+        keepsState = true;
+    }
+
+    /** Returns the newest generation that any process has begun. */
+    Generation newest() {
+        return Collections.max(generations.values(), Comparator.comparingLong(Generation::number));
     }
 
     /** Keeps the first group that answers. */
@@ -203,6 +219,9 @@ final class PowerHistory implements ConsensusListener {
         scheduler.note(member + " begins " + generation.number() + " " + generation.voters());
         generations.put(generation.number(), generation);
         isFirstOrSame(List.of(generation.group(), generation.number()), List.of(generation, registers));
+        if (keepsState && registers.equals(new Registers())) {
+            violate("EmptyGroup", member + " begins " + generation);
+        }
         reaches(Moment.GENERATION);
     }
 

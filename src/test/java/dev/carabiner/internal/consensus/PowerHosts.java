@@ -1,5 +1,7 @@
 package dev.carabiner.internal.consensus;
 
+import dev.carabiner.internal.base.binary.Format;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.consensus.GroupSimulation.Setup;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.journal.JournalListener;
@@ -37,7 +39,7 @@ final class PowerHosts {
     private static final Duration DETECTION_TIMEOUT = Duration.ofMillis(1_500);
     private static final Duration RESTART_DELAY = Duration.ofMillis(500);
 
-    private final Setup setup;
+    
     private final SimScheduler scheduler;
     private final SimNetwork network;
     private final SimEngine engine;
@@ -56,6 +58,12 @@ final class PowerHosts {
     /** Whether a process that ends by itself is started again. */
     boolean restarts = true;
 
+    /** What processes are started with from now on. */
+    Setup setup;
+
+    /** The format that the cluster writes. */
+    int format = Format.NEWEST;
+
     /** A machine. It outlasts its processes. */
     final class Host {
         final int number;
@@ -68,6 +76,10 @@ final class PowerHosts {
             this.number = number;
         }
 
+        JournalContent journal() {
+            return disk.read(JournalFile.NAME).map(JournalContent::read).orElseGet(JournalContent::none);
+        }
+
         /** Returns its process, once that has opened its journal. */
         Optional<Incarnation> running() {
             return process.filter(one -> one.consensus.isPresent());
@@ -75,7 +87,7 @@ final class PowerHosts {
     }
 
     PowerHosts(Setup setup, SimScheduler scheduler, SimNetwork network, LogLimits logLimits) {
-        this.setup = setup;
+        this.setup = setup; 
         this.scheduler = scheduler;
         this.network = network;
         this.engine = new SimEngine(scheduler, network);
@@ -175,6 +187,9 @@ final class PowerHosts {
 
         boolean leaving;
 
+        /** Whether its address goes silent at its end, because the next process gets another one. */
+        boolean moves;
+
         /** When the last count began that it has seen succeed. */
         long countedNanos = -1;
 
@@ -194,7 +209,7 @@ final class PowerHosts {
         private Incarnation(Host host) {
             this.host = host;
             this.found =
-                    host.disk.read(JournalFile.NAME).map(JournalContent::read).orElseGet(JournalContent::none);
+                    host.journal();
             this.head = new JournalHead(
                     found.nextId(random), "n" + host.number, Map.of(), found.nextNumber(context.wallMillis()));
             this.voter = host.durable ? head.voter() : id + "@" + host.number;
@@ -237,8 +252,16 @@ final class PowerHosts {
         void leave() {
             scheduler.note(voter + " shuts down");
             leaving = true;
-            context.run(() -> consensus().leave().onSuccess(left -> context.run(this::close)));
-            context.after(Duration.ofSeconds(5), this::close);
+            context.run(consensus()::prepareToLeave);
+            context.after(scheduler.between(Duration.ZERO, Duration.ofMillis(random.nextBoolean() ? 5 : 600)), () -> {
+                consensus().leave().onSuccess(left -> context.run(this::close));
+                context.after(Duration.ofSeconds(5), this::close);
+            });
+        }
+
+        /** Shuts down as {@code members.drain} makes it. */
+        void drain() {
+            leave();
         }
 
         private void close() {
@@ -314,7 +337,7 @@ final class PowerHosts {
         @Override
         public boolean hasEnded(String other) {
             Incarnation last = processOf(other);
-            return last.context.isKilled() && host.cutOff == last.host.cutOff;
+            return last.context.isKilled() && !last.moves && host.cutOff == last.host.cutOff;
         }
 
         @Override
@@ -323,9 +346,10 @@ final class PowerHosts {
         }
 
         @Override
-        public int founders() {
-            return setup.founders();
-        }
+        public boolean isListed(String other) { return isFounder(other); }
+
+        @Override
+        public int founders() { return setup.founders(); }
 
         @Override
         public boolean isFounder(String other) {

@@ -321,7 +321,7 @@ final class PowerSimulation {
 
     /** The operator goes on with the last voter, which may lose power in that very moment. */
     private void loseTheMajorityBeside(Incarnation survivor) {
-        history.keep(Optional.empty());
+        history.keepTheState();
         String lost = survivor.group();
         List<Host> others = voters().stream()
                 .filter(voter -> voter != survivor)
@@ -330,11 +330,8 @@ final class PowerSimulation {
         others.forEach(hosts::kill);
         others.forEach(host -> host.disk.put(JournalFile.NAME, Optional.empty()));
         others.forEach(hosts::start);
-        // With more members than seats, the others are enough to form an empty group while it is away.
-        if (setup.hosts() == setup.plan().seats()) {
-            ambush(random.nextBoolean() ? Moment.LEAVING : Moment.LEADER, List.of(survivor.host));
-        }
-        boolean unused = await("a new group with the registers of " + survivor.voter, () -> {
+        ambush(random.nextBoolean() ? Moment.LEAVING : Moment.LEADER, List.of(survivor.host));
+boolean unused = await("a new group with the registers of " + survivor.voter, () -> {
             survivor.host
                     .running()
                     .ifPresent(process -> process.context.enter(() -> {

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.consensus;
 
+import java.util.function.LongFunction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.consensus.GroupSimulation.Outcome;
@@ -13,7 +14,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs {@link PowerSimulation}. {@code -Dcarabiner.power=N} runs N seeds from {@code -Dcarabiner.first=S}
+ * Runs {@link PowerSimulation} and {@link OperatorSimulation}.
+ * {@code -Dcarabiner.power=N} runs N seeds from {@code -Dcarabiner.first=S}
  * on; {@code -Dcarabiner.seed=S} repeats one seed and prints its events.
  */
 class PowerSimulationTest {
@@ -39,16 +41,7 @@ class PowerSimulationTest {
             assertThat(simulation.run().violations()).isEmpty();
             return;
         }
-        Map<String, Integer> reached = new ConcurrentSkipListMap<>();
-        List<Long> failed = LongStream.range(FIRST, FIRST + SEEDS)
-                .parallel()
-                .filter(seed -> fails(seed, reached))
-                .boxed()
-                .toList();
-        System.out.printf("power simulation: %d runs, %d failed, %s%n", SEEDS, failed.size(), reached);
-        assertThat(failed).as("seeds, each for -Dcarabiner.seed=S").isEmpty();
-        assertThat(reached)
-                .containsKeys(
+        assertThat(runAll("power", seed -> new PowerSimulation(seed).run())).containsKeys(
                         "begun anew",
                         "damaged journals",
                         "deleted directories",
@@ -58,10 +51,36 @@ class PowerSimulationTest {
                         "torn tails");
     }
 
-    private static boolean fails(long seed, Map<String, Integer> reached) {
+    @Test
+    void operator_besideOneFault_losesNoState_andIsServedByAnyQuorum() {
+        Long one = Long.getLong("carabiner.seed");
+        if (one != null) {
+            OperatorSimulation simulation = new OperatorSimulation(one);
+            simulation.readAlong(System.out::println);
+            assertThat(simulation.run().violations()).isEmpty();
+            return;
+        }
+        assertThat(runAll("operator", seed -> new OperatorSimulation(seed).run()))
+                .containsKeys("added directories", "begun anew", "begun anew from a copy", "changed numbers of voters", "deleted directories", "kept seats");
+    }
+
+    /** Returns how often each event was reached. */
+    private static Map<String, Integer> runAll(String name, LongFunction<Outcome> simulation) {
+        Map<String, Integer> reached = new ConcurrentSkipListMap<>();
+        List<Long> failed = LongStream.range(FIRST, FIRST + SEEDS)
+                .parallel()
+                .filter(seed -> fails(simulation, seed, reached))
+                .boxed()
+                .toList();
+        System.out.printf("%s simulation: %d runs, %d failed, %s%n", name, SEEDS, failed.size(), reached);
+        assertThat(failed).as("seeds, each for -Dcarabiner.seed=S").isEmpty();
+        return reached;
+    }
+
+    private static boolean fails(LongFunction<Outcome> simulation, long seed, Map<String, Integer> reached) {
         Outcome outcome;
         try {
-            outcome = new PowerSimulation(seed).run();
+            outcome = simulation.apply(seed);
         } catch (AssertionError | RuntimeException thrown) {
             outcome = new Outcome(List.of(thrown.toString()), Map.of());
         }

@@ -45,6 +45,11 @@ public final class Demand {
     /** When the listener of a set's {@code lost()} ran. */
     public long toldNanos = NEVER;
 
+    /** The message with which it failed, also after its work, and when. */
+    public String failure = "";
+
+    public long failedNanos = NEVER;
+
     final List<Work> works = new ArrayList<>();
     private final Map<LeaseKey, Long> reportedLost = new HashMap<>();
 

@@ -52,7 +52,7 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
     private final Map<Hearing, NavigableMap<Long, Long>> closedBelow = new HashMap<>();
     private final Map<String, Integer> reached = new TreeMap<>();
     private BiConsumer<String, Push.GrantedFromQueue> grantListener = (owner, grant) -> {};
-    private final List<Heard> heard = new ArrayList<>();
+    private final List<Heard> heard = new ArrayList<>(); private final Map<LeaseKey, Long> endsPushed = new HashMap<>();
     private final List<Handed> handed = new ArrayList<>();
     private final Map<Handed, Set<Integer>> handedParts = new HashMap<>();
     private final Map<String, Long> gone = new HashMap<>();
@@ -251,7 +251,7 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
         if (message instanceof MemberMessage.Pushed pushed) {
             pushed.pushes().stream()
                     .filter(Push.GrantedFromQueue.class::isInstance)
-                    .forEach(push -> grantListener.accept(from, (Push.GrantedFromQueue) push));
+                    .forEach(push -> grantListener.accept(from, (Push.GrantedFromQueue) push)); pushed.pushes().stream().filter(Push.WaitEnded.class::isInstance).forEach(push -> endsPushed.putIfAbsent(push.key(), now()));
         }
         if (message instanceof MemberMessage.Claimed claimed) {
             told.add(new Told(claimed.shard(), claimed.epoch(), to));
@@ -376,6 +376,9 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
     public List<Said> said() {
         return said;
     }
+
+    /** When an owner first sent word that this wait has ended. */
+    long endPushedNanos(LeaseKey key) { return endsPushed.getOrDefault(key, Long.MAX_VALUE); }
 
     /** The pushes that have reached their coordinators, in the order of their arrival. */
     List<Heard> heard() {

@@ -1,5 +1,8 @@
 package dev.carabiner.sim.service;
 
+import dev.carabiner.sim.locks.CancelCheck;
+import dev.carabiner.sim.locks.SoundWorkCheck;
+import dev.carabiner.sim.locks.OverdueCheck;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
 import dev.carabiner.internal.lock.rules.LeaseId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
@@ -72,7 +75,7 @@ final class LockSimulation {
             new RenewalCheck(),
             new GrantedAsAskedCheck(),
             new BreakCheck(),
-            new ExpiryCheck(),
+            new ExpiryCheck(), new OverdueCheck(), new SoundWorkCheck(), new CancelCheck(),
             new CountCheck(),
             new OrderCheck(),
             new PlaceCheck(),
