@@ -1,5 +1,7 @@
 package dev.carabiner.internal.operations;
 
+import io.vertx.core.json.JsonObject;
+import dev.carabiner.internal.lock.holder.lease.LockLink;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Member;
 import dev.carabiner.OperationFailure;
@@ -109,13 +111,21 @@ public final class LockOperations {
                         principal,
                         origin -> afterMillis > 0
                                 ? new LockCommand.Keep(origin, key, args.token(), afterMillis, principal)
-                                : new LockCommand.Release(origin, key, args.token(), principal)),
+                                : new LockCommand.Release(origin, key, args.token(), principal)).map(answered -> unlessInDoubt(key, answered)),
                 LockReply.Released.class,
                 reply -> new Released(args.lock(), args.leaseId(), reply.token().value()));
         if (afterMillis == 0 && !released.failed()) {
             locks.coordinator().releases(args.lock());
         }
         return released;
+    }
+
+    /** An owner may commit a release and die. The next one has no tombstone, and the holder must not take that for a loss. */
+    private static LockRouter.Answered unlessInDoubt(LeaseKey key, LockRouter.Answered answered) {
+        if (answered.repeated() && answered.reply() instanceof LockReply.Refused refused && refused.knowsNothingOf(key)) {
+            throw new OperationFailure(ErrorCode.LOST, refused.message(), JsonObject.of(LockLink.REPEATED, true));
+        }
+        return answered;
     }
 
     public Future<Downgraded> downgrade(LeaseArgs args, Principal principal) {

@@ -40,9 +40,9 @@ final class CoordinatorMutants {
                     "Each attempt has its own sending time, and the answered one counts.",
                     edit(
                             ROUTER,
-                            "abandon(); promise.complete(new Answered(reply, sent));",
+                            "abandon(); promise.complete(new Answered(reply, sent, sends > 1));",
                             "long latest = lastSentNanos;"
-                                    + " abandon(); promise.complete(new Answered(reply, Math.max(sent, latest)));")),
+                                    + " abandon(); promise.complete(new Answered(reply, Math.max(sent, latest), sends > 1));")),
             Mutant.of(
                     "a repeat takes the answer to an earlier request",
                     "An answer belongs to a message that was sent after its caller arrived.",

@@ -104,8 +104,12 @@ public final class LockRouter {
         this.send = send;
     }
 
-    /** The outcome of a call: the reply, and when the attempt that it answers was sent. */
-    public record Answered(LockReply reply, long sentNanos) {}
+    /**
+     * The outcome of a call: the reply, and when the attempt that it answers was sent.
+     *
+     * @param repeated whether another attempt was sent too, and may have been carried out
+     */
+    public record Answered(LockReply reply, long sentNanos, boolean repeated) {}
 
     /**
      * Reports that no answer came before the deadline. Whether the command took effect is
@@ -143,7 +147,7 @@ public final class LockRouter {
         private final int shard;
         private final Line line;
         private LossProbe probe;
-        private int moves;
+        private int moves; private int sends;
         private boolean ended;
         private final Function<AttemptId, LockCommand> command;
         private final long deadlineNanos;
@@ -245,7 +249,7 @@ public final class LockRouter {
             attempts.add(number);
             lastSentNanos = now;
             open.put(number, new Attempt(this, now));
-            newestAttempt = number;
+            newestAttempt = number; sends++;
             LockCommand made = command.apply(new AttemptId(memberId, number));
             probe = made instanceof LockCommand.Upkeep ? line.upkeep : line.others;
             post(to, new Ask.Asked(shard, made, request));
@@ -271,7 +275,7 @@ public final class LockRouter {
                 probe.answered(number);
                 line.silentNanos = OptionalLong.empty();
                 abandon();
-                promise.complete(new Answered(reply, sent));
+                promise.complete(new Answered(reply, sent, sends > 1));
             }
         }
 

@@ -241,10 +241,18 @@ final class Endings {
         Optional<HeldLease> held = batch.find(key);
         held.ifPresent(this::undo);
         Optional<Waiter> waiting = soft.waits.find(key);
-        waiting.ifPresent(this::drop);
+        waiting.ifPresent(this::tellCancelled); waiting.ifPresent(this::drop);
         Optional<LockCommand.Acquire> tried = Optional.ofNullable(soft.tries.get(key));
         tried.ifPresent(this::refuse);
         return held.isPresent() || waiting.isPresent() || tried.isPresent();
+    }
+
+    /** Its coordinators would otherwise bring the wait to the next owner, which may lack the tombstone. */
+    private void tellCancelled(Waiter waiter) {
+        LeaseKey key = waiter.request.key();
+        LockReply.Refused why = Refusing.lost(key, LeaseTombstone.End.CANCELLED);
+        batch.push(new Push.WaitEnded(waiter.reclaimedBy, key, why.reason(), why.message()));
+        waiter.other.ifPresent(other -> batch.push(new Push.WaitEnded(other.by(), key, why.reason(), why.message())));
     }
 
     private void undo(HeldLease lease) {

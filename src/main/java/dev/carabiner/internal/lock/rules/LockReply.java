@@ -168,6 +168,9 @@ public sealed interface LockReply {
      * @param view the state of the lock, if that is the reason
      */
     record Refused(Refusal reason, String message, Optional<LockView> view) implements LockReply {
+        /** Whether the owner has neither this lease nor its tombstone. */
+        public boolean knowsNothingOf(LeaseKey key) { return equals(Refusing.notHeld(key)); }
+
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.refused(this);

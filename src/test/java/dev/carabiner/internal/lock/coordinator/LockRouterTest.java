@@ -93,7 +93,7 @@ final class LockRouterTest {
         time.passMillis(1_500);
         assertThat(asks).hasSize(2);
         answer(number(0), REPLY);
-        assertThat(call.future().result()).isEqualTo(new LockRouter.Answered(REPLY, first));
+        assertThat(call.future().result()).isEqualTo(new LockRouter.Answered(REPLY, first, true));
         assertThat(router.underWay(Errand.of(0))).isZero();
         answer(number(1), REPLY);
         time.passMillis(5_000);
@@ -174,7 +174,7 @@ final class LockRouterTest {
         // The owner had carried the first attempt out, and its answer comes over the
         // new connection.
         answer(number(0), REPLY);
-        assertThat(call.future().result()).isEqualTo(new LockRouter.Answered(REPLY, first));
+        assertThat(call.future().result()).isEqualTo(new LockRouter.Answered(REPLY, first, true));
     }
 
     @Test
