@@ -1,5 +1,9 @@
 package dev.carabiner.internal.member;
 
+import dev.carabiner.internal.ports.RaftStatus;
+import dev.carabiner.Member;
+import dev.carabiner.internal.ports.RingView;
+import java.util.Collections;
 import dev.carabiner.MemberState;
 import dev.carabiner.internal.hazelcast.ClusterMember;
 import dev.carabiner.internal.lock.service.LockMember;
@@ -26,6 +30,7 @@ import java.util.List;
  *       gateways do so before the next step: a client that comes to another member at once finds
  *       its locks served there.
  *   <li>The coordinator withdraws what still waits there: those callers live in this process.
+ *       The member writes what is left of the leases that no other one has taken over.
  *   <li>The member leaves the register. Owners keep the waits of a member that they saw leaving,
  *       and forget those of one that died.
  * </ol>
@@ -33,7 +38,7 @@ import java.util.List;
 final class MemberLeave {
     /** How long to wait for other members to take the shards over. */
     private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(3);
-    /** How long to wait for owners to acknowledge the coordinator's withdrawals. */
+    /** How long to wait for owners to acknowledge the coordinator's withdrawals, and for the last checkpoints. */
     private static final Duration WITHDRAWAL_TIMEOUT = Duration.ofMillis(500);
 
     /**
@@ -60,6 +65,22 @@ final class MemberLeave {
         this.membership = membership;
         this.locks = locks;
         this.verticles = verticles;
+    }
+
+    /**
+     * Takes a new ring, from any context. If the voters that leave may take the quorum with them, this is
+     * the last chance to write what is left of the leases.
+     */
+    void ringChanged(RingView view) {
+        RaftStatus status = cluster.raftStatus();
+        List<String> voters = status.group().map(RaftStatus.Group::voters).orElse(List.of());
+        List<MemberState> states = view.members().stream()
+                .filter(member -> voters.contains(member.id()))
+                .map(Member::state)
+                .toList();
+        if (states.contains(MemberState.LEAVING) && Collections.frequency(states, MemberState.ACTIVE) <= status.required() / 2) {
+            coordination().runOnContext(now -> locks.member().checkpoint());
+        }
     }
 
     /**
@@ -127,13 +148,13 @@ final class MemberLeave {
         CallerPromise<Void> done = CallerPromise.here(vertx);
         long deadline = System.nanoTime() + WITHDRAWAL_TIMEOUT.toNanos();
         return done.completedBy(coordination(), () -> {
-            locks.member().coordinator().giveUpAll();
+            locks.member().coordinator().giveUpAll(); locks.member().checkpoint();
             awaitEmpty(deadline, done);
         });
     }
 
     private void awaitEmpty(long deadlineNanos, Completable<Void> done) {
-        boolean empty = locks.member().coordinator().waiting() == 0;
+        boolean empty = locks.member().coordinator().waiting() == 0 && locks.member().isAtRest();
         if (empty || cluster.raftStatus().isLost() || System.nanoTime() - deadlineNanos >= 0) {
             done.succeed();
         } else {

@@ -15,8 +15,7 @@ final class EndingMutants {
                     "A lease never expires before its ttl has passed.",
                     edit(
                             ENDINGS,
-                            "batch.now.nanos() - soft.deadlines.first().deadlineNanos >= 0",
-                            "batch.now.nanos() - soft.deadlines.first().deadlineNanos >= -500_000_000L")),
+                            "first().dueNanos >= 0", "first().dueNanos >= -500_000_000L"), edit("Endings", "timer.deadlineNanos >= 0", "timer.deadlineNanos >= -500_000_000L")),
             Mutant.of(
                     "a release frees any holder",
                     "A release by a stale holder ends no other lease.",

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.messages;
 
+import dev.carabiner.internal.lock.rules.Checkpoints;
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
 import dev.carabiner.internal.lock.rules.FencingToken;
@@ -51,7 +52,10 @@ final class BinaryLocks {
 
     static void writeLease(BinaryWriter out, HeldLease lease) {
         writeRequest(out, lease.request());
-        if (lease.isKept()) {
+        if (lease.leftMillis() > 0 && out.format() >= Checkpoints.FORMAT) {
+            // The time in the next branch is never 0, so a second 0 announces both times.
+            out.number(0).number(0).number(lease.leftMillis()).number(lease.keptMillis());
+        } else if (lease.isKept()) {
             // From format 4 on. No token is 0, so a 0 in its place announces the time.
             out.number(0).number(lease.keptMillis());
         }
@@ -68,12 +72,13 @@ final class BinaryLocks {
     static HeldLease readLease(BinaryReader in, Function<BinaryReader, List<InvocationId>> grantedTo) {
         LeaseRequest request = readRequest(in);
         long first = in.number();
-        long keptMillis = first == 0 ? in.number() : 0;
+        long keptMillis = first == 0 ? in.number() : 0; long leftMillis = 0;
+        if (first == 0 && keptMillis == 0) { leftMillis = in.number(); keptMillis = in.number(); }
         FencingToken token = new FencingToken(first == 0 ? in.number() : first);
         long ttlMillis = in.number();
         boolean same = ttlMillis == 0;
         return new HeldLease(
-                request, token, same ? request.ttlMillis() : ttlMillis, in.number(), grantedTo.apply(in), keptMillis);
+                request, token, same ? request.ttlMillis() : ttlMillis, in.number(), grantedTo.apply(in), keptMillis, leftMillis);
     }
 
     /** Passes over what {@link #writeLease} wrote. */
@@ -83,7 +88,7 @@ final class BinaryLocks {
         in.skipText();
         in.skipText();
         in.skipText();
-        skipNumbers(in, in.number() == 0 ? 4 : 2);
+        if (in.number() == 0) { skipNumbers(in, in.number() == 0 ? 3 : 1); } skipNumbers(in, 2);
     }
 
     static void skipKey(BinaryReader in) {

@@ -53,7 +53,7 @@ public final class ShardLane {
     private int batchSize;
 
     private long batchNanos;
-    private boolean closed;
+    private boolean closed; private boolean wantsCheckpoints;
     private Optional<String> successor = Optional.empty();
     private final HandoverInbox handed = new HandoverInbox();
     private Optional<Timers.Timer> due = Optional.empty();
@@ -203,6 +203,17 @@ public final class ShardLane {
         }
     }
 
+    /** Writes what is left of each lease, now or after the claim that is under way. */
+    public void checkpoint() {
+        wantsCheckpoints = !isIdle();
+        pump();
+    }
+
+    /** Whether the lane has nothing to write. */
+    public boolean isAtRest() {
+        return claim == null && !busy && (serving == null || !isDue(serving));
+    }
+
     /** Notes that messages to this member, or from it, may be lost. */
     public void connectionClosed(String member) {
         if (claim != null) {
@@ -227,7 +238,16 @@ public final class ShardLane {
         if (now == null || busy || closed) {
             return;
         }
-        if (successor.isPresent() && !now.soft().awaitsReclaims()) {
+        now.soft().storedIn(now.stored().format(), context.nowNanos());
+        if (wantsCheckpoints && successor.isEmpty()) {
+            wantsCheckpoints = false;
+            busy = true;
+            context.inTurn(now.bytes(), () -> {
+                busy = false;
+                now.soft().checkpointAllBy(context.nowNanos());
+                pump();
+            });
+        } else if (successor.isPresent() && !now.soft().awaitsReclaims()) {
             handOver(now);
         } else if (!inbox.isEmpty() || isDue(now)) {
             if (context.groupCommit()

@@ -130,6 +130,10 @@ final class Batch {
 
     /** Starts the time of the lease, or starts it anew, when this step is confirmed. */
     void arm(HeldLease lease, long termMillis) {
+        if (lease.leftMillis() > 0 && lease.leftMillis() < termMillis) {
+            // The next owner would end the lease at its checkpoint, under a holder that counts on this term.
+            replace(lease.withLeftMillis(termMillis < lease.ttlMillis() ? termMillis : 0));
+        }
         armed.add(new LockStep.Armed(lease.key(), lease.token(), termMillis));
     }
 

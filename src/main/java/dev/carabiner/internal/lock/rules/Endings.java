@@ -70,14 +70,16 @@ final class Endings {
 
     /**
      * Ends each lease whose deadline has passed, whether or not another client waits for the lock.
+     * Writes the checkpoints that are due, too.
      * Many take several steps. A lease may always end later, and can be renewed until it has.
      */
     void expireDue() {
         int left = batch.limits.piece();
         while (left-- > 0
                 && !soft.deadlines.isEmpty()
-                && batch.now.nanos() - soft.deadlines.first().deadlineNanos >= 0) {
-            expire(soft.deadlines.first());
+                && batch.now.nanos() - soft.deadlines.first().dueNanos >= 0) {
+            LeaseTimer timer = soft.deadlines.first();
+            if (batch.now.nanos() - timer.deadlineNanos >= 0) { expire(timer); } else { Checkpoints.write(batch, timer); }
         }
     }
 

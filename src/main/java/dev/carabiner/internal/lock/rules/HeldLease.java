@@ -16,6 +16,8 @@ import java.util.Optional;
  *     a grant whose owner died before the coordinator had it
  * @param keptMillis how long the lock stays taken although its holder has released it, counted from
  *     the commit that wrote this number; 0 while the holder has not released it
+ * @param leftMillis the most that is left of its term, by its last {@linkplain Checkpoints checkpoint};
+ *     0 if it has none
  */
 public record HeldLease(
         LeaseRequest request,
@@ -23,7 +25,7 @@ public record HeldLease(
         long ttlMillis,
         long acquiredMillis,
         List<InvocationId> grantedTo,
-        long keptMillis) {
+        long keptMillis, long leftMillis) {
     public HeldLease {
         grantedTo = List.copyOf(grantedTo);
     }
@@ -35,7 +37,7 @@ public record HeldLease(
             long ttlMillis,
             long acquiredMillis,
             List<InvocationId> grantedTo) {
-        this(request, token, ttlMillis, acquiredMillis, grantedTo, 0);
+        this(request, token, ttlMillis, acquiredMillis, grantedTo, 0, 0);
     }
 
     /** Whether the holder is done, and the lease only keeps the lock taken. */
@@ -48,17 +50,24 @@ public record HeldLease(
         return isKept() ? Math.min(keptMillis, LockLimits.KEEPING_INTERVAL.toMillis()) : ttlMillis;
     }
 
+    /** How long an owner lets the lease run that claims the shard without a handover. */
+    long claimedMillis() { return leftMillis > 0 ? leftMillis : termMillis(); }
+
+    HeldLease withLeftMillis(long next) {
+        return new HeldLease(request, token, ttlMillis, acquiredMillis, grantedTo, keptMillis, next);
+    }
+
     /** How long the lock stays taken after the present term. */
     long laterMillis() {
         return isKept() ? keptMillis - termMillis() : 0;
     }
 
     HeldLease keptFor(long millis) {
-        return new HeldLease(request, token, ttlMillis, acquiredMillis, List.of(), millis);
+        return new HeldLease(request, token, ttlMillis, acquiredMillis, List.of(), millis, 0);
     }
 
     HeldLease shared() {
-        return new HeldLease(request.shared(), token, ttlMillis, acquiredMillis, grantedTo, keptMillis);
+        return new HeldLease(request.shared(), token, ttlMillis, acquiredMillis, grantedTo, keptMillis, leftMillis);
     }
 
     public LeaseKey key() {
@@ -70,11 +79,11 @@ public record HeldLease(
     }
 
     HeldLease withTtlMillis(long next) {
-        return new HeldLease(request, token, next, acquiredMillis, grantedTo, keptMillis);
+        return new HeldLease(request, token, next, acquiredMillis, grantedTo, keptMillis, leftMillis);
     }
 
     HeldLease withGrantedTo(List<InvocationId> next) {
-        return new HeldLease(request, token, ttlMillis, acquiredMillis, next, keptMillis);
+        return new HeldLease(request, token, ttlMillis, acquiredMillis, next, keptMillis, leftMillis);
     }
 
     /**

@@ -29,6 +29,10 @@ final class LeaseTimer {
     boolean armed;
 
     long deadlineNanos;
+
+    /** When the owner has to look at the lease: at its deadline, or before that for a checkpoint. */
+    long dueNanos;
+
     long renewals;
     /**
      * Whether the lease was granted from the queue and its coordinator has not confirmed it yet.
@@ -163,9 +167,9 @@ final class LeaseTimer {
                         .isPresent();
     }
 
-    static int byDeadline(LeaseTimer a, LeaseTimer b) {
+    static int byDueTime(LeaseTimer a, LeaseTimer b) {
         // Compare by difference: the origin of a monotonic clock is arbitrary, and it may wrap.
-        int byTime = Long.signum(a.deadlineNanos - b.deadlineNanos);
+        int byTime = Long.signum(a.dueNanos - b.dueNanos);
         return byTime != 0 ? byTime : Long.compare(a.serial, b.serial);
     }
 }

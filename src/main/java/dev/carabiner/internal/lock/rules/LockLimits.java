@@ -44,8 +44,8 @@ public record LockLimits(
     public static final Duration RECLAIM_PERIOD = Duration.ofMillis(300);
 
     /**
-     * How often the owner writes how much longer a released lease keeps its lock. An owner that
-     * follows a crash starts the last of these terms anew, and not a whole day.
+     * The longest term of a released lease that keeps its lock. After each, the owner writes how
+     * much longer it does. Remaining times and checkpoints count within a term.
      */
     public static final Duration KEEPING_INTERVAL = Duration.ofSeconds(30);
 

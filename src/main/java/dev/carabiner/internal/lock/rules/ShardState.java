@@ -64,7 +64,12 @@ public record ShardState(
     public ShardState raisedTo(FencingToken base, boolean incomplete) {
         FencingToken last = incomplete ? base : lastToken.movedTo(base);
         // A claim may be missing too, after which leases were renewed beyond their remaining times.
-        return new ShardState(epoch, owner, "floor:" + base, last, leases, incomplete ? Map.of() : remainingMillis);
+        return new ShardState(epoch, owner, "floor:" + base, last, incomplete ? withoutCheckpoints() : leases, incomplete ? Map.of() : remainingMillis); }
+
+    private PSortedMap<LockName, List<HeldLease>> withoutCheckpoints() {
+        Map<LockName, List<HeldLease>> plain = new LinkedHashMap<>();
+        leases.forEach((lock, held) -> plain.put(lock, Holders.of(held.stream().map(lease -> lease.withLeftMillis(0)).toList())));
+        return TreePMap.from(plain);
     }
 
     Optional<HeldLease> find(LeaseKey key) {

@@ -23,7 +23,7 @@ public final class SoftState {
     // Owned by the lane of the shard.
     final WaitQueue waits;
     final Map<LeaseKey, LeaseTimer> timers = new HashMap<>();
-    final TreeSet<LeaseTimer> deadlines = new TreeSet<>(LeaseTimer::byDeadline);
+    final TreeSet<LeaseTimer> deadlines = new TreeSet<>(LeaseTimer::byDueTime);
     final Tombstones tombstones;
     /**
      * Tries that arrived while the shard grants nothing, in order of arrival. They wait for the end
@@ -37,7 +37,7 @@ public final class SoftState {
     /** When the last step was taken, if it left grants to the next one. */
     OptionalLong unfinishedNanos = OptionalLong.empty();
 
-    boolean hasUnreadReclaims;
+    boolean hasUnreadReclaims; boolean writesCheckpoints;
     final long epoch;
     private long sequence;
     private long serial;
@@ -111,8 +111,29 @@ public final class SoftState {
             deadlines.remove(timer);
         }
         timer.deadlineNanos = endNanos;
+        timer.dueNanos = timer.unconfirmed ? endNanos : Checkpoints.dueNanos(timer.lease, endNanos);
         timer.armed = true;
         deadlines.add(timer);
+    }
+
+    void lookAt(LeaseTimer timer, long nanos) {
+        deadlines.remove(timer);
+        timer.dueNanos = nanos;
+        deadlines.add(timer);
+    }
+
+    /** Has each lease get a checkpoint at that time at the latest, unless it is extended before. */
+    public void checkpointAllBy(long nanos) {
+        List<LeaseTimer> later = deadlines.stream().filter(timer -> timer.dueNanos - nanos > 0).toList();
+        later.forEach(timer -> lookAt(timer, nanos));
+    }
+
+    /** Notes the format in which the shard is stored. Checkpoints begin with the first one that has them. */
+    public void storedIn(int format, long nowNanos) {
+        if (!writesCheckpoints && format >= Checkpoints.FORMAT) {
+            writesCheckpoints = true;
+            checkpointAllBy(nowNanos + Checkpoints.AFTER_CLAIM_NANOS);
+        }
     }
 
     /**
@@ -207,7 +228,7 @@ public final class SoftState {
     public OptionalLong nextDueNanos() {
         OptionalLong due = unfinishedNanos;
         if (!deadlines.isEmpty()) {
-            due = earlier(due, deadlines.first().deadlineNanos);
+            due = earlier(due, deadlines.first().dueNanos);
         }
         // Each at its own time: once the reclaim period is over, the shard can be handed over, even
         // during the grace.
