@@ -22,6 +22,11 @@ public record HttpMember(String url) {
         return send(request("/v1/cluster")).getJsonObject("raft");
     }
 
+    /** Returns what is left of the first lease of a lock. */
+    public long remainingMillis(String lock) {
+        return settled(() -> send(request("/v1/locks/" + lock))).getJsonArray("holders").getJsonObject(0).getLong("remaining");
+    }
+
     /** Acquires a lock that must be free, and returns the token. */
     public long acquire(String lock, String leaseId) {
         JsonObject answer = settled(() -> post(lock, "acquire", leaseId));

@@ -1,5 +1,7 @@
 package dev.carabiner;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.client.CarabinerClient;
@@ -133,6 +135,22 @@ final class RollingUpgradeIT {
         for (int i = 0; i < voters; i++) {
             standing.assertHeldAt(new HttpMember(url(i)));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void release_whoseMembersEndedInTurn_leavesDirectoriesThatOpen(boolean killed) throws Exception {
+        durable.addAll(List.of(0, 1, 2));
+        StandingLease standing = startCluster(RELEASED);
+        Consumer<ChildProcess> stop = killed ? ChildProcess::close : ChildProcess::terminate;
+        for (ChildProcess member : members) {
+            stop.accept(member);
+            int unused = member.awaitExit(START_TIMEOUT);
+        }
+
+        restartAll(stop, THIS);
+
+        standing.assertHeldAt(new HttpMember(url(0)));
     }
 
     @Test

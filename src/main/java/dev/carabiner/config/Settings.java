@@ -1,5 +1,6 @@
 package dev.carabiner.config;
 
+import java.nio.file.Files;
 import dev.carabiner.internal.base.text.ByteSize;
 import dev.carabiner.internal.base.text.DurationText;
 import dev.carabiner.internal.base.text.PlatformText;
@@ -235,7 +236,13 @@ final class Settings {
     private Path path(OptionKey key, String expected) {
         boolean known = PlatformText.isKeptByTheJdk(text(key));
         String hint = known ? expected : "only characters that the locale has; set LC_ALL=C.UTF-8";
-        return read(key, hint, stripped -> Path.of(withoutLineBreak(written(key))));
+        return read(key, hint, stripped -> atHome(Path.of(withoutLineBreak(written(key))))); }
+
+    /** No shell expands {@code ~} in a file. Earlier releases took it for a name, and what they stored there stays in use. */
+    private static Path atHome(Path path) {
+        return path.startsWith("~") && !Files.exists(path)
+                ? Path.of(System.getProperty("user.home") + path.toString().substring(1))
+                : path;
     }
 
     /** The name of a file may end in a space, so this strips less than {@link #text}. */

@@ -174,4 +174,10 @@ class WrittenSettingsTest {
         Path file = Files.write(folder.resolve("carabiner.yaml"), content);
         return CarabinerOptions.load(Map.of(), Map.of("config", file.toString()));
     }
+
+@Test
+    void path_beginningWithATilde_isInTheHomeDirectory() throws IOException {
+        assertThat(fromFile("data.dir: ~/locks").dataDir()).contains(Path.of(System.getProperty("user.home"), "locks"));
+        assertThat(fromFile("data.dir: ~locks/~").dataDir()).contains(Path.of("~locks/~"));
+    }
 }

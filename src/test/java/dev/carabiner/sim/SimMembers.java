@@ -92,7 +92,10 @@ public final class SimMembers {
         return group.map(here -> here.leave(member.id())).orElseGet(Future::succeededFuture);
     }
 
-    public SimScheduler scheduler() {
+    /** Call this on the context of the member. */
+ public void prepareToLeave(SimMember member) { group.ifPresent(here -> here.prepareToLeave(member.id())); }
+
+ public SimScheduler scheduler() {
         return scheduler;
     }
 

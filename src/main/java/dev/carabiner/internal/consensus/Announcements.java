@@ -1,5 +1,6 @@
 package dev.carabiner.internal.consensus;
 
+import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.group.Departure;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
@@ -36,7 +37,8 @@ record Announcements(
                     others.liveness().countHere(),
                     others.namesakes().namesOf(present.voters()));
             // Voters tell all others, and those tell the voters that they are here.
-            boolean all = seat.isPresent() || !generations.hasCommitted();
+            // Without a leader, new members must hear from anyone that there are directories to wait for.
+            boolean all = seat.isPresent() || !generations.hasCommitted() || (leader.isEmpty() && (present.hasDurableVoter() || VoterIds.isDurable(self)));
             Collection<String> to =
                     all ? contacts.connected() : present.members().toList();
             Buffer bytes = PacketCodec.encode(news, contacts.format());

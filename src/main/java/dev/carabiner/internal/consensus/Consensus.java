@@ -1,5 +1,6 @@
 package dev.carabiner.internal.consensus;
 
+import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.calls.CounterSession;
 import dev.carabiner.internal.consensus.calls.PendingOperations;
 import dev.carabiner.internal.consensus.calls.TokenFloor;
@@ -101,19 +102,19 @@ public final class Consensus {
         this.plan = plan;
         this.storage = environment.storage();
         this.generations = new GenerationTracker(self);
-        storage.restore(generations, this::endSeat);
+        storage.restore(generations, plan::parks, this::endSeat);
         this.operations = new PendingOperations(environment.timers(), this::carry, storage.firstNumber());
         this.turns = new Turns(environment.timers(), operations);
         this.counters = new CounterSession(self, operations, storage.firstNumber());
         this.others = new OtherMembers(self, contacts, this::send);
-        this.quorumLoss = new QuorumLossPolicy(self, plan, others);
+        others.namesakes().note(storage.names(), now()); this.quorumLoss = new QuorumLossPolicy(self, plan, others);
         this.joining = new Joining(self, plan, contacts, others, environment.ticker(), this::send, this::found);
         this.duties = new LeaderDuties(self, plan, others, operations, this::send);
         this.transfer = new StateTransfer(generations, environment, this::send);
         this.floor = new TokenFloor(operations, environment.tokens(), environment.ticker());
         Intent intent = votes ? Intent.STAYS : Intent.WATCHES;
         this.departure = new Departure(self, intent, generations, operations, counters, others, storage);
-        this.restart = new RestartCheck(self, others, this::send, generation().isPresent(), now());
+        if (!plan.strict()) { departure.giveUpSeat(); } this.restart = new RestartCheck(self, others, this::send, generation().isPresent(), now());
         this.announcements = new Announcements(self, bus, contacts, generations, others, departure);
         this.statusReader = new StatusReader(self, plan, contacts, generations, others, joining);
         generation().ifPresent(this::enter);
@@ -139,7 +140,7 @@ public final class Consensus {
      * @return the value afterwards; with an expected one 1 if it was written, else 0
      */
     public Future<Long> count(String counter, OptionalLong expected, long value) {
-        return counters.count(counter, expected, value);
+        return counters.count(counter, expected, value, contacts.writtenFormat());
     }
 
     /**
@@ -175,7 +176,7 @@ public final class Consensus {
     public Optional<String> beginAnew(String voter) {
         Optional<String> refusal = quorumLoss.refusalToBeginAnew(status(), voter);
         if (refusal.isEmpty() && voter.equals(self)) {
-            seat.ifPresent(here -> goOnAlone(here.generation(), here.withTail(), true));
+            seat.map(Seat::withTail).or(() -> copy().map(Packet.Start::registers)).ifPresent(registers -> goOnAlone(generation().orElseThrow(), registers, true));
         } else if (refusal.isEmpty()) {
             others.survivors()
                     .groupOf(voter)
@@ -305,7 +306,7 @@ public final class Consensus {
         environment.listener().begins(self, generation, start.registers());
         enter(generation);
         if (generations.isVoter()) {
-            SeatState state = new SeatState(start);
+            SeatState state = new SeatState(start); storeNames(generation);
             storage.begin(state, generations.leftGroups());
             takeSeat(state, start.first());
         }
@@ -339,6 +340,13 @@ public final class Consensus {
         others.liveness().begins(generation.voters(), begunNanos);
     }
 
+    /** Leaves the group, and carries its registers into no other one. */
+    private void abandon(String reason) {
+        boolean stored = storage.seat().isPresent() || storage.copy().isPresent();
+        storage.setAside();
+        leaveGroup(reason + (stored ? "; its state is kept as journal.superseded in data.dir" : ""));
+    }
+
     /** Ends this member's part in its group. It may join or form another one. */
     private void leaveGroup(String reason) {
         LOG.log(
@@ -364,7 +372,7 @@ public final class Consensus {
     private void hear(String from, Packet.News news) {
         Generation there = news.generation();
         long now = now();
-        others.hears(from, news, generations, now);
+        others.hears(from, news, generations, now); if (generations.isPresent(there)) { restart.hears(from, news); }
         generations
                 .renounce(there, generations.isForeign(there) || joining.hasMissed(news))
                 .filter(left -> storage.save(generations))
@@ -435,7 +443,7 @@ public final class Consensus {
     /** Another group has just committed, and this member's group has to end for it. */
     private void giveWay(Generation other) {
         if (!isLeader()) {
-            leaveGroup("it has no leader, and " + other + " has one");
+            abandon("it has no leader, and " + other + " has one");
             return;
         }
         LOG.log(
@@ -447,12 +455,8 @@ public final class Consensus {
         var unused = seal(List.of(), "");
     }
 
-    private void serve(String from, Packet.Call call) {
-        if (call.operation() instanceof Operation.Forget gone && gone.member().equals(from)) {
-            others.liveness().heard(from, Intent.GOES, true, now());
-        }
-        boolean refused = rival.refuses(call, now());
-        forwarded.serve(from, call, seatIn(call.group(), call.generation()).filter(here -> !refused));
+    private void serve(String from, Packet.Call call) { boolean needed = call.operation() instanceof Operation.Forget gone && gone.member().equals(from) && !duties.letsGo(from, seat, now());
+ boolean refused = rival.refuses(call, now()) || needed;forwarded.serve(from, call, seatIn(call.group(), call.generation()).filter(here -> !refused));
     }
 
     /** Sends an operation to the leader. Returns where it went; empty if no leader is known. */
@@ -463,6 +467,9 @@ public final class Consensus {
             return Optional.empty();
         }
         if (seat.isPresent() && to.get().equals(self)) {
+            if (operation instanceof Operation.Forget gone && gone.member().equals(self)) {
+                return Optional.empty(); // A leader that stops hands over the lead first.
+            }
             seat.get().propose(operation, answer -> operations.answered(self, id, answer));
         } else {
             send(
@@ -501,7 +508,8 @@ public final class Consensus {
                 contacts.meet(id);
             }
         }
-        // A member says that it is fresh only when a restart cannot bring its seat back.
+        generation().ifPresent(this::storeNames);
+ // A member says that it is fresh only when a restart cannot bring its seat back.
         if (storage.save(generations) && generation().isEmpty()) {
             joining.look(departure.intent(), generations);
         } else if (storage.isSound()) {
@@ -512,6 +520,14 @@ public final class Consensus {
         announce();
         departure.look(isLeaderless());
     }
+
+    /** After a restart, only their names can prove that voters without a directory are gone. */
+    private void storeNames(Generation present) {
+        List<String> voters = present.members().filter(id -> !VoterIds.isDurable(id)).toList();
+        storage.name(others.namesakes().namesOf(voters), contacts.writtenFormat());
+    }
+
+    private Optional<Packet.Start> copy() { return storage.copy().filter(kept -> generations.isPresent(kept.generation())); }
 
     private boolean isLeaderless() {
         return now() - leaderNanos >= QuorumLossPolicy.LEADERLESS_TIMEOUT.toNanos();
@@ -524,11 +540,8 @@ public final class Consensus {
         }
         leader = leader.filter(known -> !isLeaderless());
         switch (quorumLoss.decide(view())) {
-            case STAYS ->
-                seat.filter(here -> quorumLoss.needsOperator(view())).ifPresent(here -> others.survivors()
-                        .announce(here.logEnd().asLost(), now));
-            case HAS_NOT_BEGUN -> leaveGroup("it never started");
-            case HAS_ENDED -> leaveGroup("its voters are gone");
+            case STAYS -> quorumLoss.appeal(view()).ifPresent(lost -> others.survivors().announce(lost, now));case HAS_NOT_BEGUN -> leaveGroup("it never started");
+            case HAS_ENDED -> abandon("its voters are gone");
             case GOES_ON_ALONE ->
                 goOnAlone(
                         present,
@@ -541,7 +554,7 @@ public final class Consensus {
 
     private QuorumLossPolicy.View view() {
         return new QuorumLossPolicy.View(
-                generation().orElseThrow(), generations.holdsLatest(), seat, begunNanos, leaderNanos, now());
+                generation().orElseThrow(), generations.holdsLatest(), copy().isPresent(), seat, begunNanos, leaderNanos, now());
     }
 
     /**
@@ -556,11 +569,16 @@ public final class Consensus {
                 forced
                         ? "an operator told this member to start a new group from its own state"
                         : "all other voters are gone; this member continues alone");
-        Generation first = Generation.first(wallMillis, self, List.of(self));
-        Registers raised = floor.raised(registers, wallMillis, forced);
+        Generation first = Generation.continuing(wallMillis, self);
+        // Outside strict mode, a renewal may have been committed without this member.
+        Registers known = plan.strict() ? registers : registers.withoutCheckpoints(environment.tokens());
+        Registers raised = floor.raised(known, wallMillis, forced);
         // The others may have known another value under the same version.
         begin(new Packet.Start(first, self, raised.renewed(first)));
     }
+
+    /** Lets this member give up its seat when it leaves. Otherwise a durable voter keeps it, if a quorum stays. */
+    public void giveUpSeat() { departure.giveUpSeat(); }
 
     /**
      * Tells the others that this member is about to leave, so that another one votes in its place.
@@ -573,8 +591,8 @@ public final class Consensus {
     }
 
     /**
-     * Completes when this member is not needed any more: a generation without it has committed, or
-     * no other member needs the registers.
+     * Completes when this member is not needed any more: a generation without it has committed, a
+     * quorum stays beside its seat, or no other member needs the registers.
      */
     public Future<Void> leave() {
         Future<Void> released = departure.begin();
@@ -649,7 +667,7 @@ public final class Consensus {
         @Override
         public void sealed(Operation.Seal seal, Registers registers) {
             if (seal.voters().isEmpty()) {
-                leaveGroup("another group of this cluster is older");
+                abandon("another group of this cluster is older");
             } else {
                 begin(new Packet.Start(generation.after(seal), seal.first(), registers));
             }

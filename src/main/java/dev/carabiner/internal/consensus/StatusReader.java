@@ -1,5 +1,6 @@
 package dev.carabiner.internal.consensus;
 
+import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.group.ConsensusStatus;
 import dev.carabiner.internal.consensus.group.Joining;
 import dev.carabiner.internal.consensus.seat.Seat;
@@ -30,7 +31,7 @@ record StatusReader(
                 generations.present(),
                 leader,
                 voters((present, id) ->
-                        id.equals(self) || (others.liveness().isHere(id) && !others.hasLeft(present, id))),
+                        id.equals(self) ? seat.isPresent() : others.liveness().isHere(id) && !others.hasLeft(present, id) && !hasFailedDisk(id)),
                 voters((present, id) -> !led && others.isOut(present, id)),
                 others.partners().size() + 1,
                 plan.founding(contacts.founders()),
@@ -44,4 +45,6 @@ record StatusReader(
                 .flatMap(present -> present.members().filter(id -> isSo.test(present, id)))
                 .toList();
     }
+
+private boolean hasFailedDisk(String voter) { return VoterIds.isDurable(voter) && !others.liveness().hasSeat(voter); }
 }

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.hazelcast;
 
+import java.util.Set;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.config.Config;
 import dev.carabiner.config.CarabinerOptions;
@@ -73,10 +74,18 @@ final class SharedSettings {
             if (!setting.getValue().equals(theirs)) {
                 return Optional.of(setting.getKey() + ": " + setting.getValue() + " (expected: "
                         + (theirs == null ? "no such setting" : theirs) + ", as on " + shown(member)
-                        + "; it must be the same on all members)");
+                        + "; it must be the same on all members)" + causeOf(setting, theirs));
             }
         }
         return Optional.empty();
+    }
+
+    /** Nobody has to set {@code cluster.raft} for these two values to meet. */
+    private static String causeOf(Map.Entry<String, String> own, @Nullable String theirs) {
+        return own.getKey().equals("cluster.raft") && theirs != null && Set.of(own.getValue(), theirs).equals(Set.of("3", "auto"))
+                ? ". With three or more entries in cluster.join, auto means 3. Stop the members with the shorter list,"
+                        + " and start all members with the same one"
+                : "";
     }
 
     private static String shown(Member member) {

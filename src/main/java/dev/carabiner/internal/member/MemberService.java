@@ -368,7 +368,7 @@ public final class MemberService {
     }
 
     private Future<Void> leaveAsTold() {
-        Future<Void> over = handOver();
+        cluster.registers().giveUpSeat(); Future<Void> over = handOver();
         drained.run();
         return over;
     }

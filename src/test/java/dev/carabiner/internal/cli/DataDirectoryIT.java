@@ -122,6 +122,38 @@ final class DataDirectoryIT {
     }
 
     @Test
+    void directory_thatIsADanglingLink_isRefused() throws Exception {
+        Platform.assumePosix("symbolic links");
+        directory = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("unmounted"));
+
+        assertThat(refusal(List.of(), Map.of())).contains("a symbolic link to " + folder.resolve("unmounted") + ", which does not exist");
+    }
+
+    @Test
+    void journal_deletedUnderTheMember_isWrittenAgain_andAStopAddsNoTime() throws Exception {
+        Platform.assumeSignals();
+        long remaining;
+        try (SingleNode node = SingleNode.start(folder, directory)) {
+            left.lease().assertHeldAt(node.http());
+            Files.delete(journal);
+            node.process().awaitError("again from memory: it was deleted or replaced", SingleNode.TIMEOUT);
+            TestCluster.awaitUntil("a new journal", () -> Files.exists(journal));
+            HttpMember member = node.http(); long full = member.remainingMillis("orders");
+            TestCluster.awaitUntil("time to pass", () -> member.remainingMillis("orders") < full - 3_000);
+            remaining = member.remainingMillis("orders");
+
+            Files.delete(journal);
+            node.process().terminate();
+            assertThat(node.process().awaitExit(SingleNode.TIMEOUT)).isZero();
+        }
+        try (SingleNode node = SingleNode.start(folder, directory)) {
+            assertThat(node.http().remainingMillis("orders")).isLessThanOrEqualTo(remaining);
+        }
+    }
+
+    
+
+    @Test
     void directory_readOnly_isRefused() throws Exception {
         Platform.assumePosix("file permissions");
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("r-x------"));
@@ -169,7 +201,8 @@ final class DataDirectoryIT {
             node.process().awaitError(complaint + ": No space left on device", SingleNode.TIMEOUT);
             assertThat(Files.readAllBytes(disk.resolve(JournalFile.NAME))).startsWith(before);
 
-            Files.delete(filler);
+            TestCluster.awaitUntil("a status that names the disk", () -> member.raft().getString("state").startsWith("lost: nothing is granted, renewed or released. The journal in " + directory + " cannot be written: No space left"));
+ Files.delete(filler);
             node.process().awaitError("data.dir: " + directory + " works again", SingleNode.TIMEOUT);
 
             lease.assertHeldAt(member);

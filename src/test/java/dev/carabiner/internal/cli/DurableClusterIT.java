@@ -1,5 +1,6 @@
 package dev.carabiner.internal.cli;
 
+import dev.carabiner.internal.consensus.host.DataDirectory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.StandingLease;
@@ -38,15 +39,19 @@ final class DurableClusterIT {
             assertAllKept(nodes, group);
 
             acquireAtEach(nodes, "before-stop");
+            long full = nodes.at(0).remainingMillis("before-stop0");
+            TestCluster.awaitUntil("time to pass", () -> nodes.at(0).remainingMillis("before-stop0") < full - 5_000);
             for (int i = 0; i < DurableNodes.COUNT; i++) {
                 nodes.stop(i);
             }
-            // The member that stopped last knows most, and starts last.
+            assertThat(DataDirectory.read(folder.resolve("n0")).hasSeat()).isTrue();
+ assertThat(DataDirectory.read(folder.resolve("n1")).hasCopy()).isTrue();
+ // The member that stopped last knows most, and starts last.
             nodes.moveListingOnly(1);
             for (int i : new int[] {1, 0, 2}) {
                 nodes.start(i);
                 nodes.process(i).awaitError("data.dir: " + folder.resolve("n" + i), TestCluster.TIMEOUT);
-            }
+            } nodes.awaitWhole(); assertThat(nodes.at(0).remainingMillis("before-stop0")).isLessThan(full - 5_000);
             assertAllKept(nodes, group);
 
             leases.forEach(lease -> lease.assertSucceededAt(nodes.at(0)));

@@ -1,5 +1,7 @@
 package dev.carabiner.internal.cli;
 
+import dev.carabiner.internal.consensus.journal.JournalNoise;
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ThreeMembers;
@@ -46,5 +48,14 @@ class JournalCommandIT {
                             "seat: yes; this journal holds the leases and counters",
                             "state: intact");
         }
+    }
+
+@Test
+    void journal_thatWasSuperseded_isNamedAndRead(@TempDir Path folder) throws Exception {
+        Files.write(folder.resolve("journal"), JournalNoise.real());
+        Path kept = Files.write(folder.resolve("journal.superseded"), JournalNoise.real());
+
+        assertThat(json("journal", "--json", folder.toString()).getLong("supersededFileBytes")).isEqualTo(Files.size(kept));
+        assertThat(output("journal", kept.toString())).contains("name: one", "state: intact");
     }
 }

@@ -217,9 +217,8 @@ final class PowerHistory implements ConsensusListener {
     @Override
     public void begins(String member, Generation generation, Object registers) {
         scheduler.note(member + " begins " + generation.number() + " " + generation.voters());
-        generations.put(generation.number(), generation);
-        isFirstOrSame(List.of(generation.group(), generation.number()), List.of(generation, registers));
-        if (keepsState && registers.equals(new Registers())) {
+        boolean isNew = generations.put(generation.number(), generation) == null; isFirstOrSame(List.of(generation.group(), generation.number()), List.of(generation, registers));
+        if (keepsState && isNew && registers.equals(new Registers())) {
             violate("EmptyGroup", member + " begins " + generation);
         }
         reaches(Moment.GENERATION);

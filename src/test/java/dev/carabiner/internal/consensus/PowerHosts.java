@@ -260,7 +260,7 @@ final class PowerHosts {
         }
 
         /** Shuts down as {@code members.drain} makes it. */
-        void drain() {
+        void drain() { context.run(consensus()::giveUpSeat);
             leave();
         }
 
@@ -328,7 +328,9 @@ final class PowerHosts {
                     .map(one -> new Location("n" + one.host.number, "", ""));
         }
 
-        @Override
+        @Override public int writtenFormat() { return format; }
+
+ @Override
         public boolean hasSearched() {
             return scheduler.nowNanos() > startedNanos;
         }

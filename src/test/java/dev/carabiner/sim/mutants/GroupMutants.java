@@ -80,7 +80,7 @@ final class GroupMutants {
                     "new members form an empty group beside the last voter",
                     "They wait for an operator.",
                     failing("GroupChangeTest#lastVoter_thatMayLackCommits_waitsForAnOperator"),
-                    edit("Joining", "plan.strict() && there.voters().contains(from)", "false")),
+                    edit("Joining", "plan.strict() && keeper.isPresent()", "false")),
             Mutant.of(
                     "a voter goes on alone behind a seal that did not need it",
                     "The others may have gone on.",

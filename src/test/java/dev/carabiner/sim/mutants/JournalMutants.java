@@ -81,7 +81,7 @@ final class JournalMutants {
                     "a seat is dropped before the next generation has committed",
                     "Its voters may not have stored the registers.",
                     failing(CONTENT_TEST + "seat_thatTheNextGenerationLacks_isKeptUntilThatHasCommitted"),
-                    edit(STORAGE, "seat.isEmpty() || generations.hasCommitted()", "true")),
+                    edit(STORAGE, "generations.hasCommitted()", "true")),
             Mutant.of(
                     "the directory is not synced",
                     "A loss of power would bring the old file back.",
@@ -124,8 +124,8 @@ final class JournalMutants {
                     "A loss of power in between would take the registers.",
                     edit(
                             CONSENSUS,
-                            "Generation first = Generation.first(",
-                            "boolean unused = storage.save(generations); Generation first = Generation.first(")),
+                            "Generation first = Generation.continuing(",
+                            "boolean unused = storage.save(generations); Generation first = Generation.continuing(")),
             Mutant.of(
                     "a refused dial ends a durable voter",
                     "It comes back with its seat.",

@@ -38,7 +38,7 @@ final class KeepingMutants {
                     "A new owner counts the time that the release asked for.",
                     edit(
                             OWNERSHIP,
-                            "remaining.getOrDefault(lease.key(), lease.termMillis())",
+                            "remaining.getOrDefault(lease.key(), lease.claimedMillis())",
                             "remaining.getOrDefault(lease.key(), lease.ttlMillis())")),
             Mutant.of(
                     "kept: a handover begins it anew",

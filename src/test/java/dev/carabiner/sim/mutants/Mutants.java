@@ -20,7 +20,7 @@ final class Mutants {
                         SetMutants.ALL,
                         KeepingMutants.ALL,
                         DowngradeMutants.ALL,
-                        LoadMutants.ALL,
+                        LoadMutants.ALL, RestartMutants.ALL,
                         MemberMutants.ALL,
                         ConsensusMutants.ALL,
                         GroupMutants.ALL,

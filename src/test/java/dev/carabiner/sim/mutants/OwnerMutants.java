@@ -31,8 +31,8 @@ final class OwnerMutants {
                     "All leases found at a claim start a full ttl anew.",
                     edit(
                             OWNERSHIP,
-                            "remaining.getOrDefault(lease.key(), lease.termMillis())",
-                            "remaining.getOrDefault(lease.key(), lease.termMillis() / 2)")),
+                            "remaining.getOrDefault(lease.key(), lease.claimedMillis())",
+                            "remaining.getOrDefault(lease.key(), lease.claimedMillis() / 2)")),
             Mutant.of(
                     "count from before the claim",
                     "That ttl counts from the confirmation of the claim.",

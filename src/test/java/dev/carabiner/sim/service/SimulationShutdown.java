@@ -43,7 +43,7 @@ final class SimulationShutdown implements GracefulShutdown.Steps {
     public Future<Void> handOver() {
         return checked(() -> {
             Promise<Void> done = Promise.promise();
-            node.member().membership().leave().onComplete(left -> whenIdle(HANDOVER_TIMEOUT, done::complete));
+            cluster.members().prepareToLeave(node.member()); node.member().membership().leave().onComplete(left -> whenIdle(HANDOVER_TIMEOUT, done::complete));
             return done.future();
         });
     }

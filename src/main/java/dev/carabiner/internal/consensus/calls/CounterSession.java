@@ -34,28 +34,24 @@ public final class CounterSession {
         closed = true;
     }
 
-    public Future<Long> count(String counter, OptionalLong expected, long value) {
+    /** @param format that the cluster writes */
+ public Future<Long> count(String counter, OptionalLong expected, long value, int format) {
         if (closed) {
             return Future.failedFuture(new IllegalStateException("counter " + counter
                     + ": this member is leaving; nothing was changed (expected: a member that stays)"));
         }
         long number = ++lastNumber;
         open.add(number);
-        return operations
-                .begin(new Operation.Count(counter, expected, value, self, number, open.first()))
+        Operation.Count count = new Operation.Count(counter, expected, value, self, number, open.first(), format >= Counters.SPARSE_FORMAT); return operations.begin(count)
                 .onComplete(done -> open.remove(number))
-                .map(answer -> result(counter, answer));
+                .map(answer -> result(count, answer));
     }
 
-    private static long result(String counter, Answer answer) {
+    private static long result(Operation.Count count, Answer answer) {
         if (answer instanceof Answer.Applied applied) {
             return applied.value()
                     .map(value -> value.getLong(0))
-                    .orElseThrow(() -> new IllegalStateException("counter " + counter + ": refused (expected: at most "
-                            + Counters.MAX + " counters in the cluster)"));
-        }
-        throw new IllegalStateException("counter " + counter
-                + (answer instanceof Answer.Unknown
+                    .orElseThrow(() -> new Counters.Full(count)); } throw new IllegalStateException("counter " + count.counter()+ (answer instanceof Answer.Unknown
                         ? ": no response; the change may have been applied (expected: a response from a quorum)"
                         : ": no leader; nothing was changed (expected: a leader elected by a quorum)"));
     }

@@ -29,7 +29,7 @@ public final class Departure {
     /** The generation whose leader knows that this member goes. */
     private Optional<Generation> knownIn = Optional.empty();
 
-    private boolean tellingLeader;
+    private boolean tellingLeader; private boolean returns;
 
     /** @param intent of this member until it leaves */
     public Departure(
@@ -42,7 +42,7 @@ public final class Departure {
             Storage storage) {
         this.storage = storage;
         this.self = self;
-        this.intent = intent;
+        this.intent = intent; this.returns = intent == Intent.STAYS;
         this.generations = generations;
         this.operations = operations;
         this.counters = counters;
@@ -51,8 +51,16 @@ public final class Departure {
 
     /** A member whose disk has failed offers its seat to others. */
     public Intent intent() {
+        if (keepsSeat() ) {
+            return intent == Intent.GOES ? Intent.STOPS : Intent.STAYS;
+        }
         return intent == Intent.STAYS && !storage.isSound() ? Intent.WATCHES : intent;
     }
+
+    private boolean keepsSeat() { return returns && generations.isVoter() && storage.isUpgraded() && storage.isSound(); }
+
+    /** Lets this member give up its seat when it leaves, although it could come back with it. */
+    public void giveUpSeat() { returns = false; }
 
     /** Offers the seat of this member to another one. Returns false if it is going already. */
     public boolean prepare() {
@@ -90,7 +98,8 @@ public final class Departure {
      * Has the leader carry out a last operation of this member, once for each generation. A seal
      * that names this member may be on its way. The log keeps the order: such a seal ends the
      * generation, and the operation behind it is refused. After this operation, the leader names
-     * this member no more.
+     * this member no more. For a voter that keeps its seat, the leader takes the operation only if a
+     * quorum stays. So of several that stop at once, not too many go.
      *
      * <p>The operation also drops the results of this member's counts. So it waits for those that are
      * under way: a count that was sent again behind it would be applied twice.
@@ -100,8 +109,7 @@ public final class Departure {
         if (present.isEmpty()
                 || tellingLeader
                 || !counters.isIdle()
-                || generations.isVoter()
-                || knownIn.equals(present)) {
+                || (generations.isVoter() && !keepsSeat()) || knownIn.equals(present)) {
             return;
         }
         tellingLeader = true;
@@ -116,7 +124,7 @@ public final class Departure {
     private boolean isReleased(boolean leaderless) {
         Optional<Generation> present = generations.present();
         return present.isEmpty()
-                || (!generations.isVoter() && knownIn.equals(present))
+                || knownIn.equals(present)
                 || (leaderless && (VoterIds.isDurable(self) || others.isLost(present.get())))
                 || others.staying().allMatch(others::hasEnded);
     }

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.consensus.group;
 
+import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.packets.Intent;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketSender;
@@ -104,8 +105,10 @@ public final class Joining {
         }
         if (news.leader().isEmpty() && others.isLost(there)) {
             // A new, empty group would end the last copy of the registers. That is for an operator to decide.
-            if (plan.strict() && there.voters().contains(from) && !news.unseated()) {
-                lastVoter = Optional.of(from);
+            boolean keeps = there.voters().contains(from) ? !news.unseated() : VoterIds.isDurable(from) && news.holds();
+            // The sender stays in its generation for as long as a durable voter may come back.
+            Optional<String> keeper = keeps ? Optional.of(from) : there.members().filter(id -> VoterIds.isDurable(id) && !others.isOut(there, id)).findFirst();
+            if (plan.strict() && keeper.isPresent()) { lastVoter = keeper;
                 newsNanos = Optional.of(ticker.nanoTime());
                 forming.giveUp();
             }

@@ -66,13 +66,14 @@ public final class LeaderDuties {
     private void lead(Seat seat, long nowNanos) {
         Generation present = seat.generation();
         livenessCheck.expire(nowNanos).forEach(id -> others.liveness().missed(id, nowNanos));
-        Set<String> out = present.members()
-                .filter(id -> VoterIds.isDurable(id) && others.isOut(present, id))
-                .collect(Collectors.toSet());
-        VoterSelection.next(present, others.candidates(nowNanos), out, plan)
+        List<VoterSelection.Candidate> members = others.candidates(nowNanos);
+        boolean stops = others.liveness().intentOf(self) == Intent.STOPS;
+        nextVoters(present, members)
+                .or(() -> Optional.of(present.voters()).filter(same -> stops && VoterSelection.quorumStays(present, members)))
                 .filter(voters -> livenessCheck.isComplete(othersHere(voters), nowNanos))
                 .ifPresent(voters -> {
-                    var unused = operations.once(new Operation.Seal(voters, voters.contains(self) ? self : ""));
+                    String first = !voters.contains(self) ? "" : stops ? heir(voters) : self;
+                    var unused = operations.once(new Operation.Seal(voters, first));
                 });
         if (quiet.shouldEnd(seat.logBytes(), seat.now()::bytes, nowNanos)
                 && present.members().allMatch(this::isHere)) {
@@ -82,6 +83,28 @@ public final class LeaderDuties {
             forgotNanos = nowNanos;
             forget(seat.now().counting());
         }
+    }
+
+    private Optional<List<String>> nextVoters(Generation present, List<VoterSelection.Candidate> members) {
+        Set<String> out = present.members().filter(id -> VoterIds.isDurable(id) && others.isOut(present, id)).collect(Collectors.toSet());
+        return VoterSelection.next(present, members, out, plan);
+    }
+
+    private String heir(List<String> voters) {
+        return voters.stream().filter(id -> isHere(id) && !others.liveness().intentOf(id).isGoing()).findFirst().orElse("");
+    }
+
+    /** A member wants to go. Returns whether it may: it has no seat, or the group can do without it as it is. */
+    public boolean letsGo(String member, Optional<Seat> seat, long nowNanos) {
+        Optional<Generation> votesIn = seat.map(Seat::generation).filter(present -> present.voters().contains(member));
+        if (votesIn.isEmpty()) {
+            others.liveness().heard(member, Intent.GOES, true, nowNanos);
+            return true;
+        }
+        List<VoterSelection.Candidate> members = others.candidates(nowNanos);
+        return others.liveness().intentOf(member) == Intent.STOPS
+                && VoterSelection.quorumStays(votesIn.get(), members)
+                && nextVoters(votesIn.get(), members).isEmpty();
     }
 
     /** Takes news of another voter of the present generation. Call this while this member leads. */

@@ -1,5 +1,7 @@
 package dev.carabiner.internal.consensus.group;
 
+import dev.carabiner.internal.consensus.packets.Packet;
+import java.util.stream.Stream;
 import dev.carabiner.internal.consensus.seat.Seat;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.VoterIds;
@@ -43,12 +45,13 @@ public final class QuorumLossPolicy {
      * How things stand for one member.
      *
      * @param holdsLatest see {@code GenerationTracker.holdsLatest}
+     * @param keepsCopy whether its journal has the registers of this generation, without a seat
      * @param begunNanos when this member has taken part in the present generation first
      * @param leaderNanos when it last knew of a leader
      */
     public record View(
             Generation present,
-            boolean holdsLatest,
+            boolean holdsLatest, boolean keepsCopy,
             Optional<Seat> seat,
             long begunNanos,
             long leaderNanos,
@@ -89,7 +92,7 @@ public final class QuorumLossPolicy {
                 && (seated ? !plan.strict() || hasEverything(view) : !plan.strict() && view.holdsLatest())) {
             return Decision.GOES_ON_ALONE;
         }
-        long gone = others.count(present, isDead.or(id -> others.isGone(present, id)));
+        if (view.keepsCopy() || awaited(present).findAny().isPresent()) { return Decision.STAYS; } long gone = others.count(present, isDead.or(id -> others.isGone(present, id)));
         boolean over = gone == rest || (gone >= present.majority() && view.isLeaderless(DEATH_TIMEOUT));
         return !seated && over && !others.hearsVoter(view.nowNanos()) ? Decision.HAS_ENDED : Decision.STAYS;
     }
@@ -103,12 +106,23 @@ public final class QuorumLossPolicy {
         return homeless && (others.hasLeft(view.present(), id) || isUnseated(view, id));
     }
 
-    /** Whether only an operator can help this voter: it keeps registers, and its generation can never commit again. */
-    public boolean needsOperator(View view) {
-        return plan.strict()
-                && view.seat().filter(Seat::mayHaveServed).isPresent()
-                && view.isLeaderless(LEADERLESS_TIMEOUT)
-                && isOver(view.present());
+    /** Returns the other durable voters that may still have the registers. */
+    private Stream<String> awaited(Generation present) {
+        return present.members().filter(id -> VoterIds.isDurable(id) && !id.equals(self) && !others.isGone(present, id));
+    }
+
+    /**
+     * Returns what to tell the others if only an operator can help this member: it keeps registers, and
+     * their generation can never commit again.
+     */
+    public Optional<Packet.Lost> appeal(View view) {
+        Generation present = view.present();
+        if (!plan.strict() || !view.isLeaderless(LEADERLESS_TIMEOUT) || !isOver(present)) {
+            return Optional.empty();
+        }
+        return view.keepsCopy()
+                ? Optional.of(new Packet.Lost(present.group(), present.number(), 0, 0))
+                : view.seat().filter(Seat::mayHaveServed).map(seat -> seat.logEnd().asLost());
     }
 
     private boolean isOver(Generation present) {
@@ -122,6 +136,11 @@ public final class QuorumLossPolicy {
         boolean outlasted = other.outlasts(present);
         if (view.seat().flatMap(Seat::leader).isPresent()) {
             return outlasted && view.seat().filter(Seat::isLeader).isPresent();
+        }
+        // Voters that are here decide together, and the other members follow them.
+        if (plan.strict() && other.isEmptyBeside(present)
+                && awaited(present).anyMatch(id -> view.seat().isEmpty() || !others.liveness().isHere(id))) {
+            return false;
         }
         return others.count(present, id -> others.isGone(present, id)) >= present.majority()
                 || (view.isLeaderless(LEADERLESS_TIMEOUT)
@@ -140,7 +159,7 @@ public final class QuorumLossPolicy {
             return Optional.of("the missing voters may still be running (expected: proof that a majority of the voters"
                     + " is gone; start those members again, at their addresses or under their names in cluster.join)");
         }
-        return status.present().contains(voter)
+        return status.present().contains(voter) || status.survivors().contains(voter)
                 ? Optional.empty()
                 : Optional.of("that voter is not responding (expected: a voter that is still running)");
     }

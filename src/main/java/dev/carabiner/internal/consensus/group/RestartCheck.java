@@ -35,6 +35,9 @@ public final class RestartCheck {
     /** Whether this member has its state from its journal, and no leader has confirmed it yet. */
     private boolean unconfirmed;
 
+ /** Whether another member has led since this one started. It has seen to the tokens. */
+ private boolean led;
+
     /** @param resumed whether this member has found a generation in its journal */
     public RestartCheck(String self, OtherMembers others, PacketSender sender, boolean resumed, long nowNanos) {
         this.self = self;
@@ -70,6 +73,9 @@ public final class RestartCheck {
         }
     }
 
+    /** Takes news of the present generation. */
+    public void hears(String from, Packet.News news) { led |= news.committed() && news.leader().equals(from); }
+
     /** Whether this member may help a voter to lead, perhaps itself, whose log ends there. */
     public boolean mayVoteFor(Generation present, String voter, Packet.LogEnd candidate, long nowNanos) {
         return !isWary(nowNanos)
@@ -88,7 +94,7 @@ public final class RestartCheck {
      * If most of them are old copies, tokens were issued that none of them knows.
      */
     public boolean leadsUnconfirmed() {
-        boolean was = unconfirmed;
+        boolean was = unconfirmed && !led;
         unconfirmed = false;
         return was;
     }

@@ -1,5 +1,7 @@
 package dev.carabiner.internal.consensus.host;
 
+import dev.carabiner.internal.ports.Timers;
+import java.time.Duration;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
@@ -38,7 +40,7 @@ public final class DataDirectory {
     /** The JDK keeps a native buffer for the thread, as large as its largest read. */
     private static final int READ_BYTES_LIMIT = 1 << 20;
 
-    private static final long CLOSE_TIMEOUT_SECONDS = 2;
+    private static final long CLOSE_TIMEOUT_SECONDS = 2; private static final Duration VERIFY_INTERVAL = Duration.ofSeconds(1);
 
     private final Path path;
     private final DirectoryLock lock;
@@ -49,7 +51,7 @@ public final class DataDirectory {
     private final JournalWatch watch;
 
     // Owned by the coordination context, from start on.
-    private JournalContent found;
+    private JournalContent found; private boolean closed;
     private Optional<FileDisk> disk = Optional.empty();
     private Optional<JournalStorage> storage = Optional.empty();
 
@@ -79,7 +81,7 @@ public final class DataDirectory {
                             + " all do, every lease and counter is lost");
         }
         return options.dataDir()
-                .map(path -> vertx.executeBlocking(() -> Optional.of(open(path, clusterName, options)), false))
+                .map(path -> vertx.executeBlocking(() -> Optional.of(open(path.toAbsolutePath(), clusterName, options)), false))
                 .orElseGet(() -> Future.succeededFuture(Optional.empty()));
     }
 
@@ -90,7 +92,7 @@ public final class DataDirectory {
                 "ring.hash", options.ring().hash(),
                 "ring.virtualNodes", Integer.toString(options.ring().virtualNodes()));
         try {
-            make(path.toAbsolutePath());
+            make(path);
             DirectoryLock lock = DirectoryLock.take(path)
                     .orElseThrow(() -> refusal(path, "is in use by another member (expected: one directory for each)"));
             try {
@@ -114,6 +116,9 @@ public final class DataDirectory {
         if (Files.isDirectory(path)) {
             return;
         }
+        if (Files.isSymbolicLink(path) && !Files.exists(path)) {
+            throw new FileSystemException(path.toString(), null, "a symbolic link to " + Files.readSymbolicLink(path) + ", which does not exist; create or mount that");
+        }
         Path parent = path.getParent();
         if (parent == null || Files.exists(path)) {
             throw new FileSystemException(path.toString(), null, "Not a directory");
@@ -130,7 +135,11 @@ public final class DataDirectory {
      * @throws IllegalArgumentException if a later release has written it
      */
     public static JournalContent read(Path directory) throws IOException {
-        try (FileChannel file = FileChannel.open(directory.resolve(JournalFile.NAME))) {
+        return readFile(directory.resolve(JournalFile.NAME)); }
+
+    /** The same, for a journal of any name. */
+    public static JournalContent readFile(Path journal) throws IOException {
+        try (FileChannel file = FileChannel.open(journal)) {
             long size = file.size();
             if (size > JOURNAL_BYTES_LIMIT) {
                 throw new IllegalArgumentException(
@@ -196,7 +205,7 @@ public final class DataDirectory {
     Future<JournalStorage> start(Context context, String memberName, ConsensusEnvironment environment) {
         JournalContent content = found;
         found = JournalContent.none(); // It would keep the first registers in memory for good.
-        FileDisk files = new FileDisk(path, task -> context.runOnContext(now -> task.run()));
+        FileDisk files = new FileDisk(path, lock, task -> context.runOnContext(now -> task.run()));
         disk = Optional.of(files);
         JournalHead head = new JournalHead(
                 id,
@@ -207,9 +216,29 @@ public final class DataDirectory {
                 .recover(failure -> Future.failedFuture(unusable(path, failure)))
                 .onSuccess(opened -> {
                     storage = Optional.of(opened);
-                    tell(content);
-                });
+                    tell(content); verifyLater(environment.timers()); }); }
+
+    private void verifyLater(Timers timers) {
+        Timers.Timer unused = timers.within(VERIFY_INTERVAL, () -> {
+            if (!closed) {
+                verify(storage.orElseThrow()).onComplete(done -> verifyLater(timers));
+            }
+        });
     }
+
+    /** Writes the journal again if it is gone. If that fails, the disk has failed. */
+    private Future<Void> verify(JournalStorage open) {
+        return disk.orElseThrow().verify().recover(cause -> {
+            if (open.isSound() && cause instanceof DirectoryLock.Tampered) {
+                LOG.log(Level.WARNING, "data.dir: writing the journal in {0} again from memory: {1}", path, describe(cause));
+                open.rewrite();
+            }
+            return Future.succeededFuture();
+        });
+    }
+
+    /** Returns why the journal cannot be written now. */
+    Optional<String> failure() { return watch.failure(); }
 
     private void tell(JournalContent content) {
         if (content.damage().isPresent()) {
@@ -227,7 +256,7 @@ public final class DataDirectory {
                     path,
                     content.hasSeat()
                             ? "has the state of a voter; resuming with it"
-                            : resumes ? "says which members have the state" : "has no state yet");
+                            : content.hasCopy() ? "has a copy of the state, and says which member has the latest" : resumes ? "says which members have the state" : "has no state yet");
         }
     }
 
@@ -246,9 +275,9 @@ public final class DataDirectory {
      */
     Future<Void> close() {
         FileDisk files = disk.orElseThrow();
-        return storage.map(JournalStorage::close)
+        closed = true; return storage.map(open -> verify(open).compose(there -> open.close()))
                 .orElseGet(Future::succeededFuture)
                 .timeout(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .transform(written -> files.close(lock).timeout(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS));
+                .transform(written -> files.close().timeout(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS));
     }
 }

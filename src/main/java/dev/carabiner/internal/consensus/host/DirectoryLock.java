@@ -1,8 +1,12 @@
 package dev.carabiner.internal.consensus.host;
 
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
+import java.nio.channels.FileChannel; import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
@@ -12,43 +16,99 @@ import java.util.concurrent.ConcurrentHashMap;
 /** The exclusive lock on the file {@code lock} of a data directory. It ends with the process at the latest. */
 final class DirectoryLock implements Closeable {
     /**
-     * The files that this process has locked. POSIX ends a lock when the process closes any channel to its
-     * file, so a second member of this process must not even open it.
+     * Begins the system property for each file that this process has locked, which all class loaders
+     * see. POSIX ends a lock when the process closes any channel to its file, so a second member of
+     * this process must not even open it.
      */
-    private static final Set<Path> LOCKED = ConcurrentHashMap.newKeySet();
+    private static final String LOCKED = "dev.carabiner.locked:";
 
+    /** Channels to files that other code of this process has locked. They stay open for that reason. */
+    private static final Set<FileChannel> STRAYS = ConcurrentHashMap.newKeySet();
+
+    private final Path directory;
     private final Path path;
-    private final FileChannel file;
+    private final Optional<Object> directoryKey;
 
-    private DirectoryLock(Path path, FileChannel file) {
+    // Owned by one thread at a time: the one that takes the lock, then the writer of the journal.
+    private FileChannel file;
+    private Optional<Object> fileKey;
+
+    private DirectoryLock(Path directory, Path path, FileChannel file) throws IOException {
+        this.directory = directory;
         this.path = path;
         this.file = file;
+        this.directoryKey = keyOf(directory);
+        this.fileKey = keyOf(path);
+    }
+
+    /** Reports that a file is certainly not what this member left there, unlike an error while looking. */
+    static final class Tampered extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        Tampered(String what) { super(what); }
     }
 
     /** Takes the lock; empty if another member has it. */
     static Optional<DirectoryLock> take(Path directory) throws IOException {
         Path path = directory.toRealPath().resolve("lock");
-        if (!LOCKED.add(path)) {
+        if (System.getProperties().putIfAbsent(LOCKED + path, "true") != null) {
             return Optional.empty();
         }
-        boolean taken = false;
+        Optional<DirectoryLock> taken = Optional.empty();
         try {
-            FileChannel file = FileChannel.open(
-                    path,
-                    Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE),
-                    FileDisk.permitting(path, "rw-------"));
-            try {
-                taken = file.tryLock() != null;
-            } finally {
-                if (!taken) {
-                    file.close();
-                }
+            Optional<FileChannel> file = lock(path, StandardOpenOption.CREATE);
+            if (file.isPresent()) {
+                taken = Optional.of(new DirectoryLock(directory, path, file.get()));
             }
-            return taken ? Optional.of(new DirectoryLock(path, file)) : Optional.empty();
+            return taken;
         } finally {
-            if (!taken) {
-                LOCKED.remove(path);
+            if (taken.isEmpty()) {
+                System.clearProperty(LOCKED + path);
             }
+        }
+    }
+
+    private static Optional<FileChannel> lock(Path path, StandardOpenOption creation) throws IOException {
+        FileChannel file = FileChannel.open(path, Set.of(creation, StandardOpenOption.WRITE), FileDisk.permitting(path, "rw-------"));
+        boolean staysOpen = false;
+        try {
+            staysOpen = file.tryLock() != null;
+            return staysOpen ? Optional.of(file) : Optional.empty();
+        } catch (OverlappingFileLockException lockedHere) {
+            staysOpen = STRAYS.add(file);
+            return Optional.empty();
+        } finally {
+            if (!staysOpen) {
+                file.close();
+            }
+        }
+    }
+
+    /** Returns what tells a file from another one of its name, as far as the file system can; empty if there is none. */
+    static Optional<Object> keyOf(Path path) throws IOException {
+        try {
+            return Optional.of(Objects.requireNonNullElse(Files.readAttributes(path, BasicFileAttributes.class).fileKey(), ""));
+        } catch (NoSuchFileException gone) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * Makes sure that the directory is still this member's, and locks it again if the file was deleted.
+     *
+     * @throws IOException if it is not
+     */
+    void confirm() throws IOException {
+        if (!keyOf(directory).equals(directoryKey)) {
+            throw new Tampered("the directory was deleted, moved or replaced");
+        }
+        Optional<Object> found = keyOf(path);
+        if (!found.equals(fileKey)) {
+            FileChannel former = file;
+            file = (found.isEmpty() ? lock(path, StandardOpenOption.CREATE_NEW) : Optional.<FileChannel>empty())
+                    .orElseThrow(() -> new Tampered("its file lock was replaced; delete that if no other member uses the directory"));
+            fileKey = keyOf(path);
+            former.close();
         }
     }
 
@@ -57,7 +117,7 @@ final class DirectoryLock implements Closeable {
         try {
             file.close();
         } finally {
-            LOCKED.remove(path);
+            System.clearProperty(LOCKED + path);
         }
     }
 }

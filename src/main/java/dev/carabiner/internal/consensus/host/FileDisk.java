@@ -1,5 +1,6 @@
 package dev.carabiner.internal.consensus.host;
 
+import java.util.Optional;
 import dev.carabiner.internal.consensus.journal.Disk;
 import dev.carabiner.internal.vertx.Buffers;
 import io.vertx.core.Future;
@@ -31,7 +32,7 @@ final class FileDisk implements Disk {
 
     private static final int ROOM_BYTES_LIMIT = 256 << 10;
 
-    private final Path directory;
+    private final Path directory; private final DirectoryLock lock;
     private final Executor completions;
     private final ExecutorService writer = Executors.newSingleThreadExecutor(task -> {
         Thread thread = new Thread(task, "carabiner-journal");
@@ -41,7 +42,7 @@ final class FileDisk implements Disk {
 
     // Owned by the writer.
     private @Nullable FileChannel file;
-    private long writtenBytes;
+    private Optional<WrittenFile> written = Optional.empty();  private long writtenBytes;
     private long fileBytes;
 
     private interface Step {
@@ -49,7 +50,7 @@ final class FileDisk implements Disk {
     }
 
     /** @param completions runs the completion of each operation */
-    FileDisk(Path directory, Executor completions) {
+    FileDisk(Path directory, DirectoryLock lock, Executor completions) { this.lock = lock;
         this.directory = directory;
         this.completions = completions;
     }
@@ -79,7 +80,7 @@ final class FileDisk implements Disk {
     @Override
     public Future<Void> create(String name) {
         return run(() -> {
-            closeFile();
+            lock.confirm(); closeFile();
             Path path = directory.resolve(name);
             Files.deleteIfExists(path);
             writtenBytes = 0;
@@ -87,7 +88,7 @@ final class FileDisk implements Disk {
             file = FileChannel.open(
                     path,
                     Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                    permitting(path, "rw-------"));
+                    permitting(path, "rw-------")); written = Optional.of(new WrittenFile(path)); 
         });
     }
 
@@ -99,7 +100,7 @@ final class FileDisk implements Disk {
             if (open == null) {
                 throw new IOException("no file is open");
             }
-            int length = rest.remaining();
+            int length = rest.remaining(); written.ifPresent(known -> known.wrote(writtenBytes, rest));
             writtenBytes = write(open, rest, writtenBytes);
             int room = (int) Math.min(writtenBytes / 8, ROOM_BYTES_LIMIT);
             // A sync that changes the size also writes the inode, which takes half as long again.
@@ -112,7 +113,7 @@ final class FileDisk implements Disk {
 
     @Override
     public Future<Void> rename(String from, String to) {
-        return run(() -> Files.move(directory.resolve(from), directory.resolve(to), StandardCopyOption.ATOMIC_MOVE));
+        return run(() -> { Files.move(directory.resolve(from), directory.resolve(to), StandardCopyOption.ATOMIC_MOVE); if (written.isPresent()) { written.get().renamed(directory.resolve(from), directory.resolve(to)); } });
     }
 
     @Override
@@ -124,12 +125,22 @@ final class FileDisk implements Disk {
     public Future<Void> delete(String name) {
         return run(() -> {
             closeFile(); // An open file keeps its room.
-            Files.deleteIfExists(directory.resolve(name));
+            lock.confirm(); Files.deleteIfExists(directory.resolve(name));
+        });
+    }
+
+    /** Fails if the file that is being written is no longer in the directory, or that is no longer this member's. */
+    Future<Void> verify() {
+        return run(() -> {
+            lock.confirm();
+            if (written.isPresent() && !written.get().isIntact()) {
+                throw new DirectoryLock.Tampered("it was deleted or replaced");
+            }
         });
     }
 
     /** Closes the file and then the lock, behind the operation that is in flight. Later operations fail. */
-    Future<Void> close(Closeable lock) {
+    Future<Void> close() {
         Future<Void> closed = run(() -> {
             try (lock) {
                 closeFile();
@@ -150,7 +161,7 @@ final class FileDisk implements Disk {
 
     private void closeFile() throws IOException {
         FileChannel open = file;
-        file = null;
+        file = null; written = Optional.empty();
         if (open != null) {
             open.close();
         }

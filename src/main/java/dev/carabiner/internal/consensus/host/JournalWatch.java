@@ -25,7 +25,7 @@ final class JournalWatch implements JournalListener {
     private final AtomicLong syncNanos = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
     private volatile long bytes;
-    private volatile boolean failing;
+    private volatile Optional<String> failure = Optional.empty();
 
     // Owned by the coordination context.
     private Optional<Long> warnedNanos = Optional.empty();
@@ -65,8 +65,7 @@ final class JournalWatch implements JournalListener {
     @Override
     public void failed(Throwable cause) {
         failures.incrementAndGet();
-        if (!failing) {
-            failing = true;
+        boolean first = failure.isEmpty(); failure = Optional.of("The journal in " + directory + " cannot be written: " + DataDirectory.describe(cause)); if (first) {
             LOG.log(
                     Level.ERROR,
                     "data.dir: this member cannot keep its state in {0}: {1}. Nothing is lost; it does not vote, and"
@@ -78,7 +77,7 @@ final class JournalWatch implements JournalListener {
 
     @Override
     public void recovered() {
-        failing = false;
+        failure = Optional.empty();
         LOG.log(Level.INFO, "data.dir: {0} works again, and this member may vote", directory);
     }
 
@@ -88,6 +87,9 @@ final class JournalWatch implements JournalListener {
                 IntStream.range(0, syncs.length()).mapToObj(syncs::get).toList(),
                 syncNanos.get(),
                 failures.get(),
-                failing);
+                failure.isPresent());
     }
+
+/** Returns why the journal cannot be written now. */
+ Optional<String> failure() { return failure; }
 }

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.consensus.host;
 
+import dev.carabiner.internal.consensus.state.Counters;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.consensus.Consensus;
 import dev.carabiner.internal.consensus.group.ConsensusStatus;
@@ -86,7 +87,7 @@ public final class MemberRegisters implements LiveMembers {
         private final Map<String, Register> registers = new HashMap<>();
         private final ContextTimers timers = new ContextTimers(mesh.context());
         private final RaftStatusLog statusLog = new RaftStatusLog();
-        private @Nullable Consensus consensus;
+        private final WrittenFormat written = new WrittenFormat(this::register, new SystemTicker()); private Optional<String> diskFailure = Optional.empty(); private @Nullable Consensus consensus;
         private ConsensusStatus status = ConsensusStatus.UNKNOWN;
         private JoinList joinList;
         private boolean asks;
@@ -111,7 +112,7 @@ public final class MemberRegisters implements LiveMembers {
                     new SystemTicker(),
                     new SplittableRandom(),
                     LogLimits.DEFAULT,
-                    ConsensusListener.NONE,
+                    written,
                     new ShardTokens(),
                     mesh::timeout);
             return directory
@@ -149,11 +150,11 @@ public final class MemberRegisters implements LiveMembers {
             }
             ConsensusStatus now = consensus().status();
             ids.look(now.generation().map(Generation::voters).orElse(List.of()));
-            boolean newLeader = !now.leader().equals(status.leader());
+            written.look(format(), now.leader().isPresent()); Optional<String> disk = directory.flatMap(DataDirectory::failure); boolean newLeader = !now.leader().equals(status.leader());
             JoinList listed = mayForm() ? judgeJoinList() : joinList;
             Set<String> aliveNow = alive();
             boolean otherMembers = !aliveNow.equals(alive);
-            if (!now.equals(status) || listed != joinList || otherMembers) {
+            if (!now.equals(status) || listed != joinList || otherMembers || !disk.equals(diskFailure)) { diskFailure = disk;
                 status = now;
                 joinList = listed;
                 report = report();
@@ -179,7 +180,7 @@ public final class MemberRegisters implements LiveMembers {
         /** Notes the group before the membership sees the ring, which may be before the next look. */
         Future<@Nullable Buffer> read(String name) {
             Future<@Nullable Buffer> value = register(name).read();
-            return name.equals(VertxRegisters.RING) ? value.andThen(answer -> noteGroup()) : value;
+            return name.equals(VertxRegisters.RING) ? value.andThen(answer -> noteGroup()).onSuccess(written::saw) : value;
         }
 
         private void noteGroup() {
@@ -206,7 +207,7 @@ public final class MemberRegisters implements LiveMembers {
         }
 
         RaftStatus report() {
-            return RaftReport.of(
+            RaftStatus plain = RaftReport.of(
                     status,
                     plan,
                     joinList,
@@ -214,8 +215,7 @@ public final class MemberRegisters implements LiveMembers {
                             .map(Location::name)
                             .or(() -> VoterIds.nameOf(id))
                             .orElse(id),
-                    ids::lifeOf);
-        }
+                    ids::lifeOf); return diskFailure.map(why -> RaftReport.withFailedDisk(plain, why)).orElse(plain); }
 
         private Set<String> alive() {
             long now = System.nanoTime();
@@ -242,6 +242,14 @@ public final class MemberRegisters implements LiveMembers {
             return registers.computeIfAbsent(name, consensus()::register);
         }
 
+        /** A member that has only just started may not know yet that the cluster has room for more counters. */
+        Future<Long> count(String counter, OptionalLong expected, long value) {
+            int before = writtenFormat();
+            return consensus().count(counter, expected, value).recover(failure -> failure instanceof Counters.Full
+                    ? written.read().compose(known -> writtenFormat() > before ? count(counter, expected, value) : Future.failedFuture(failure))
+                    : Future.failedFuture(failure));
+        }
+
         Future<Void> close() {
             closed = true;
             Optional.ofNullable(consensus).ifPresent(Consensus::close);
@@ -253,7 +261,9 @@ public final class MemberRegisters implements LiveMembers {
             return mesh.format();
         }
 
-        @Override
+        @Override public int writtenFormat() { return Math.min(written.get(), format()); }
+
+ @Override
         public Collection<String> connected() {
             return ids.connected();
         }
@@ -409,7 +419,7 @@ public final class MemberRegisters implements LiveMembers {
 
     /** Changes a counter once; see {@link Consensus#count}. */
     Future<Long> count(String counter, OptionalLong expected, long value) {
-        return call(() -> part.consensus().count(counter, expected, value));
+        return call(() -> part.count(counter, expected, value));
     }
 
     /**
@@ -476,6 +486,9 @@ public final class MemberRegisters implements LiveMembers {
     public int listeners() {
         return listeners.size();
     }
+
+    /** Lets this member leave for good, although it has a data directory. */
+    public void giveUpSeat() { mesh.context().runOnContext(now -> part.consensus().giveUpSeat()); }
 
     /** Lets another member vote in place of this one, which goes on using the registers. */
     public void prepareToLeave() {

@@ -78,6 +78,15 @@ final class RaftReport {
                 survivors);
     }
 
+    /** Returns the status of a member that cannot write its journal. */
+    static RaftStatus withFailedDisk(RaftStatus plain, String failure) {
+        String disk = failure + ". This member does not vote, and retries every 5 s";
+        boolean alone = plain.group().filter(group -> group.voters().size() == 1).isPresent() && plain.isLost();
+        return new RaftStatus(plain.state(), plain.members(), plain.required(), plain.survives(),
+                alone ? "nothing is granted, renewed or released. " + disk : plain.explanation() + ". " + disk,
+                plain.group(), plain.survivors());
+    }
+
     private List<String> addresses(Stream<String> voters) {
         return voters.map(voter -> lives.apply(voter).address()).sorted().toList();
     }
@@ -85,7 +94,7 @@ final class RaftReport {
     private static String waiting(RaftStatus.Survivor survivor) {
         return "waiting for an operator: most voters have lost their state, so nothing is granted, renewed or"
                 + " released. The voter " + survivor.name() + " still has the leases and counters, except perhaps"
-                + " for their latest changes. To go on with them, run: carabiner cluster --begin-anew "
+                + " for their latest changes. Start all members that may have more. To go on with them, run: carabiner cluster --begin-anew "
                 + ShellWords.quote(survivor.name());
     }
 
@@ -145,18 +154,18 @@ final class RaftReport {
         if (status.leader().isEmpty()) {
             return status.hasMajority() ? State.SILENT : State.LOST;
         }
-        boolean whole = plan.strict() ? status.present().size() >= plan.seats() : missing.isEmpty();
+        if (generation.voters().size() > plan.seats()) { return State.DEGRADED; } boolean whole = plan.strict() ? status.present().size() >= plan.seats() : missing.isEmpty();
         return whole ? State.WHOLE : State.DEGRADED;
     }
 
     private String explanation(State state) {
         int present = status.present().size();
-        String here = present + " of " + plan.seats() + " voters are present"
+        String here = present + " of " + (plan.strict() ? Math.max(plan.seats(), generation.voters().size()) : generation.members().count()) + " voters are present"
                 + (missing.isEmpty() ? "" : ", missing " + String.join(", ", missing));
         return switch (state) {
             case FORMING -> throw new AssertionError("a group that has formed");
             case WHOLE -> durable.isEmpty() ? whole(present) : wholeWithDirectories(present);
-            case DEGRADED -> here + "; the next member to join or return fills the vacancy" + durability();
+            case DEGRADED -> here + (generation.voters().size() > plan.seats() ? "; going down to " + plan.seats() + " voters: stop no member yet" : "; the next member to join or return fills the vacancy") + durability();
             case PARKED ->
                 !status.hasMajority() && !durable.isEmpty()
                         ? "nothing is granted, renewed or released. " + awaitingDirectories(missing)
@@ -181,7 +190,7 @@ final class RaftReport {
         if (!stored.isEmpty() && status.present().size() + stored.size() >= generation.majority()) {
             return "nothing is granted, renewed or released. " + out + awaitingDirectories(stored);
         }
-        String step = awaited.isEmpty()
+        String lost = stored.isEmpty() ? "" : "If the directory of " + String.join(" or ", stored) + " is lost for good, start that member with an empty one. ";String step = awaited.isEmpty()
                 ? "The next step follows in a moment. If it does not, run carabiner cluster with the --url of a"
                         + " voter that is present"
                 : "Waiting for " + String.join(", ", awaited) + ". If a member still runs there, reconnect it, and"
@@ -190,7 +199,7 @@ final class RaftReport {
                         + " members, then start them"
                         + (durable.isEmpty() ? "" : " with empty data directories")
                         + ": that loses all leases";
-        return "nothing is granted, renewed or released. " + out + step;
+        return "nothing is granted, renewed or released. " + out + lost + step;
     }
 
     private static String awaitingDirectories(List<String> awaited) {

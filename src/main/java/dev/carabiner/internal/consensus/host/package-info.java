@@ -1,7 +1,7 @@
 /**
  * The registers of the cluster, as this member reaches them.
  *
- * <p>May use {@code dev.carabiner}, {@code config}, {@code ports}, {@code base.text},
+ * <p>May use {@code dev.carabiner}, {@code config}, {@code ports}, {@code base.text}, {@code base.binary},
  * {@code consensus}, {@code consensus.group}, {@code consensus.voters}, {@code consensus.seat},
  * {@code consensus.storage}, {@code consensus.state}, {@code consensus.journal}, {@code mesh},
  * {@code lock.rules}, {@code protocol}, {@code lock.messages}, {@code vertx}, and Vert.x.

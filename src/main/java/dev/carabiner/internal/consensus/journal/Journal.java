@@ -78,7 +78,7 @@ public final class Journal {
     private static final class Job {
         private final BinaryWriter records = new BinaryWriter(EXPECTED_FRAME_BYTES);
         private final Iterator<Supplier<Buffer>> checkpoint;
-        private long position;
+        private String name = JournalFile.NAME; private long position;
 
         Job(Iterator<Supplier<Buffer>> checkpoint, long position) {
             this.checkpoint = checkpoint;
@@ -109,6 +109,12 @@ public final class Journal {
         appendedBytes = 0;
         jobs.add(new Job(checkpoint, ++position));
         flush();
+    }
+
+    /** Writes a whole file beside the journal. {@link #replace} must follow at once. */
+    public void writeAside(Iterator<Supplier<Buffer>> checkpoint) {
+        replace(checkpoint);
+        jobs.getLast().name = JournalFile.SUPERSEDED_NAME;
     }
 
     /** Adds a record. After a failure, it is dropped, and its position is never reached. */
@@ -192,7 +198,7 @@ public final class Journal {
         }
         busy = true;
         stalledTicks = 0;
-        Future<Void> written = job.checkpoint.hasNext() ? writeFile(job.checkpoint) : writeRecords(job.records);
+        Future<Void> written = job.checkpoint.hasNext() ? writeFile(job.name, job.checkpoint) : writeRecords(job.records);
         written.onComplete(outcome -> {
             busy = false;
             if (outcome.failed()) {
@@ -214,14 +220,14 @@ public final class Journal {
         return write(JournalFile.frame(salt, ++frames, records.toBuffer()));
     }
 
-    private Future<Void> writeFile(Iterator<Supplier<Buffer>> checkpoint) {
+    private Future<Void> writeFile(String name, Iterator<Supplier<Buffer>> checkpoint) {
         salt = random.nextLong();
         frames = 0;
         fileBytes = 0;
         exposed = false;
         return disk.create(JournalFile.NEW_NAME)
                 .compose(created -> writeCheckpoint(JournalFile.header(salt), checkpoint))
-                .compose(whole -> disk.rename(JournalFile.NEW_NAME, JournalFile.NAME))
+                .compose(whole -> disk.rename(JournalFile.NEW_NAME, name))
                 .compose(renamed -> disk.syncDirectory())
                 // Half a file would keep a full disk full.
                 .recover(failure -> disk.delete(JournalFile.NEW_NAME).transform(gone -> Future.failedFuture(failure)));

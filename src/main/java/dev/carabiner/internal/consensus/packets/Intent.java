@@ -11,7 +11,9 @@ public enum Intent {
      */
     LEAVES(2),
     /** It needs the registers no more, and goes as soon as it has no seat. */
-    GOES(3);
+    GOES(3),
+    /** The same, but it keeps its seat in its data directory if a quorum stays. From format 5 on. */
+    STOPS(4);
 
     private final int code;
 
@@ -19,7 +21,10 @@ public enum Intent {
         this.code = code;
     }
 
-    /** Returns the number that stands for it in a message. */
+    /** Whether the member needs the registers no more. */
+ public boolean isGoing() { return this == GOES || this == STOPS; }
+
+ /** Returns the number that stands for it in a message. */
     int code() {
         return code;
     }
@@ -30,6 +35,6 @@ public enum Intent {
                 return intent;
             }
         }
-        throw new IllegalArgumentException("intent: " + code + " (expected: 0 to 3)");
+        throw new IllegalArgumentException("intent: " + code + " (expected: 0 to 4)");
     }
 }

@@ -1,5 +1,7 @@
 package dev.carabiner.internal.consensus.seat;
 
+import dev.carabiner.internal.consensus.storage.Storage;
+import java.util.Collections;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.RaftMessages;
 import dev.carabiner.internal.consensus.packets.Voter;
@@ -73,6 +75,11 @@ public final class Seat {
     /** By how many times an election may take longer, after those before it have failed. */
     private static final int PATIENCE_LIMIT = 8;
 
+    /** An answer may wait for two syncs of the follower, and then for two of the leader. */
+    private static final int SYNCS_IN_A_TIMEOUT = 4;
+
+    private static final Duration DISK_TIMEOUT_LIMIT = Duration.ofSeconds(4);
+
     private final Generation generation;
     private final Voter self;
     private final SeatClock clock;
@@ -83,9 +90,15 @@ public final class Seat {
     private final SeatListener callbacks;
     private final RaftNode node;
     private final RegisterStateMachine stateMachine;
-    private final SeatLog log;
+    private final SeatLog log; private final Storage storage;
     private final Replication replication;
     private final Map<String, Long> silentNanos = new HashMap<>();
+
+    /**
+     * The time-out that the disk of this member calls for. A leader keeps the one that it was elected with, so
+     * it gives way if its disk becomes slow. If all disks are, the next leader has a longer one.
+     */
+    private Duration diskTimeout = Duration.ZERO;
 
     private long leaderHeardNanos;
     private long leavesFirstUntilNanos;
@@ -120,7 +133,7 @@ public final class Seat {
         this.parked = parked;
         this.callbacks = callbacks;
         this.timers = environment.timers();
-        this.clock = new SeatClock(environment.ticker(), environment.timeout());
+        this.clock = new SeatClock(environment.ticker(), () -> longer(environment.timeout().get(), diskTimeout)); this.storage = environment.storage();
         this.executor = new SeatExecutor(timers, clock);
         int place = generation.voters().indexOf(self);
         this.stateMachine = new RegisterStateMachine(
@@ -142,7 +155,7 @@ public final class Seat {
                 .setStateMachine(stateMachine)
                 .setStore(log)
                 .setRandom(SeatClock.wide(
-                        environment.random(),
+                        environment.random(), () -> diskTimeout,
                         () -> durable ? Math.max(1, Math.min(state.term() - heardTerm, PATIENCE_LIMIT)) : 1))
                 .setClock(clock)
                 .setRaftNodeReportListener(report -> {
@@ -186,7 +199,9 @@ public final class Seat {
         watch();
     }
 
-    private Stream<Voter> others() {
+    private static Duration longer(Duration one, Duration other) { return one.compareTo(other) >= 0 ? one : other; }
+
+ private Stream<Voter> others() {
         return generation.voters().stream().map(Voter::new).filter(voter -> !voter.equals(self));
     }
 
@@ -348,6 +363,9 @@ public final class Seat {
         }
         Timers.Timer unused = timers.within(HEARTBEAT, this::watch);
         executor.execute(() -> {});
+        if (!isLeader()) {
+            diskTimeout = Collections.min(List.of(storage.syncTime().multipliedBy(SYNCS_IN_A_TIMEOUT), DISK_TIMEOUT_LIMIT));
+        }
         long silent = clock.agedNanos() - leaderHeardNanos;
         if (isLeader()) {
             heard();

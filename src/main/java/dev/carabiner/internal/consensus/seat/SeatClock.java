@@ -69,15 +69,16 @@ final class SeatClock extends Clock {
      * Returns randomness for MicroRaft, which adds up to 100 ms of its time to each time-out of an
      * election. That is too little after the division: candidates would hinder each other.
      *
+     * @param least is added, for the syncs of the candidate and its voters
      * @param patience multiplies the range, where votes have to wait for slow disks
      */
-    static Random wide(RandomGenerator random, IntSupplier patience) {
+    static Random wide(RandomGenerator random, Supplier<Duration> least, IntSupplier patience) {
         return new Random(0) {
             private static final long serialVersionUID = 1L;
 
             @Override
             public int nextInt(int bound) {
-                return random.nextInt(bound * 2 * SPEED * patience.getAsInt());
+                return (int) least.get().toMillis() * SPEED + random.nextInt(bound * 2 * SPEED * patience.getAsInt());
             }
         };
     }

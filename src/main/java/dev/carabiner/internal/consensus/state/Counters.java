@@ -1,5 +1,7 @@
 package dev.carabiner.internal.consensus.state;
 
+import java.util.NavigableMap;
+import java.util.ArrayList;
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
 import java.util.Collection;
@@ -13,11 +15,37 @@ import java.util.TreeMap;
  * operation that was sent twice counts once.
  */
 public final class Counters {
-    /** The most counters of one cluster. */
+    /** The first format with {@linkplain Operation.Count#sparse sparse} counts. */
+    public static final int SPARSE_FORMAT = 5;
+
+    /** The most counters of one cluster before that, those at zero included. */
     public static final int MAX = 10_000;
 
-    private final TreeMap<String, Long> values = new TreeMap<>();
+    // The most counters that are not zero, and the length of all their names. Entries that are stored
+    // depend on these, so they never change.
+    static final int SPARSE_LIMIT = 250_000;
+    static final int CHARACTER_LIMIT = 16_000_000;
+
+    private final NavigableMap<String, Long> values;
     private final TreeMap<String, Session> sessions = new TreeMap<>();
+
+    private long characters;
+
+    Counters() { this(new TreeMap<>()); }
+
+    private Counters(NavigableMap<String, Long> values) { this.values = values; }
+
+    /** Reports that there is no room for a new counter. Nothing was changed. */
+    public static final class Full extends IllegalStateException {
+        private static final long serialVersionUID = 1L;
+
+        public Full(Operation.Count refused) {
+            super("counter " + refused.counter() + ": refused (expected: at most "
+                    + (refused.sparse()
+                            ? SPARSE_LIMIT + " counters that are not zero, with " + CHARACTER_LIMIT + " characters in their names; set unused ones to zero)"
+                            : MAX + " counters in the cluster)"));
+        }
+    }
 
     /** The results that a member may still ask for, by the number of the operation. */
     private record Session(long open, TreeMap<Long, Long> results) {
@@ -42,7 +70,7 @@ public final class Counters {
         if (before != null) {
             return OptionalLong.of(before);
         }
-        if (!values.containsKey(operation.counter()) && values.size() >= MAX) {
+        if (!values.containsKey(operation.counter()) && !hasRoomFor(operation)) {
             return OptionalLong.empty();
         }
         long open = Math.max(session.open(), operation.open());
@@ -53,16 +81,38 @@ public final class Counters {
         return OptionalLong.of(result);
     }
 
+    private boolean hasRoomFor(Operation.Count first) {
+        if (!first.sparse()) {
+            return values.size() < MAX;
+        }
+        boolean staysZero = first.value() == 0 || first.expected().orElse(0) != 0;
+        return staysZero || (values.size() < SPARSE_LIMIT && characters + first.counter().length() <= CHARACTER_LIMIT);
+    }
+
+    private void set(Operation.Count operation, long value) {
+        if (value != 0 || !operation.sparse()) {
+            put(operation.counter(), value);
+        } else if (values.remove(operation.counter()) != null) {
+            characters -= operation.counter().length();
+        }
+    }
+
+    private void put(String counter, long value) {
+        if (values.put(counter, value) == null) {
+            characters += counter.length();
+        }
+    }
+
     private long change(Operation.Count operation) {
         long value = values.getOrDefault(operation.counter(), 0L);
         if (operation.expected().isEmpty()) {
             long sum = value + operation.value();
-            values.put(operation.counter(), sum);
+            set(operation, sum);
             return sum;
         }
         boolean equal = operation.expected().getAsLong() == value;
         if (equal) {
-            values.put(operation.counter(), operation.value());
+            set(operation, operation.value());
         }
         return equal ? 1 : 0;
     }
@@ -78,9 +128,32 @@ public final class Counters {
 
     Counters copy() {
         Counters copy = new Counters();
-        copy.values.putAll(values);
+        copy.values.putAll(values); copy.characters = characters;
         sessions.forEach((member, session) -> copy.sessions.put(member, session.copy()));
         return copy;
+    }
+
+    /**
+     * Cuts counters that no longer change into pieces. What the formats before 5 can hold stays in one,
+     * because their members keep only the last.
+     */
+    List<Counters> pieces() {
+        if (values.size() <= MAX) {
+            return List.of(this);
+        }
+        List<String> names = List.copyOf(values.keySet());
+        List<Counters> pieces = new ArrayList<>();
+        for (int from = 0; from < names.size(); from += MAX) {
+            pieces.add(new Counters(values.subMap(names.get(from), true, names.get(Math.min(from + MAX, names.size()) - 1), true)));
+        }
+        pieces.get(0).sessions.putAll(sessions);
+        return pieces;
+    }
+
+    /** Adds one of {@link #pieces}. */
+    void append(Counters piece) {
+        piece.values.forEach(this::put);
+        piece.sessions.forEach((member, session) -> sessions.put(member, session.copy()));
     }
 
     void write(BinaryWriter out) {
@@ -95,7 +168,7 @@ public final class Counters {
     static Counters read(BinaryReader in) {
         Counters counters = new Counters();
         in.list(from -> Map.entry(from.text(), from.number()))
-                .forEach(each -> counters.values.put(each.getKey(), each.getValue()));
+                .forEach(each -> counters.put(each.getKey(), each.getValue()));
         in.list(Counters::session).forEach(each -> counters.sessions.put(each.getKey(), each.getValue()));
         return counters;
     }

@@ -19,7 +19,7 @@ public record Generation(String group, long number, List<String> voters) {
      */
     public static final long OPENING = 2;
 
-    private static final String VACANT = "vacant-";
+    private static final String VACANT = "vacant-"; private static final String CONTINUED = "/from/";
     private static final int FOUNDER_BITS = 16;
     private static final int BIRTH_DIGITS_LIMIT = 18;
 
@@ -40,6 +40,19 @@ public record Generation(String group, long number, List<String> voters) {
     public static Generation first(long wallMillis, String founder, List<String> voters) {
         long number = (wallMillis << FOUNDER_BITS) + (founder.hashCode() & ((1 << FOUNDER_BITS) - 1));
         return new Generation(number + "/" + founder, number, voters);
+    }
+
+    /** Returns the first generation of a group that one member begins with the registers of another. */
+    public static Generation continuing(long wallMillis, String founder) {
+        Generation plain = first(wallMillis, founder, List.of(founder));
+        return new Generation(plain.number + CONTINUED + founder, plain.number, plain.voters);
+    }
+
+    /** Whether this group was formed from nothing while that one existed. Before format 5, only the founder tells. */
+    public boolean isEmptyBeside(Generation other) {
+        return birth() > other.birth()
+                && !group.startsWith(birth() + CONTINUED)
+                && other.members().noneMatch(voter -> group.equals(birth() + "/" + voter));
     }
 
     /** Returns these voters, and vacant seats up to the number given. A vacant seat never votes. */

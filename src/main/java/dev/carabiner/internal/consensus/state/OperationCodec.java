@@ -19,7 +19,7 @@ public final class OperationCodec {
     private static final int EXTEND = 7;
     private static final int READ_IF_CHANGED = 8;
     private static final int RAISE = 9;
-    private static final int TURN = 10;
+    private static final int TURN = 10; private static final int SPARSE_COUNT = 11;
 
     private OperationCodec() {}
 
@@ -37,7 +37,7 @@ public final class OperationCodec {
         } else if (operation instanceof Operation.Seal seal) {
             out.tag(SEAL).list(seal.voters(), BinaryWriter::text).text(seal.first());
         } else if (operation instanceof Operation.Count count) {
-            out.tag(COUNT).text(count.counter()).flag(count.expected().isPresent());
+            out.tag(count.sparse() ? SPARSE_COUNT : COUNT).text(count.counter()).flag(count.expected().isPresent());
             out.number(count.expected().orElse(0)).number(count.value());
             out.text(count.member()).number(count.number()).number(count.open());
         } else if (operation instanceof Operation.Forget forget) {
@@ -71,10 +71,10 @@ public final class OperationCodec {
             case WRITE, READ, EXTEND, READ_IF_CHANGED -> part(in, kind);
             case TURN -> new Operation.Turn(in.flag(), in.bytes());
             case SEAL -> new Operation.Seal(in.list(BinaryReader::text), in.text());
-            case COUNT -> count(in);
+            case COUNT, SPARSE_COUNT -> count(in, kind == SPARSE_COUNT);
             case RAISE -> new Operation.Raise(in.number());
             case FORGET -> new Operation.Forget(in.text());
-            default -> throw new IllegalArgumentException("operation of kind " + kind + " (expected: 0 to 10)");
+            default -> throw new IllegalArgumentException("operation of kind " + kind + " (expected: 0 to 11)");
         };
     }
 
@@ -98,7 +98,7 @@ public final class OperationCodec {
         };
     }
 
-    private static Operation count(BinaryReader in) {
+    private static Operation count(BinaryReader in, boolean sparse) {
         String counter = in.text();
         boolean compares = in.flag();
         long expected = in.number();
@@ -106,9 +106,7 @@ public final class OperationCodec {
                 counter,
                 compares ? OptionalLong.of(expected) : OptionalLong.empty(),
                 in.number(),
-                in.text(),
-                in.number(),
-                in.number());
+                in.text(), in.number(), in.number(), sparse);
     }
 
     public static void write(BinaryWriter out, Version version) {

@@ -128,6 +128,14 @@ public final class Registers {
         return copy;
     }
 
+    /** Returns a copy in which each lease has its full term again. */
+    public Registers withoutCheckpoints(Tokens tokens) {
+        Registers copy = copy();
+        copy.entries.replaceAll((name, entry) -> tokens.withoutCheckpoints(name, entry.value().toBuffer())
+                .map(value -> new Entry(entry.version(), GrowingBytes.of(value))).orElse(entry));
+        return copy;
+    }
+
     /** Returns a floor above all tokens that these registers can have issued. */
     public long floorAbove(Tokens tokens, long wallMillis) {
         Map<String, Buffer> values = new HashMap<>();
@@ -147,7 +155,7 @@ public final class Registers {
                 .orElse(entry));
     }
 
-    /** Cuts the values into pieces of this size, without a copy. The last piece has the counters. */
+    /** Cuts the values into pieces of this size, without a copy. The last pieces have the counters. */
     public List<Registers> pieces(int bytes) {
         List<Registers> pieces = new ArrayList<>();
         Registers piece = new Registers();
@@ -169,8 +177,7 @@ public final class Registers {
                 room -= length;
             } while (from < value.length());
         }
-        piece.counters = counters;
-        pieces.add(piece);
+        for (Counters some : counters.pieces()) { piece.counters = some; pieces.add(piece); piece = new Registers(); }
         return pieces;
     }
 
@@ -181,7 +188,7 @@ public final class Registers {
                 more,
                 (before, rest) -> new Entry(
                         rest.version(), before.value().plus(rest.value().toBuffer()))));
-        counters = piece.counters;
+        counters.append(piece.counters);
     }
 
     /** Returns a checksum of all names, versions, values and counters. */

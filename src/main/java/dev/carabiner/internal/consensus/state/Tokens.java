@@ -47,4 +47,7 @@ public interface Tokens {
      * @param incomplete whether the value may lack writes that were committed
      */
     Optional<Buffer> raise(String register, Buffer value, long floor, boolean incomplete);
+
+/** Returns a value without its records of how far leases have run; empty if it is no shard. */
+    default Optional<Buffer> withoutCheckpoints(String register, Buffer value) { return Optional.empty(); }
 }

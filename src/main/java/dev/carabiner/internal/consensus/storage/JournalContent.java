@@ -33,7 +33,7 @@ public final class JournalContent {
     private LeftGroups left = LeftGroups.NONE;
     private Optional<SeatState> seat = Optional.empty();
     private Optional<Generation> follows = Optional.empty();
-    private boolean whole;
+    private Optional<Packet.Start> copy = Optional.empty(); private Optional<Map<String, String>> names = Optional.empty(); private boolean whole;
 
     private JournalContent(JournalFile file) {
         this.file = file;
@@ -76,7 +76,12 @@ public final class JournalContent {
             case JournalRecords.FOLLOWS -> follows = Optional.of(PacketCodec.generation(in));
             case JournalRecords.SEAT ->
                 seat = Optional.of(new SeatState(new Packet.Start(PacketCodec.generation(in), "", new Registers())));
-            case JournalRecords.REGISTERS -> seated().start().registers().append(Registers.read(in));
+            case JournalRecords.COPY -> copy = Optional.of(new Packet.Start(PacketCodec.generation(in), "", new Registers()));
+            case JournalRecords.NAMES -> {
+                names = names.or(() -> Optional.of(new HashMap<>()));
+                names.orElseThrow().putAll(map(in, BinaryReader::text));
+            }
+            case JournalRecords.REGISTERS -> copy.orElseGet(() -> seated().start()).registers().append(Registers.read(in));
             case JournalRecords.TERM -> seated().voted(in.smallNumber(), in.text());
             case JournalRecords.ENTRY -> {
                 List<LogEntry> log = seated().entries();
@@ -86,7 +91,7 @@ public final class JournalContent {
             case JournalRecords.END_OF_CHECKPOINT -> whole = true;
             default ->
                 throw new IllegalArgumentException("record of kind " + kind
-                        + " (expected: 1 to 9; start the release that wrote it, or a later one)");
+                        + " (expected: 1 to 11; start the release that wrote it, or a later one)");
         }
     }
 
@@ -193,4 +198,11 @@ public final class JournalContent {
     Optional<Generation> follows() {
         return follows;
     }
+
+/** Whether it holds the registers of a parked generation, in which the member does not vote. */
+    public boolean hasCopy() { return copy.isPresent(); }
+
+    Optional<Packet.Start> copy() { return copy; }
+
+    Optional<Map<String, String>> names() { return names; }
 }

@@ -1,5 +1,11 @@
 package dev.carabiner.internal.consensus.storage;
 
+import java.util.function.Supplier;
+import java.util.Map;
+import io.vertx.core.buffer.Buffer;
+import dev.carabiner.internal.consensus.packets.Packet;
+import java.util.function.Predicate;
+import java.util.List;
 import dev.carabiner.internal.base.binary.BinaryWriter;
 import dev.carabiner.internal.consensus.journal.Disk;
 import dev.carabiner.internal.consensus.journal.Journal;
@@ -17,7 +23,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * Keeps the state of a durable member in its journal: a seat, or else the generation that it knows
- * of, and the groups that it has left.
+ * of, with a copy of its registers if that is parked, and the groups that it has left.
  *
  * <p>Memory always has all that the file has, and perhaps more. So after a failure nothing is read
  * back: the member writes a new file from its memory, every five seconds until that succeeds.
@@ -28,7 +34,10 @@ public final class JournalStorage extends Storage {
     /** Terms and cuts can grow a file without an entry being committed, and so without a seal. */
     private static final int LOGS_IN_A_FILE_LIMIT = 3;
 
-    private final JournalHead head;
+    /** The first format of the cluster whose journals have names and copies. */
+ private static final int UPGRADED_FORMAT = 5;
+
+ private final JournalHead head;
     private final Timers timers;
     private final long appendedBytesLimit;
     private final JournalListener listener;
@@ -39,14 +48,19 @@ public final class JournalStorage extends Storage {
     // Owned by the coordination context.
     private LeftGroups left;
     private Optional<SeatState> seat;
-    private Optional<Generation> follows;
+    private Optional<Generation> follows; private Optional<Packet.Start> copy; private Optional<Map<String, String>> names;
 
-    /** Whether these three differ from what the journal was given. */
+    /** Whether these differ from what the journal was given. */
     private boolean changed;
 
     /** The position of the last checkpoint. */
     private long checkpoint;
 
+    /** What has given way to another group, until its file is written. */
+    private Optional<Iterable<Supplier<Buffer>>> superseded = Optional.empty();
+
+    private Predicate<Generation> parks = generation -> false;
+    private long syncNanos;
     private boolean sound = true;
     private boolean awaitsRetry;
     private boolean closing;
@@ -68,11 +82,11 @@ public final class JournalStorage extends Storage {
         this.listener = listener;
         this.left = content.left();
         this.seat = content.seat();
-        this.follows = content.follows();
+        this.follows = content.follows(); this.copy = content.copy(); this.names = content.names();
         this.journal = new Journal(disk, timers, environment.ticker(), environment.random(), new JournalListener() {
             @Override
             public void synced(long nanos, long fileBytes) {
-                listener.synced(nanos, fileBytes);
+                syncNanos += (nanos - syncNanos) / 2; listener.synced(nanos, fileBytes);
             }
 
             @Override
@@ -120,9 +134,9 @@ public final class JournalStorage extends Storage {
     }
 
     @Override
-    public void restore(GenerationTracker generations, Runnable onFailure) {
+    public void restore(GenerationTracker generations, Predicate<Generation> parked, Runnable onFailure) { parks = parked;
         failed = onFailure;
-        generations.restore(left, seat, follows);
+        generations.restore(left, seat, copy, follows);
     }
 
     @Override
@@ -144,7 +158,7 @@ public final class JournalStorage extends Storage {
     @Override
     public void begin(SeatState next, LeftGroups leftNow) {
         seat = Optional.of(next);
-        follows = Optional.empty();
+        follows = Optional.empty(); copy = Optional.empty();
         left = leftNow;
         rewrite();
     }
@@ -165,7 +179,7 @@ public final class JournalStorage extends Storage {
     @Override
     public void leave() {
         seat = Optional.empty();
-        follows = Optional.empty();
+        follows = Optional.empty(); copy = Optional.empty();
         changed = true;
     }
 
@@ -174,10 +188,10 @@ public final class JournalStorage extends Storage {
         // Until the next generation has committed, its voters may not have stored the registers.
         Optional<Generation> next = generations
                 .present()
-                .filter(present -> !generations.isVoter() && (seat.isEmpty() || generations.hasCommitted()));
+                .filter(present -> !generations.isVoter() && ((seat.isEmpty() && copy.isEmpty()) || generations.hasCommitted() || (seat.isEmpty() && parks.test(present))));
         if (next.isPresent() && !next.equals(follows)) {
             leave();
-            follows = next;
+            follows = next; copy = generations.start().filter(start -> isUpgraded() && parks.test(start.generation()));
         }
         LeftGroups leftNow = generations.leftGroups();
         if (changed || !leftNow.equals(left) || journal.appendedBytes() > appendedBytesLimit) {
@@ -192,10 +206,44 @@ public final class JournalStorage extends Storage {
         journal.afterSync(Math.max(checkpoint, journal.position() - changes), task);
     }
 
-    private void rewrite() {
+    @Override public boolean isUpgraded() { return names.isPresent(); }
+
+    @Override
+    public void name(Map<String, String> voters, int format) {
+        if (names.map(kept -> !kept.keySet().containsAll(voters.keySet())).orElse(format >= UPGRADED_FORMAT)) {
+            names = Optional.of(voters);
+            journal.append(out -> JournalRecords.names(out, voters));
+        }
+    }
+
+    @Override public Map<String, String> names() { return names.orElse(Map.of()); }
+
+    @Override public Optional<Packet.Start> copy() { return copy; }
+
+    @Override
+    public void setAside() {
+        if (seat.isPresent() || copy.isPresent()) {
+            superseded = Optional.of(frames());
+        }
+ names = Optional.empty(); // The next group may still write the old format.
+
+    }
+
+    @Override public Duration syncTime() { return Duration.ofNanos(syncNanos); }
+
+    private List<Supplier<Buffer>> frames() {
+        return JournalRecords.checkpoint(head, new JournalRecords.Kept(left, seat, follows, copy, names));
+    }
+
+    /** Writes a new file from memory. */
+    public void rewrite() {
         changed = awaitsRetry || closing;
         if (!changed) {
-            journal.replace(JournalRecords.checkpoint(head, left, seat, follows));
+            superseded.ifPresent(frames -> {
+                journal.writeAside(frames.iterator());
+                journal.afterSync(journal.position(), () -> superseded = superseded.filter(later -> !later.equals(frames)));
+            });
+            journal.replace(frames().iterator());
             checkpoint = journal.position();
         }
     }

@@ -1,5 +1,10 @@
 package dev.carabiner.internal.consensus.storage;
 
+import java.util.Map;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.packets.Packet;
+import java.util.function.Predicate;
+import java.time.Duration;
 import dev.carabiner.internal.base.binary.BinaryWriter;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -22,9 +27,10 @@ public sealed class Storage permits JournalStorage {
     /**
      * Tells the tracker what an earlier process had reached.
      *
+     * @param parks tells the generations of which a member without a seat keeps a copy
      * @param failed runs when the seat has to end for now, because the storage is not sound
      */
-    public void restore(GenerationTracker generations, Runnable failed) {}
+    public void restore(GenerationTracker generations, Predicate<Generation> parks, Runnable failed) {}
 
     /** Returns the seat that is kept, which may be one of an earlier generation. */
     public Optional<SeatState> seat() {
@@ -62,4 +68,22 @@ public sealed class Storage permits JournalStorage {
     public void afterAllBut(long changes, Runnable task) {
         task.run();
     }
+
+    /** Whether the journal has records of format 5: it then keeps names and copies, and a seat over a stop. */
+    public boolean isUpgraded() { return false; }
+
+    /** Keeps the names of voters that have no directory. Does nothing before the cluster writes format 5. */
+    public void name(Map<String, String> voters, int format) {}
+
+    /** Returns the names that were kept. */
+    public Map<String, String> names() { return Map.of(); }
+
+    /** Returns the registers with which a parked generation began, if they are kept without a seat in it. */
+    public Optional<Packet.Start> copy() { return Optional.empty(); }
+
+    /** Keeps the seat or the copy in a file of its own, because it is about to be forgotten. */
+    public void setAside() {}
+
+    /** Returns how long a sync has taken of late. */
+    public Duration syncTime() { return Duration.ZERO; }
 }

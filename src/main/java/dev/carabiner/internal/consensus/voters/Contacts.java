@@ -9,6 +9,9 @@ public interface Contacts {
     /** Returns the newest {@link Format} that this member and all connected ones know. */
     int format();
 
+    /** Returns the format that the cluster is known to write. Before it goes over to one, it may still be rolled back. */
+    int writtenFormat();
+
     /** Returns the ids of all members that are connected. */
     Collection<String> connected();
 

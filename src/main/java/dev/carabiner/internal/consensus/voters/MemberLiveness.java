@@ -30,6 +30,8 @@ public final class MemberLiveness {
         /** Since when the member has had no seat, though it votes in the present generation. */
         private long seatedNanos;
 
+ private boolean seated;
+
         Entry(long nowNanos) {
             heardNanos = nowNanos - SILENCE_TIMEOUT.toNanos();
             sinceNanos = nowNanos;
@@ -45,7 +47,7 @@ public final class MemberLiveness {
     public void heard(String id, Intent intent, boolean seated, long nowNanos) {
         Entry entry = members.computeIfAbsent(id, first -> new Entry(nowNanos));
         entry.heardNanos = nowNanos;
-        entry.intent = intent;
+        entry.intent = intent; entry.seated = seated;
         if (seated) {
             entry.seatedNanos = nowNanos;
         }
@@ -139,6 +141,12 @@ public final class MemberLiveness {
                 .toList();
     }
 
+    /** Whether a member had the seat that it should have when it spoke last. */
+ public boolean hasSeat(String id) { Entry entry = members.get(id); return entry != null && entry.seated; }
+
+ /** Returns what a member has said last. */
+    public Intent intentOf(String id) { Entry entry = members.get(id); return entry == null ? Intent.STAYS : entry.intent; }
+
     /** Whether the member was heard within the last minute. */
     public boolean isKnown(String id) {
         return members.containsKey(id);
@@ -158,7 +166,7 @@ public final class MemberLiveness {
     /** Returns the members that have not said that they leave, also those that are silent. */
     Stream<String> staying() {
         return members.entrySet().stream()
-                .filter(each -> each.getValue().intent != Intent.GOES)
+                .filter(each -> !each.getValue().intent.isGoing())
                 .map(Map.Entry::getKey);
     }
 }

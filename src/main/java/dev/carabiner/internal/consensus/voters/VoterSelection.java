@@ -60,6 +60,11 @@ public final class VoterSelection {
             return VoterIds.isDurable(id);
         }
 
+        /** Returns a voter that stops as one that has said nothing, and so is replaced only when it is gone. */
+        Candidate asIfItCrashed() {
+            return intent == Intent.STOPS ? new Candidate(id, founder, here, since, Intent.STAYS, unseated, location) : this;
+        }
+
         boolean isGone() {
             return !here && since.compareTo(REPLACEMENT_DELAY) >= 0;
         }
@@ -79,7 +84,8 @@ public final class VoterSelection {
      * <p>Members that stay vote before those that leave, and present voters before new ones, unless
      * only the new one is a founder, or else durable, and nothing else is wrong. If there are too few, seats stay
      * with voters that are gone, or vacant, as long as a majority is here. With fewer members than
-     * that, the generation becomes as small as they are few.
+     * that, the generation becomes as small as they are few. A voter that {@linkplain Intent#STOPS stops}
+     * beside a quorum gives its seat only to a durable member.
      *
      * @param members all that the leader knows, itself included
      * @param out the durable voters that will never take part again
@@ -98,8 +104,11 @@ public final class VoterSelection {
         if (holders < present.majority()) {
             return Optional.empty();
         }
-        List<String> next = DurableQuorum.keptIn(
-                choose(present, voters, newcomers(present, voters, members, plan), plan), present, out);
+        List<Candidate> newcomers = newcomers(present, voters, members, plan);
+        boolean seatsStay = quorumStays(present, members) && present.voters().size() == plan.seats()
+                && newcomers.stream().noneMatch(Candidate::isDurable);
+        List<Candidate> seen = seatsStay ? voters.stream().map(Candidate::asIfItCrashed).toList() : voters;
+        List<String> next = DurableQuorum.keptIn(choose(present, seen, newcomers, plan), present, out);
         boolean begins = next.stream()
                         .filter(id -> known.containsKey(id) && known.get(id).here())
                         .count()
@@ -107,6 +116,14 @@ public final class VoterSelection {
         boolean unseated = voters.stream().anyMatch(Candidate::lacksSeat);
         boolean same = new HashSet<>(next).equals(new HashSet<>(present.voters()));
         return !begins || (same && !unseated) ? Optional.empty() : Optional.of(next);
+    }
+
+    /** Whether a majority of the voters is here, can vote, and is not about to go. */
+    public static boolean quorumStays(Generation present, Collection<Candidate> members) {
+        return members.stream()
+                .filter(member -> member.here() && !member.lacksSeat() && present.voters().contains(member.id()))
+                .filter(voter -> voter.intent() == Intent.STAYS || voter.intent() == Intent.LEAVES)
+                .count() >= present.majority();
     }
 
     private static List<Candidate> newcomers(
@@ -156,7 +173,7 @@ public final class VoterSelection {
             volatileVoter |= votes && !member.isDurable();
             durableSpare |= !votes && member.isDurable();
         }
-        return well == plan.seats() && !(volatileVoter && durableSpare);
+        return well == plan.seats() && present.voters().size() == well && !(volatileVoter && durableSpare);
     }
 
     private static List<String> choose(
@@ -178,7 +195,7 @@ public final class VoterSelection {
         }
         List<String> next = new ArrayList<>(here.subList(0, Math.min(seats, here.size())));
         if (seats > 1) {
-            ids(voters, voter -> voter.isGone() && voter.intent() != Intent.GOES)
+            ids(voters, voter -> voter.intent() == Intent.STOPS || (voter.isGone() && voter.intent() != Intent.GOES))
                     .limit(seats - next.size())
                     .forEach(next::add);
         }

@@ -290,4 +290,12 @@ class RaftReportTest {
                 .filter(any -> !VoterIds.isDurable(id))
                 .map(Life::of));
     }
+
+@Test
+    void fiveVoters_whereThreeAreAskedFor_areNotWhole() {
+        RaftStatus status = status(STRICT, List.of(A, B, C, X, Y), A, A, B, C);
+
+        assertThat(status.state()).isEqualTo(State.DEGRADED);
+        assertThat(status.explanation()).contains("3 of 5", "going down to 3");
+    }
 }

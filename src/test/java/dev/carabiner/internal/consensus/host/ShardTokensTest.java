@@ -1,5 +1,8 @@
 package dev.carabiner.internal.consensus.host;
 
+import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.HeldLease;
+import dev.carabiner.internal.base.binary.Format;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
@@ -94,5 +97,16 @@ class ShardTokensTest {
         long unused = raise(true);
 
         assertThat(cluster.register.state().remainingMillis()).isEmpty();
+    }
+
+@Test
+    void withoutCheckpoints_givesALeaseItsFullTerm() {
+        FencingToken token = new FencingToken(7);
+        HeldLease lease = new HeldLease(LockTestCluster.request("a"), token, 10_000, 0, List.of(), 0, 20);
+        ShardState state = new ShardState(1, Optional.of("m"), "m:1", token, Map.of(LockTestCluster.LOCK, List.of(lease)), Map.of());
+
+        Buffer plain = new ShardTokens().withoutCheckpoints("shard/0", ShardStateCodec.encode(state, Format.NEWEST)).orElseThrow();
+
+        assertThat(ShardStateCodec.decode(plain).leases().get(LockTestCluster.LOCK)).containsExactly(new HeldLease(lease.request(), token, 10_000, 0, List.of()));
     }
 }

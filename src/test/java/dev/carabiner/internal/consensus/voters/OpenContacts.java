@@ -10,7 +10,9 @@ public interface OpenContacts extends Contacts {
         return Format.NEWEST;
     }
 
-    @Override
+    @Override default int writtenFormat() { return format(); }
+
+ @Override
     default void meet(String id) {}
 
     @Override

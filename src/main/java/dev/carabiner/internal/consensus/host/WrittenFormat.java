@@ -1,0 +1,101 @@
+package dev.carabiner.internal.consensus.host;
+
+import java.util.function.Function;
+import io.vertx.core.Future;
+import dev.carabiner.internal.ports.Ticker;
+import dev.carabiner.internal.consensus.state.Registers;
+import dev.carabiner.internal.ports.Register;
+import dev.carabiner.internal.consensus.seat.ConsensusListener;
+import org.jspecify.annotations.Nullable;
+import dev.carabiner.internal.base.binary.Format;
+import dev.carabiner.internal.consensus.state.Generation;
+import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
+/**
+ * Finds out whether the cluster has gone over to the newest format. The ring says so. A cluster whose
+ * applications take no locks has no members in a ring, and notes it in a register of its own. Used on
+ * the coordination context.
+ */
+final class WrittenFormat implements ConsensusListener {
+    private static final String REGISTER = "format";
+
+    /** As long as the ring waits for a member of the release before that has only been restarted. */
+    private static final Duration DELAY = Duration.ofSeconds(30);
+
+    private static final Duration READ_INTERVAL = Duration.ofSeconds(2);
+
+    private final Function<String, Register> registers;
+    private final Ticker ticker;
+
+    private int format = Format.OLDEST;
+    private long readNanos;
+    private Future<?> reading = Future.succeededFuture();
+
+    /** From when the delay counts: since then, members of this release have served without a ring. */
+ private long sinceNanos;
+
+ private boolean formed;
+
+    WrittenFormat(Function<String, Register> registers, Ticker ticker) {
+        this.registers = registers;
+        this.ticker = ticker;
+        this.sinceNanos = ticker.nanoTime();
+        this.readNanos = sinceNanos - READ_INTERVAL.toNanos();
+    }
+
+    int get() {
+        return format;
+    }
+
+    /** A group that is formed from nothing has nothing to roll back. */
+    @Override
+    public void begins(String member, Generation generation, Object state) {
+        formed |= generation.isFirst() && state.equals(new Registers()); }
+
+/** The next group may still write the old format. */
+    @Override
+    public void leaves(String member, Generation generation) {
+        format = Format.OLDEST;
+        formed = false;
+        sinceNanos = ticker.nanoTime();
+    }
+
+    /** @param common the newest format that all connected members know */
+    void look(int common, boolean led) {
+        long now = ticker.nanoTime();
+        formed &= common >= Format.NEWEST; if (common < Format.NEWEST || !led) { sinceNanos = now; } else if ( now - readNanos >= READ_INTERVAL.toNanos()) {
+            Future<?> unused = read();
+        }
+    }
+
+    /** Asks the registers, unless the answer is known. Never fails. */
+    Future<?> read() {
+        if (format < Format.NEWEST && reading.isComplete()) {
+            readNanos = ticker.nanoTime();
+            reading = registers.apply(VertxRegisters.RING).read().compose(this::withRing).otherwiseEmpty();
+        }
+        return reading;
+    }
+
+    /** Takes a value of the ring. */
+    void saw(@Nullable Buffer ring) {
+        if (format < Format.NEWEST && ring != null && ring.toJsonObject().getInteger("format") >= Format.NEWEST) {
+            format = Format.NEWEST;
+        }
+    }
+
+    private Future<Void> withRing(@Nullable Buffer ring) {
+        saw(ring);
+        if (format == Format.NEWEST || (ring != null && !ring.toJsonObject().getJsonArray("members").isEmpty())) { formed = false; sinceNanos = ticker.nanoTime();
+            return Future.succeededFuture();
+        }
+        Register own = registers.apply(REGISTER);
+        Buffer newest = Buffer.buffer().appendByte((byte) Format.NEWEST);
+        return own.read()
+                .compose(found -> newest.equals(found) || (!formed && ticker.nanoTime() - sinceNanos < DELAY.toNanos())
+                        ? Future.succeededFuture(newest.equals(found))
+                        : own.compareAndSet(found, newest))
+                .onSuccess(switched -> format = switched ? Format.NEWEST : format)
+                .mapEmpty();
+    }
+}

@@ -1,0 +1,201 @@
+package dev.carabiner.internal.consensus;
+
+import java.time.Duration;
+import dev.carabiner.internal.consensus.journal.JournalFile;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.sim.SimScheduler;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
+import java.util.ArrayList;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.carabiner.internal.consensus.state.Answer;
+import java.util.Optional;
+import java.util.List;
+import dev.carabiner.internal.consensus.seat.LogLimits;
+import java.util.function.Consumer;
+import dev.carabiner.sim.SimNetwork;
+import dev.carabiner.internal.consensus.storage.JournalContent;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.api.Test;
+import dev.carabiner.internal.consensus.state.Operation;
+import org.junit.jupiter.params.ParameterizedTest;
+import static org.assertj.core.api.Assertions.assertThat;
+import dev.carabiner.internal.consensus.GroupSimulation.Setup;
+import dev.carabiner.internal.consensus.PowerHosts.Host;
+import dev.carabiner.internal.consensus.PowerHosts.Incarnation;
+
+/** Single stories of what operators do on purpose. All checks of {@link PowerHistory} apply. */
+final class OrderlyRestartTest {
+    private static final VoterPlan THREE = new VoterPlan(3, true);
+
+    private final SimScheduler scheduler = new SimScheduler(1);
+
+    private PowerHosts hosts(int members, VoterPlan plan) {
+        PowerHosts hosts = new PowerHosts(new Setup(members, members, plan), scheduler, new SimNetwork(scheduler), LogLimits.DEFAULT);
+        hosts.restarts = false;
+        hosts.history().keepTheFirst();
+        return hosts;
+    }
+
+    @CanIgnoreReturnValue
+    private PowerHosts startAll(PowerHosts hosts) {
+        hosts.all().forEach(hosts::start);
+        serves(hosts);
+        scheduler.runFor(Duration.ofSeconds(3));
+        return hosts;
+    }
+
+    private void serves(PowerHosts hosts) {
+        scheduler.runFor(Duration.ofMillis(100));
+        long sinceNanos = scheduler.nowNanos();
+        scheduler.runUntil("service", Duration.ofSeconds(15), () -> hosts.running().stream().allMatch(one -> one.countedNanos >= sinceNanos));
+        assertThat(hosts.history().violations()).isEmpty();
+    }
+
+    private void stop(List<Host> those, Consumer<Incarnation> how) {
+        those.forEach(host -> how.accept(host.running().orElseThrow()));
+        scheduler.runUntil("a stop", Duration.ofSeconds(3), () -> those.stream().allMatch(host -> host.process.isEmpty()));
+    }
+
+    private void stop(Host host) {
+        stop(List.of(host), Incarnation::leave);
+    }
+
+    private static void wipe(Host host) {
+        host.disk.put(JournalFile.NAME, Optional.empty());
+    }
+
+    /** Follows the advice of the status, and returns whom that named. */
+    private Incarnation beginAnew(PowerHosts hosts) {
+        hosts.history().keepTheState();
+        hosts.all().forEach(hosts::start);
+        scheduler.runFor(Duration.ofSeconds(20));
+        Incarnation asked = hosts.running().get(2);
+        List<String> survivors = asked.consensus().status().survivors();
+        assertThat(survivors).isNotEmpty();
+        asked.context.enter(() -> assertThat(asked.consensus().beginAnew(survivors.get(0))).isEmpty());
+        serves(hosts);
+        return hosts.processOf(survivors.get(0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5})
+    void members_besideALostDirectory_waitForTheOneThatStoppedLast(int format) {
+        PowerHosts hosts = hosts(4, THREE);
+        hosts.format = format;
+        startAll(hosts).all().forEach(this::stop);
+        wipe(hosts.all().get(2));
+
+        hosts.all().subList(0, 3).forEach(hosts::start);
+        scheduler.runFor(Duration.ofMinutes(1));
+
+        assertThat(hosts.running()).allMatch(one -> one.countedNanos < 0);
+        startAll(hosts);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2})
+    void voter_thatStopped_makesAQuorumAfterACrash(int number) {
+        PowerHosts hosts = startAll(hosts(3, THREE));
+        stop(hosts.all().get(number));
+        assertThat(hosts.running()).anyMatch(one -> one.consensus().isLeader());
+        scheduler.runFor(Duration.ofSeconds(5));
+
+        hosts.kill(hosts.all().get((number + 1) % 3));
+        hosts.start(hosts.all().get(number));
+
+        serves(hosts);
+    }
+
+    @Test
+    void voter_thatIsDrained_givesUpItsSeat() {
+        PowerHosts hosts = startAll(hosts(3, THREE));
+        stop(hosts.all().subList(0, 1), Incarnation::drain);
+
+        assertThat(hosts.history().newest().members()).hasSize(2);
+        assertThat(hosts.all().get(0).journal().hasSeat()).isFalse();
+    }
+
+    @Test
+    void two_thatStopAtOnce_needNotComeBack() {
+        PowerHosts hosts = startAll(hosts(3, THREE));
+        List<Host> followers = hosts.running().stream().filter(one -> !one.consensus().isLeader()).map(one -> one.host).toList();
+        stop(followers, Incarnation::leave);
+        followers.forEach(OrderlyRestartTest::wipe);
+
+        startAll(hosts);
+    }
+
+    @Test
+    void lastDirectory_lost_leavesACopyToBeginAnewFrom() {
+        PowerHosts hosts = startAll(hosts(3, THREE));
+        hosts.all().forEach(host -> stop(List.of(host), Incarnation::drain));
+        wipe(hosts.all().get(2));
+
+        assertThat(hosts.all().get(1).journal().hasCopy()).isTrue();
+        assertThat(beginAnew(hosts).consensus().hasSeat()).isTrue();
+    }
+
+    @Test
+    void journal_thatGivesWayToMembersWhoRememberNothing_isKept() {
+        PowerHosts hosts = startAll(hosts(4, THREE));
+        Host last = hosts.all().get(3);
+        hosts.all().forEach(this::stop);
+        Optional<Generation> parked = last.journal().generation();
+        hosts.history().keep(Optional.empty());
+        hosts.all().subList(0, 3).forEach(OrderlyRestartTest::wipe);
+        hosts.all().subList(0, 3).forEach(hosts::start);
+        serves(hosts);
+
+        startAll(hosts);
+
+        JournalContent kept = JournalContent.read(last.disk.readSynced("journal.superseded").orElseThrow());
+        assertThat(kept.hasSeat()).isTrue();
+        assertThat(kept.generation()).isEqualTo(parked).isNotEqualTo(last.journal().generation());
+    }
+
+    @Test
+    void fiveVoters_startedAsThree_becomeThree() {
+        PowerHosts hosts = startAll(hosts(5, new VoterPlan(5, true)));
+        hosts.all().forEach(hosts::kill);
+        hosts.setup = new Setup(5, 3, THREE);
+
+        assertThat(startAll(hosts).history().newest().voters()).hasSize(3);
+    }
+
+    @Test
+    void onlyDirectory_afterAllHaveMoved_isNamed() {
+        PowerHosts hosts = hosts(3, THREE);
+        hosts.all().forEach(host -> host.durable = host.number == 0);
+        startAll(hosts).running().forEach(one -> one.moves = true);
+        hosts.all().forEach(hosts::kill);
+
+        assertThat(beginAnew(hosts).host.number).isZero();
+    }
+
+    @Test
+    void rollingRestart_ofFourMembers_raisesNoTokens() {
+        PowerHosts hosts = startAll(hosts(4, THREE));
+        for (int restart = 0; restart < 24; restart++) {
+            stop(hosts.all().get(restart % 4));
+
+            assertThat(startAll(hosts).running()).allMatch(one -> one.floor == 0);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {450, 700})
+    void disks_thatAreAllSlow_keepALeader_andServe(int syncMillis) {
+        PowerHosts hosts = startAll(hosts(3, THREE));
+        hosts.all().forEach(host -> host.disk.steady(Duration.ofMillis(syncMillis)));
+        scheduler.runFor(Duration.ofSeconds(30));
+
+        List<Answer> answers = new ArrayList<>();
+        for (int read = 0; read < 30; read++) {
+            Incarnation one = hosts.running().get(read % 3);
+            one.context.run(() -> one.consensus().call(new Operation.Read("r")).onSuccess(answers::add));
+            scheduler.runFor(Duration.ofMillis(2_100));
+        }
+
+        assertThat(answers).hasSize(30).hasOnlyElementsOfType(Answer.Applied.class);
+    }
+}

@@ -1,0 +1,65 @@
+package dev.carabiner.internal.operations;
+
+import java.time.Duration;
+import dev.carabiner.internal.lock.rules.Grant;
+import dev.carabiner.internal.lock.messages.MemberMessage;
+import io.vertx.core.json.JsonObject;
+import dev.carabiner.OperationFailure;
+import java.util.List;
+import java.util.Optional;
+import dev.carabiner.internal.lock.rules.LeaseId;
+import dev.carabiner.internal.lock.service.LockTestCluster;
+import dev.carabiner.internal.protocol.ReleaseArgs;
+import dev.carabiner.internal.lock.rules.Principal;
+import io.vertx.core.Future;
+import dev.carabiner.internal.protocol.LeaseArgs;
+import dev.carabiner.ErrorCode;
+import org.junit.jupiter.api.Test;
+import dev.carabiner.internal.lock.rules.LockCommand;
+import static org.assertj.core.api.Assertions.assertThat;
+/** Tests what callers at {@code m2} hear when the owner {@code m1} dies with its tombstones. */
+final class OwnerCrashTest {
+    private final LockTestCluster cluster = LockTestCluster.served("m2", "m3");
+
+    private void failOver() {
+        cluster.kill("m1");
+        cluster.loseNothing();
+        cluster.ring(2, List.of("m3"), List.of("m2"));
+        cluster.time.passMillis(1_000);
+    }
+
+    private Future<?> release(String id) {
+        LeaseArgs lease = new LeaseArgs(LockTestCluster.LOCK, new LeaseId(id), Optional.empty());
+        return new LockOperations(cluster.member("m2"), cluster.ringOf("m2")).release(new ReleaseArgs(lease, Duration.ZERO), Principal.ANYBODY);
+    }
+
+    @Test
+    void release_committedByTheDeadOwner_saysThatItWasRepeated() {
+        cluster.hold("m2", "a");
+        cluster.lose((to, message) -> message instanceof MemberMessage.Answer);
+        Future<?> released = release("a");
+        cluster.time.passMillis(50);
+        assertThat(cluster.holders()).isEmpty();
+
+        failOver();
+        Future<?> unknown = release("never-held");
+        cluster.time.passMillis(50);
+
+        assertThat(((OperationFailure) released.cause()).details()).isEqualTo(JsonObject.of("repeated", true));
+        assertThat(((OperationFailure) unknown.cause()).details()).isEmpty();
+    }
+
+    @Test
+    void wait_cancelledThroughAnotherMember_isNotGrantedByTheNextOwner() {
+        cluster.hold("m2", "a");
+        Future<Grant> waiting = cluster.acquire("m2", "b", 60_000);
+        cluster.time.passMillis(50);
+        cluster.now(cluster.call("m3", from -> new LockCommand.Cancel(from, LockTestCluster.key("b"), Optional.empty(), Principal.ANYBODY)));
+
+        failOver();
+        cluster.now(release("a"));
+
+        assertThat(LockTestCluster.code(waiting)).isEqualTo(ErrorCode.LOST);
+        assertThat(cluster.holders()).isEmpty();
+    }
+}
