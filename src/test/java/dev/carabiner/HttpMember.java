@@ -24,7 +24,10 @@ public record HttpMember(String url) {
 
     /** Returns what is left of the first lease of a lock. */
     public long remainingMillis(String lock) {
-        return settled(() -> send(request("/v1/locks/" + lock))).getJsonArray("holders").getJsonObject(0).getLong("remaining");
+        return settled(() -> send(request("/v1/locks/" + lock)))
+                .getJsonArray("holders")
+                .getJsonObject(0)
+                .getLong("remaining");
     }
 
     /** Acquires a lock that must be free, and returns the token. */

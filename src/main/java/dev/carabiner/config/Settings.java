@@ -1,11 +1,11 @@
 package dev.carabiner.config;
 
-import java.nio.file.Files;
 import dev.carabiner.internal.base.text.ByteSize;
 import dev.carabiner.internal.base.text.DurationText;
 import dev.carabiner.internal.base.text.PlatformText;
 import dev.carabiner.internal.base.text.Words;
 import java.math.BigDecimal;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -236,7 +236,8 @@ final class Settings {
     private Path path(OptionKey key, String expected) {
         boolean known = PlatformText.isKeptByTheJdk(text(key));
         String hint = known ? expected : "only characters that the locale has; set LC_ALL=C.UTF-8";
-        return read(key, hint, stripped -> atHome(Path.of(withoutLineBreak(written(key))))); }
+        return read(key, hint, stripped -> atHome(Path.of(withoutLineBreak(written(key)))));
+    }
 
     /** No shell expands {@code ~} in a file. Earlier releases took it for a name, and what they stored there stays in use. */
     private static Path atHome(Path path) {

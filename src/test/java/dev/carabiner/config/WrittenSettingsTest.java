@@ -175,7 +175,7 @@ class WrittenSettingsTest {
         return CarabinerOptions.load(Map.of(), Map.of("config", file.toString()));
     }
 
-@Test
+    @Test
     void path_beginningWithATilde_isInTheHomeDirectory() throws IOException {
         assertThat(fromFile("data.dir: ~/locks").dataDir()).contains(Path.of(System.getProperty("user.home"), "locks"));
         assertThat(fromFile("data.dir: ~locks/~").dataDir()).contains(Path.of("~locks/~"));

@@ -486,14 +486,20 @@ public final class SimGroup {
     }
 
     /** Lets a member offer its seat, as it does before it hands over its shards. */
-    void prepareToLeave(String id) { leaving.add(id); seat(id).consensus.prepareToLeave(); }
+    void prepareToLeave(String id) {
+        leaving.add(id);
+        seat(id).consensus.prepareToLeave();
+    }
 
     /** Has a member replaced that is about to leave. */
     Future<Void> leave(String id) {
         leaving.add(id);
         Seat seat = seat(id);
         Promise<Void> left = Promise.promise();
-        if (seat.journal.isPresent() && scheduler.random().nextInt(4) == 0) { seat.context.run(seat.consensus::giveUpSeat); } seat.context.run(() -> seat.consensus.leave().onComplete(left));
+        if (seat.journal.isPresent() && scheduler.random().nextInt(4) == 0) {
+            seat.context.run(seat.consensus::giveUpSeat);
+        }
+        seat.context.run(() -> seat.consensus.leave().onComplete(left));
         return seat.journal
                 .map(own -> left.future().compose(released -> close(seat, own)))
                 .orElseGet(left::future);

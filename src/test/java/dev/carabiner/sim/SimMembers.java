@@ -93,9 +93,11 @@ public final class SimMembers {
     }
 
     /** Call this on the context of the member. */
- public void prepareToLeave(SimMember member) { group.ifPresent(here -> here.prepareToLeave(member.id())); }
+    public void prepareToLeave(SimMember member) {
+        group.ifPresent(here -> here.prepareToLeave(member.id()));
+    }
 
- public SimScheduler scheduler() {
+    public SimScheduler scheduler() {
         return scheduler;
     }
 

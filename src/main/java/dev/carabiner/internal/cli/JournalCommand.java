@@ -41,7 +41,10 @@ final class JournalCommand implements Callable<Integer> {
 
     private static final String EXPECTED = " (expected: the data.dir of a member)";
 
-    @Parameters(index = "0", paramLabel = "DIR", description = "The data directory of a member (data.dir), or its file journal.superseded.")
+    @Parameters(
+            index = "0",
+            paramLabel = "DIR",
+            description = "The data directory of a member (data.dir), or its file journal.superseded.")
     private String directory = "";
 
     @Option(names = "--json", description = "Prints JSON on one line, for scripts.")
@@ -68,8 +71,10 @@ final class JournalCommand implements Callable<Integer> {
 
     private int inspect(Path path) throws IOException {
         Optional<BasicFileAttributes> found = attributes(path);
-        if (path.endsWith(JournalFile.SUPERSEDED_NAME) && found.filter(BasicFileAttributes::isRegularFile).isPresent()) {
-            return print(new JournalReport(DataDirectory.readFile(path), found.get().size(), Optional.empty(), Optional.empty()));
+        if (path.endsWith(JournalFile.SUPERSEDED_NAME)
+                && found.filter(BasicFileAttributes::isRegularFile).isPresent()) {
+            return print(new JournalReport(
+                    DataDirectory.readFile(path), found.get().size(), Optional.empty(), Optional.empty()));
         }
         if (found.filter(BasicFileAttributes::isDirectory).isEmpty()) {
             return refuse(ExitStatus.USAGE, (found.isEmpty() ? "no such directory" : "not a directory") + EXPECTED);
@@ -80,9 +85,11 @@ final class JournalCommand implements Callable<Integer> {
             String only = damagedBytes.isPresent() ? ", only " + JournalFile.DAMAGED_NAME : "";
             return refuse(ExitStatus.USAGE, "has no journal" + only + EXPECTED);
         }
-        return print(new JournalReport(read(path), bytes.get(), damagedBytes, size(path.resolve(JournalFile.SUPERSEDED_NAME)))); }
+        return print(new JournalReport(
+                read(path), bytes.get(), damagedBytes, size(path.resolve(JournalFile.SUPERSEDED_NAME))));
+    }
 
- private int print(JournalReport report) {
+    private int print(JournalReport report) {
         if (json) {
             terminal.out().printJson(report.toJson().encode());
         } else {

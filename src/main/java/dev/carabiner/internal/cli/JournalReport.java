@@ -33,7 +33,9 @@ record JournalReport(JournalContent content, long bytes, Optional<Long> damagedB
         lines.add("size: " + bytes + " bytes");
         lines.addAll(content.damage().map(JournalReport::damaged).orElseGet(this::intact));
         damagedBytes.ifPresent(size -> lines.add(JournalFile.DAMAGED_NAME + ": " + size
-                + " bytes, moved aside at an earlier start. No member reads it; check the disk, then delete it")); supersededBytes.ifPresent(size -> lines.add(JournalFile.SUPERSEDED_NAME + ": " + size + " bytes, a state that gave way to another group. Pass that file to this command to see it"));
+                + " bytes, moved aside at an earlier start. No member reads it; check the disk, then delete it"));
+        supersededBytes.ifPresent(size -> lines.add(JournalFile.SUPERSEDED_NAME + ": " + size
+                + " bytes, a state that gave way to another group. Pass that file to this command to see it"));
         return lines;
     }
 
@@ -45,7 +47,8 @@ record JournalReport(JournalContent content, long bytes, Optional<Long> damagedB
         format().ifPresent(format -> json.put("format", format));
         json.put("bytes", bytes);
         content.damage().ifPresentOrElse(damage -> json.put("damage", damage), () -> addState(json));
-        damagedBytes.ifPresent(size -> json.put("damagedFileBytes", size)); supersededBytes.ifPresent(size -> json.put("supersededFileBytes", size));
+        damagedBytes.ifPresent(size -> json.put("damagedFileBytes", size));
+        supersededBytes.ifPresent(size -> json.put("supersededFileBytes", size));
         return json;
     }
 
@@ -70,7 +73,9 @@ record JournalReport(JournalContent content, long bytes, Optional<Long> damagedB
             lines.add("seat: yes; this journal holds the leases and counters");
             lines.add("term: " + content.term());
             lines.add("entries: " + content.entries());
-        } else if (content.hasCopy()) { lines.add("seat: no; this journal holds a copy of the leases and counters, for --begin-anew"); } else {
+        } else if (content.hasCopy()) {
+            lines.add("seat: no; this journal holds a copy of the leases and counters, for --begin-anew");
+        } else {
             lines.add("seat: no; this journal holds no leases or counters");
         }
         if (content.file().tornBytes() > 0) {
@@ -95,7 +100,10 @@ record JournalReport(JournalContent content, long bytes, Optional<Long> damagedB
         if (content.hasSeat()) {
             json.put("term", content.term()).put("entries", content.entries());
         }
-        if (content.hasCopy()) { json.put("copy", true); } json.put("tornBytes", content.file().tornBytes());
+        if (content.hasCopy()) {
+            json.put("copy", true);
+        }
+        json.put("tornBytes", content.file().tornBytes());
     }
 
     private static JsonArray voters(Generation generation) {

@@ -1,10 +1,10 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.group.Departure;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.seat.Seat;
+import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
 import dev.carabiner.internal.consensus.voters.Contacts;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
@@ -38,7 +38,9 @@ record Announcements(
                     others.namesakes().namesOf(present.voters()));
             // Voters tell all others, and those tell the voters that they are here.
             // Without a leader, new members must hear from anyone that there are directories to wait for.
-            boolean all = seat.isPresent() || !generations.hasCommitted() || (leader.isEmpty() && (present.hasDurableVoter() || VoterIds.isDurable(self)));
+            boolean all = seat.isPresent()
+                    || !generations.hasCommitted()
+                    || (leader.isEmpty() && (present.hasDurableVoter() || VoterIds.isDurable(self)));
             Collection<String> to =
                     all ? contacts.connected() : present.members().toList();
             Buffer bytes = PacketCodec.encode(news, contacts.format());

@@ -1,6 +1,5 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.calls.CounterSession;
 import dev.carabiner.internal.consensus.calls.PendingOperations;
 import dev.carabiner.internal.consensus.calls.TokenFloor;
@@ -25,6 +24,7 @@ import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.Registers;
+import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
 import dev.carabiner.internal.consensus.storage.SeatState;
 import dev.carabiner.internal.consensus.storage.Storage;
@@ -107,14 +107,18 @@ public final class Consensus {
         this.turns = new Turns(environment.timers(), operations);
         this.counters = new CounterSession(self, operations, storage.firstNumber());
         this.others = new OtherMembers(self, contacts, this::send);
-        others.namesakes().note(storage.names(), now()); this.quorumLoss = new QuorumLossPolicy(self, plan, others);
+        others.namesakes().note(storage.names(), now());
+        this.quorumLoss = new QuorumLossPolicy(self, plan, others);
         this.joining = new Joining(self, plan, contacts, others, environment.ticker(), this::send, this::found);
         this.duties = new LeaderDuties(self, plan, others, operations, this::send);
         this.transfer = new StateTransfer(generations, environment, this::send);
         this.floor = new TokenFloor(operations, environment.tokens(), environment.ticker());
         Intent intent = votes ? Intent.STAYS : Intent.WATCHES;
         this.departure = new Departure(self, intent, generations, operations, counters, others, storage);
-        if (!plan.strict()) { departure.giveUpSeat(); } this.restart = new RestartCheck(self, others, this::send, generation().isPresent(), now());
+        if (!plan.strict()) {
+            departure.giveUpSeat();
+        }
+        this.restart = new RestartCheck(self, others, this::send, generation().isPresent(), now());
         this.announcements = new Announcements(self, bus, contacts, generations, others, departure);
         this.statusReader = new StatusReader(self, plan, contacts, generations, others, joining);
         generation().ifPresent(this::enter);
@@ -176,7 +180,9 @@ public final class Consensus {
     public Optional<String> beginAnew(String voter) {
         Optional<String> refusal = quorumLoss.refusalToBeginAnew(status(), voter);
         if (refusal.isEmpty() && voter.equals(self)) {
-            seat.map(Seat::withTail).or(() -> copy().map(Packet.Start::registers)).ifPresent(registers -> goOnAlone(generation().orElseThrow(), registers, true));
+            seat.map(Seat::withTail)
+                    .or(() -> copy().map(Packet.Start::registers))
+                    .ifPresent(registers -> goOnAlone(generation().orElseThrow(), registers, true));
         } else if (refusal.isEmpty()) {
             others.survivors()
                     .groupOf(voter)
@@ -306,7 +312,8 @@ public final class Consensus {
         environment.listener().begins(self, generation, start.registers());
         enter(generation);
         if (generations.isVoter()) {
-            SeatState state = new SeatState(start); storeNames(generation);
+            SeatState state = new SeatState(start);
+            storeNames(generation);
             storage.begin(state, generations.leftGroups());
             takeSeat(state, start.first());
         }
@@ -372,7 +379,10 @@ public final class Consensus {
     private void hear(String from, Packet.News news) {
         Generation there = news.generation();
         long now = now();
-        others.hears(from, news, generations, now); if (generations.isPresent(there)) { restart.hears(from, news); }
+        others.hears(from, news, generations, now);
+        if (generations.isPresent(there)) {
+            restart.hears(from, news);
+        }
         generations
                 .renounce(there, generations.isForeign(there) || joining.hasMissed(news))
                 .filter(left -> storage.save(generations))
@@ -455,8 +465,12 @@ public final class Consensus {
         var unused = seal(List.of(), "");
     }
 
-    private void serve(String from, Packet.Call call) { boolean needed = call.operation() instanceof Operation.Forget gone && gone.member().equals(from) && !duties.letsGo(from, seat, now());
- boolean refused = rival.refuses(call, now()) || needed;forwarded.serve(from, call, seatIn(call.group(), call.generation()).filter(here -> !refused));
+    private void serve(String from, Packet.Call call) {
+        boolean needed = call.operation() instanceof Operation.Forget gone
+                && gone.member().equals(from)
+                && !duties.letsGo(from, seat, now());
+        boolean refused = rival.refuses(call, now()) || needed;
+        forwarded.serve(from, call, seatIn(call.group(), call.generation()).filter(here -> !refused));
     }
 
     /** Sends an operation to the leader. Returns where it went; empty if no leader is known. */
@@ -509,7 +523,7 @@ public final class Consensus {
             }
         }
         generation().ifPresent(this::storeNames);
- // A member says that it is fresh only when a restart cannot bring its seat back.
+        // A member says that it is fresh only when a restart cannot bring its seat back.
         if (storage.save(generations) && generation().isEmpty()) {
             joining.look(departure.intent(), generations);
         } else if (storage.isSound()) {
@@ -523,11 +537,14 @@ public final class Consensus {
 
     /** After a restart, only their names can prove that voters without a directory are gone. */
     private void storeNames(Generation present) {
-        List<String> voters = present.members().filter(id -> !VoterIds.isDurable(id)).toList();
+        List<String> voters =
+                present.members().filter(id -> !VoterIds.isDurable(id)).toList();
         storage.name(others.namesakes().namesOf(voters), contacts.writtenFormat());
     }
 
-    private Optional<Packet.Start> copy() { return storage.copy().filter(kept -> generations.isPresent(kept.generation())); }
+    private Optional<Packet.Start> copy() {
+        return storage.copy().filter(kept -> generations.isPresent(kept.generation()));
+    }
 
     private boolean isLeaderless() {
         return now() - leaderNanos >= QuorumLossPolicy.LEADERLESS_TIMEOUT.toNanos();
@@ -540,7 +557,9 @@ public final class Consensus {
         }
         leader = leader.filter(known -> !isLeaderless());
         switch (quorumLoss.decide(view())) {
-            case STAYS -> quorumLoss.appeal(view()).ifPresent(lost -> others.survivors().announce(lost, now));case HAS_NOT_BEGUN -> leaveGroup("it never started");
+            case STAYS ->
+                quorumLoss.appeal(view()).ifPresent(lost -> others.survivors().announce(lost, now));
+            case HAS_NOT_BEGUN -> leaveGroup("it never started");
             case HAS_ENDED -> abandon("its voters are gone");
             case GOES_ON_ALONE ->
                 goOnAlone(
@@ -554,7 +573,13 @@ public final class Consensus {
 
     private QuorumLossPolicy.View view() {
         return new QuorumLossPolicy.View(
-                generation().orElseThrow(), generations.holdsLatest(), copy().isPresent(), seat, begunNanos, leaderNanos, now());
+                generation().orElseThrow(),
+                generations.holdsLatest(),
+                copy().isPresent(),
+                seat,
+                begunNanos,
+                leaderNanos,
+                now());
     }
 
     /**
@@ -578,7 +603,9 @@ public final class Consensus {
     }
 
     /** Lets this member give up its seat when it leaves. Otherwise a durable voter keeps it, if a quorum stays. */
-    public void giveUpSeat() { departure.giveUpSeat(); }
+    public void giveUpSeat() {
+        departure.giveUpSeat();
+    }
 
     /**
      * Tells the others that this member is about to leave, so that another one votes in its place.

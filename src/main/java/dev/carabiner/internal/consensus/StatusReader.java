@@ -1,10 +1,10 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.group.ConsensusStatus;
 import dev.carabiner.internal.consensus.group.Joining;
 import dev.carabiner.internal.consensus.seat.Seat;
 import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
 import dev.carabiner.internal.consensus.voters.Contacts;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
@@ -30,8 +30,9 @@ record StatusReader(
         return new ConsensusStatus(
                 generations.present(),
                 leader,
-                voters((present, id) ->
-                        id.equals(self) ? seat.isPresent() : others.liveness().isHere(id) && !others.hasLeft(present, id) && !hasFailedDisk(id)),
+                voters((present, id) -> id.equals(self)
+                        ? seat.isPresent()
+                        : others.liveness().isHere(id) && !others.hasLeft(present, id) && !hasFailedDisk(id)),
                 voters((present, id) -> !led && others.isOut(present, id)),
                 others.partners().size() + 1,
                 plan.founding(contacts.founders()),
@@ -46,5 +47,7 @@ record StatusReader(
                 .toList();
     }
 
-private boolean hasFailedDisk(String voter) { return VoterIds.isDurable(voter) && !others.liveness().hasSeat(voter); }
+    private boolean hasFailedDisk(String voter) {
+        return VoterIds.isDurable(voter) && !others.liveness().hasSeat(voter);
+    }
 }

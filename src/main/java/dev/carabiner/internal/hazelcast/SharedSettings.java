@@ -1,12 +1,12 @@
 package dev.carabiner.internal.hazelcast;
 
-import java.util.Set;
 import com.hazelcast.cluster.Member;
 import com.hazelcast.config.Config;
 import dev.carabiner.config.CarabinerOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -82,7 +82,9 @@ final class SharedSettings {
 
     /** Nobody has to set {@code cluster.raft} for these two values to meet. */
     private static String causeOf(Map.Entry<String, String> own, @Nullable String theirs) {
-        return own.getKey().equals("cluster.raft") && theirs != null && Set.of(own.getValue(), theirs).equals(Set.of("3", "auto"))
+        return own.getKey().equals("cluster.raft")
+                        && theirs != null
+                        && Set.of(own.getValue(), theirs).equals(Set.of("3", "auto"))
                 ? ". With three or more entries in cluster.join, auto means 3. Stop the members with the shorter list,"
                         + " and start all members with the same one"
                 : "";

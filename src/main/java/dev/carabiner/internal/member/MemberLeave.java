@@ -1,14 +1,13 @@
 package dev.carabiner.internal.member;
 
-import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.Member;
-import dev.carabiner.internal.ports.RingView;
-import java.util.Collections;
 import dev.carabiner.MemberState;
 import dev.carabiner.internal.hazelcast.ClusterMember;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.lock.service.LockVerticle;
 import dev.carabiner.internal.membership.MembershipVerticle;
+import dev.carabiner.internal.ports.RaftStatus;
+import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.vertx.CallerPromise;
 import io.vertx.core.Completable;
@@ -16,6 +15,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -78,7 +78,8 @@ final class MemberLeave {
                 .filter(member -> voters.contains(member.id()))
                 .map(Member::state)
                 .toList();
-        if (states.contains(MemberState.LEAVING) && Collections.frequency(states, MemberState.ACTIVE) <= status.required() / 2) {
+        if (states.contains(MemberState.LEAVING)
+                && Collections.frequency(states, MemberState.ACTIVE) <= status.required() / 2) {
             coordination().runOnContext(now -> locks.member().checkpoint());
         }
     }
@@ -148,13 +149,15 @@ final class MemberLeave {
         CallerPromise<Void> done = CallerPromise.here(vertx);
         long deadline = System.nanoTime() + WITHDRAWAL_TIMEOUT.toNanos();
         return done.completedBy(coordination(), () -> {
-            locks.member().coordinator().giveUpAll(); locks.member().checkpoint();
+            locks.member().coordinator().giveUpAll();
+            locks.member().checkpoint();
             awaitEmpty(deadline, done);
         });
     }
 
     private void awaitEmpty(long deadlineNanos, Completable<Void> done) {
-        boolean empty = locks.member().coordinator().waiting() == 0 && locks.member().isAtRest();
+        boolean empty =
+                locks.member().coordinator().waiting() == 0 && locks.member().isAtRest();
         if (empty || cluster.raftStatus().isLost() || System.nanoTime() - deadlineNanos >= 0) {
             done.succeed();
         } else {

@@ -249,7 +249,8 @@ public final class MemberService {
                 MemberDrain drain = new MemberDrain(vertx, ring, memberId, this::leaveAsTold);
                 MemberLeave leave =
                         new MemberLeave(vertx, cluster, membership, locks, List.of(locksHere, membershipHere));
-                ring.onChange(leave::ringChanged); CoordinatorLink direct = link(SharedDataLocks.BOUNDS, Optional.empty());
+                ring.onChange(leave::ringChanged);
+                CoordinatorLink direct = link(SharedDataLocks.BOUNDS, Optional.empty());
                 direct.joined(locks.member(), ring);
                 SharedDataLocks shared = new SharedDataLocks(holderContext(), direct, name());
                 Joined here = new Joined(
@@ -368,7 +369,8 @@ public final class MemberService {
     }
 
     private Future<Void> leaveAsTold() {
-        cluster.registers().giveUpSeat(); Future<Void> over = handOver();
+        cluster.registers().giveUpSeat();
+        Future<Void> over = handOver();
         drained.run();
         return over;
     }

@@ -1,7 +1,5 @@
 package dev.carabiner.internal.operations;
 
-import io.vertx.core.json.JsonObject;
-import dev.carabiner.internal.lock.holder.lease.LockLink;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Member;
 import dev.carabiner.OperationFailure;
@@ -9,6 +7,7 @@ import dev.carabiner.internal.lock.Shards;
 import dev.carabiner.internal.lock.coordinator.Errand;
 import dev.carabiner.internal.lock.coordinator.LockCoordinator;
 import dev.carabiner.internal.lock.coordinator.LockRouter;
+import dev.carabiner.internal.lock.holder.lease.LockLink;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.GrantId;
@@ -37,6 +36,7 @@ import dev.carabiner.internal.protocol.Released;
 import dev.carabiner.internal.protocol.RenewArgs;
 import dev.carabiner.internal.protocol.Renewed;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -107,11 +107,12 @@ public final class LockOperations {
         long afterMillis = release.after().toMillis();
         Future<Released> released = ask(
                 about(
-                        args,
-                        principal,
-                        origin -> afterMillis > 0
-                                ? new LockCommand.Keep(origin, key, args.token(), afterMillis, principal)
-                                : new LockCommand.Release(origin, key, args.token(), principal)).map(answered -> unlessInDoubt(key, answered)),
+                                args,
+                                principal,
+                                origin -> afterMillis > 0
+                                        ? new LockCommand.Keep(origin, key, args.token(), afterMillis, principal)
+                                        : new LockCommand.Release(origin, key, args.token(), principal))
+                        .map(answered -> unlessInDoubt(key, answered)),
                 LockReply.Released.class,
                 reply -> new Released(args.lock(), args.leaseId(), reply.token().value()));
         if (afterMillis == 0 && !released.failed()) {
@@ -122,7 +123,9 @@ public final class LockOperations {
 
     /** An owner may commit a release and die. The next one has no tombstone, and the holder must not take that for a loss. */
     private static LockRouter.Answered unlessInDoubt(LeaseKey key, LockRouter.Answered answered) {
-        if (answered.repeated() && answered.reply() instanceof LockReply.Refused refused && refused.knowsNothingOf(key)) {
+        if (answered.repeated()
+                && answered.reply() instanceof LockReply.Refused refused
+                && refused.knowsNothingOf(key)) {
             throw new OperationFailure(ErrorCode.LOST, refused.message(), JsonObject.of(LockLink.REPEATED, true));
         }
         return answered;

@@ -126,7 +126,8 @@ final class DataDirectoryIT {
         Platform.assumePosix("symbolic links");
         directory = Files.createSymbolicLink(folder.resolve("link"), folder.resolve("unmounted"));
 
-        assertThat(refusal(List.of(), Map.of())).contains("a symbolic link to " + folder.resolve("unmounted") + ", which does not exist");
+        assertThat(refusal(List.of(), Map.of()))
+                .contains("a symbolic link to " + folder.resolve("unmounted") + ", which does not exist");
     }
 
     @Test
@@ -138,7 +139,8 @@ final class DataDirectoryIT {
             Files.delete(journal);
             node.process().awaitError("again from memory: it was deleted or replaced", SingleNode.TIMEOUT);
             TestCluster.awaitUntil("a new journal", () -> Files.exists(journal));
-            HttpMember member = node.http(); long full = member.remainingMillis("orders");
+            HttpMember member = node.http();
+            long full = member.remainingMillis("orders");
             TestCluster.awaitUntil("time to pass", () -> member.remainingMillis("orders") < full - 3_000);
             remaining = member.remainingMillis("orders");
 
@@ -150,8 +152,6 @@ final class DataDirectoryIT {
             assertThat(node.http().remainingMillis("orders")).isLessThanOrEqualTo(remaining);
         }
     }
-
-    
 
     @Test
     void directory_readOnly_isRefused() throws Exception {
@@ -201,8 +201,11 @@ final class DataDirectoryIT {
             node.process().awaitError(complaint + ": No space left on device", SingleNode.TIMEOUT);
             assertThat(Files.readAllBytes(disk.resolve(JournalFile.NAME))).startsWith(before);
 
-            TestCluster.awaitUntil("a status that names the disk", () -> member.raft().getString("state").startsWith("lost: nothing is granted, renewed or released. The journal in " + directory + " cannot be written: No space left"));
- Files.delete(filler);
+            TestCluster.awaitUntil("a status that names the disk", () -> member.raft()
+                    .getString("state")
+                    .startsWith("lost: nothing is granted, renewed or released. The journal in " + directory
+                            + " cannot be written: No space left"));
+            Files.delete(filler);
             node.process().awaitError("data.dir: " + directory + " works again", SingleNode.TIMEOUT);
 
             lease.assertHeldAt(member);

@@ -1,10 +1,10 @@
 package dev.carabiner.internal.cli;
 
-import dev.carabiner.internal.consensus.host.DataDirectory;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.StandingLease;
 import dev.carabiner.cluster.TestCluster;
+import dev.carabiner.internal.consensus.host.DataDirectory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,13 +45,15 @@ final class DurableClusterIT {
                 nodes.stop(i);
             }
             assertThat(DataDirectory.read(folder.resolve("n0")).hasSeat()).isTrue();
- assertThat(DataDirectory.read(folder.resolve("n1")).hasCopy()).isTrue();
- // The member that stopped last knows most, and starts last.
+            assertThat(DataDirectory.read(folder.resolve("n1")).hasCopy()).isTrue();
+            // The member that stopped last knows most, and starts last.
             nodes.moveListingOnly(1);
             for (int i : new int[] {1, 0, 2}) {
                 nodes.start(i);
                 nodes.process(i).awaitError("data.dir: " + folder.resolve("n" + i), TestCluster.TIMEOUT);
-            } nodes.awaitWhole(); assertThat(nodes.at(0).remainingMillis("before-stop0")).isLessThan(full - 5_000);
+            }
+            nodes.awaitWhole();
+            assertThat(nodes.at(0).remainingMillis("before-stop0")).isLessThan(full - 5_000);
             assertAllKept(nodes, group);
 
             leases.forEach(lease -> lease.assertSucceededAt(nodes.at(0)));

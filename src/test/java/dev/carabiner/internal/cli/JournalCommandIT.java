@@ -1,12 +1,12 @@
 package dev.carabiner.internal.cli;
 
-import dev.carabiner.internal.consensus.journal.JournalNoise;
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ThreeMembers;
+import dev.carabiner.internal.consensus.journal.JournalNoise;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -50,12 +50,13 @@ class JournalCommandIT {
         }
     }
 
-@Test
+    @Test
     void journal_thatWasSuperseded_isNamedAndRead(@TempDir Path folder) throws Exception {
         Files.write(folder.resolve("journal"), JournalNoise.real());
         Path kept = Files.write(folder.resolve("journal.superseded"), JournalNoise.real());
 
-        assertThat(json("journal", "--json", folder.toString()).getLong("supersededFileBytes")).isEqualTo(Files.size(kept));
+        assertThat(json("journal", "--json", folder.toString()).getLong("supersededFileBytes"))
+                .isEqualTo(Files.size(kept));
         assertThat(output("journal", kept.toString())).contains("name: one", "state: intact");
     }
 }

@@ -1,23 +1,23 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.journal.JournalFile;
-import java.util.List;
-import java.util.ArrayList;
-import java.time.Duration;
-import java.util.Random;
-import dev.carabiner.internal.consensus.voters.VoterPlan;
-import dev.carabiner.sim.SimNetwork;
-import java.util.function.BooleanSupplier;
-import java.util.Optional;
-import dev.carabiner.internal.consensus.seat.LogLimits;
-import dev.carabiner.sim.SimScheduler;
-import java.util.Collections;
-import java.util.function.Consumer;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.GroupSimulation.Setup;
 import dev.carabiner.internal.consensus.GroupSimulation.Outcome;
+import dev.carabiner.internal.consensus.GroupSimulation.Setup;
 import dev.carabiner.internal.consensus.PowerHosts.Host;
 import dev.carabiner.internal.consensus.PowerHosts.Incarnation;
+import dev.carabiner.internal.consensus.journal.JournalFile;
+import dev.carabiner.internal.consensus.seat.LogLimits;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
+import dev.carabiner.sim.SimNetwork;
+import dev.carabiner.sim.SimScheduler;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * An operator does what the manual allows, in any order: stops, drains and starts members, changes the
@@ -88,7 +88,10 @@ final class OperatorSimulation {
             stop(List.of(host), Incarnation::leave);
             host.durable = true;
             startAll();
-            if (!harmed && host.journal().hasSeat() && hosts.all().size() == hosts.setup.plan().seats() && random.nextInt(4) == 0) {
+            if (!harmed
+                    && host.journal().hasSeat()
+                    && hosts.all().size() == hosts.setup.plan().seats()
+                    && random.nextInt(4) == 0) {
                 harm();
                 hosts.running().forEach(process -> process.moves = true);
                 hosts.all().forEach(hosts::kill);
@@ -114,16 +117,20 @@ final class OperatorSimulation {
     }
 
     private void stopOne(Host host, boolean undisturbed) {
-        boolean keepsSeat = undisturbed && hosts.running().size() == hosts.setup.plan().seats() && isWhole();
+        boolean keepsSeat =
+                undisturbed && hosts.running().size() == hosts.setup.plan().seats() && isWhole();
         if (keepsSeat) {
             serves();
         }
         Optional<String> voter = host.running().map(process -> process.voter);
         stop(List.of(host), Incarnation::leave);
-        if (keepsSeat && voter.isPresent() && hosts.running().size() < hosts.setup.plan().seats()) {
+        if (keepsSeat
+                && voter.isPresent()
+                && hosts.running().size() < hosts.setup.plan().seats()) {
             history.reach("kept seats");
             if (!host.journal().hasSeat() || !history.newest().voters().contains(voter.get())) {
-                history.violate("SeatGivenUp", voter.get() + " in " + history.newest().voters());
+                history.violate(
+                        "SeatGivenUp", voter.get() + " in " + history.newest().voters());
             }
         }
     }
@@ -141,13 +148,15 @@ final class OperatorSimulation {
         if (hosts.all().size() == 5) {
             history.reach("changed numbers of voters");
             int seats = hosts.setup.plan().seats() == 3 ? 5 : 3;
- hosts.setup = new Setup(5, random.nextBoolean() ? seats : 5, new VoterPlan(seats, true));scheduler.note("now " + hosts.setup);
+            hosts.setup = new Setup(5, random.nextBoolean() ? seats : 5, new VoterPlan(seats, true));
+            scheduler.note("now " + hosts.setup);
         }
         hosts.all().forEach(hosts::start);
     }
 
     private void stop(List<Host> those, Consumer<Incarnation> how) {
-        await("Stuck", "a start", () -> hosts.all().stream().allMatch(host -> host.running().equals(host.process)));
+        await("Stuck", "a start", () -> hosts.all().stream()
+                .allMatch(host -> host.running().equals(host.process)));
         those.forEach(host -> host.running().ifPresent(process -> {
             process.moves = random.nextBoolean();
             how.accept(process);
@@ -188,7 +197,8 @@ final class OperatorSimulation {
 
     private boolean beginsAnew() {
         List<Optional<String>> named = hosts.running().stream()
-                .map(process -> process.consensus().status().survivors().stream().findFirst())
+                .map(process ->
+                        process.consensus().status().survivors().stream().findFirst())
                 .distinct()
                 .toList();
         if (named.size() > 1 || named.get(0).isEmpty()) {
@@ -197,24 +207,29 @@ final class OperatorSimulation {
         String survivor = named.get(0).get();
         history.reach(hosts.processOf(survivor).consensus().hasSeat() ? "begun anew" : "begun anew from a copy");
         Incarnation asked = shuffled().get(0).running().orElseThrow();
-        asked.context.run(() -> scheduler.note("--begin-anew " + survivor + ": " + asked.consensus().beginAnew(survivor)));
+        asked.context.run(() -> scheduler.note(
+                "--begin-anew " + survivor + ": " + asked.consensus().beginAnew(survivor)));
         return true;
     }
 
     private long runningVoters() {
         List<String> voters = history.newest().voters();
-        return hosts.running().stream().filter(process -> voters.contains(process.voter)).count();
+        return hosts.running().stream()
+                .filter(process -> voters.contains(process.voter))
+                .count();
     }
 
     private boolean hasQuorum() {
-        return runningVoters() >= history.newest().majority() && hosts.running().size() >= hosts.setup.plan().majority();
+        return runningVoters() >= history.newest().majority()
+                && hosts.running().size() >= hosts.setup.plan().majority();
     }
 
     private boolean isWhole() {
         Generation newest = history.newest();
         return newest.voters().size() == hosts.setup.plan().seats()
                 && runningVoters() == hosts.setup.plan().seats()
-                && hosts.running().stream().allMatch(process -> process.consensus().generation().equals(Optional.of(newest)));
+                && hosts.running().stream()
+                        .allMatch(process -> process.consensus().generation().equals(Optional.of(newest)));
     }
 
     private void servesIfItCan() {
@@ -228,7 +243,8 @@ final class OperatorSimulation {
     }
 
     private boolean hasServed(long sinceNanos) {
-        return !hosts.running().isEmpty() && hosts.running().stream().allMatch(process -> process.countedNanos >= sinceNanos);
+        return !hosts.running().isEmpty()
+                && hosts.running().stream().allMatch(process -> process.countedNanos >= sinceNanos);
     }
 
     private void await(String check, String what, BooleanSupplier condition) {

@@ -1,27 +1,28 @@
 package dev.carabiner.internal.consensus;
 
-import java.time.Duration;
-import dev.carabiner.internal.consensus.journal.JournalFile;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.sim.SimScheduler;
-import dev.carabiner.internal.consensus.voters.VoterPlan;
-import java.util.ArrayList;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import dev.carabiner.internal.consensus.state.Answer;
-import java.util.Optional;
-import java.util.List;
-import dev.carabiner.internal.consensus.seat.LogLimits;
-import java.util.function.Consumer;
-import dev.carabiner.sim.SimNetwork;
-import dev.carabiner.internal.consensus.storage.JournalContent;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.Test;
-import dev.carabiner.internal.consensus.state.Operation;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.internal.consensus.GroupSimulation.Setup;
 import dev.carabiner.internal.consensus.PowerHosts.Host;
 import dev.carabiner.internal.consensus.PowerHosts.Incarnation;
+import dev.carabiner.internal.consensus.journal.JournalFile;
+import dev.carabiner.internal.consensus.seat.LogLimits;
+import dev.carabiner.internal.consensus.state.Answer;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.storage.JournalContent;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
+import dev.carabiner.sim.SimNetwork;
+import dev.carabiner.sim.SimScheduler;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Single stories of what operators do on purpose. All checks of {@link PowerHistory} apply. */
 final class OrderlyRestartTest {
@@ -30,7 +31,8 @@ final class OrderlyRestartTest {
     private final SimScheduler scheduler = new SimScheduler(1);
 
     private PowerHosts hosts(int members, VoterPlan plan) {
-        PowerHosts hosts = new PowerHosts(new Setup(members, members, plan), scheduler, new SimNetwork(scheduler), LogLimits.DEFAULT);
+        PowerHosts hosts = new PowerHosts(
+                new Setup(members, members, plan), scheduler, new SimNetwork(scheduler), LogLimits.DEFAULT);
         hosts.restarts = false;
         hosts.history().keepTheFirst();
         return hosts;
@@ -47,13 +49,15 @@ final class OrderlyRestartTest {
     private void serves(PowerHosts hosts) {
         scheduler.runFor(Duration.ofMillis(100));
         long sinceNanos = scheduler.nowNanos();
-        scheduler.runUntil("service", Duration.ofSeconds(15), () -> hosts.running().stream().allMatch(one -> one.countedNanos >= sinceNanos));
+        scheduler.runUntil("service", Duration.ofSeconds(15), () -> hosts.running().stream()
+                .allMatch(one -> one.countedNanos >= sinceNanos));
         assertThat(hosts.history().violations()).isEmpty();
     }
 
     private void stop(List<Host> those, Consumer<Incarnation> how) {
         those.forEach(host -> how.accept(host.running().orElseThrow()));
-        scheduler.runUntil("a stop", Duration.ofSeconds(3), () -> those.stream().allMatch(host -> host.process.isEmpty()));
+        scheduler.runUntil(
+                "a stop", Duration.ofSeconds(3), () -> those.stream().allMatch(host -> host.process.isEmpty()));
     }
 
     private void stop(Host host) {
@@ -72,7 +76,8 @@ final class OrderlyRestartTest {
         Incarnation asked = hosts.running().get(2);
         List<String> survivors = asked.consensus().status().survivors();
         assertThat(survivors).isNotEmpty();
-        asked.context.enter(() -> assertThat(asked.consensus().beginAnew(survivors.get(0))).isEmpty());
+        asked.context.enter(
+                () -> assertThat(asked.consensus().beginAnew(survivors.get(0))).isEmpty());
         serves(hosts);
         return hosts.processOf(survivors.get(0));
     }
@@ -118,7 +123,10 @@ final class OrderlyRestartTest {
     @Test
     void two_thatStopAtOnce_needNotComeBack() {
         PowerHosts hosts = startAll(hosts(3, THREE));
-        List<Host> followers = hosts.running().stream().filter(one -> !one.consensus().isLeader()).map(one -> one.host).toList();
+        List<Host> followers = hosts.running().stream()
+                .filter(one -> !one.consensus().isLeader())
+                .map(one -> one.host)
+                .toList();
         stop(followers, Incarnation::leave);
         followers.forEach(OrderlyRestartTest::wipe);
 
@@ -148,9 +156,12 @@ final class OrderlyRestartTest {
 
         startAll(hosts);
 
-        JournalContent kept = JournalContent.read(last.disk.readSynced("journal.superseded").orElseThrow());
+        JournalContent kept =
+                JournalContent.read(last.disk.readSynced("journal.superseded").orElseThrow());
         assertThat(kept.hasSeat()).isTrue();
-        assertThat(kept.generation()).isEqualTo(parked).isNotEqualTo(last.journal().generation());
+        assertThat(kept.generation())
+                .isEqualTo(parked)
+                .isNotEqualTo(last.journal().generation());
     }
 
     @Test

@@ -1,20 +1,20 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.state.Registers;
-import java.util.Comparator;
-import java.util.Collections;
 import dev.carabiner.internal.consensus.PowerHosts.Incarnation;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.seat.ConsensusListener;
 import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.JournalContent;
 import dev.carabiner.sim.SimScheduler;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -52,7 +52,7 @@ final class PowerHistory implements ConsensusListener {
     private final Map<String, Integer> reached = new TreeMap<>();
     private Optional<String> kept = Optional.empty();
     private boolean keepsFirst;
- private boolean keepsState;
+    private boolean keepsState;
     private Optional<Ambush> ambush = Optional.empty();
 
     /** What an ambush may wait for. */
@@ -217,7 +217,8 @@ final class PowerHistory implements ConsensusListener {
     @Override
     public void begins(String member, Generation generation, Object registers) {
         scheduler.note(member + " begins " + generation.number() + " " + generation.voters());
-        boolean isNew = generations.put(generation.number(), generation) == null; isFirstOrSame(List.of(generation.group(), generation.number()), List.of(generation, registers));
+        boolean isNew = generations.put(generation.number(), generation) == null;
+        isFirstOrSame(List.of(generation.group(), generation.number()), List.of(generation, registers));
         if (keepsState && isNew && registers.equals(new Registers())) {
             violate("EmptyGroup", member + " begins " + generation);
         }

@@ -1,7 +1,6 @@
 package dev.carabiner.internal.consensus;
 
 import dev.carabiner.internal.base.binary.Format;
-import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.consensus.GroupSimulation.Setup;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.journal.JournalListener;
@@ -39,7 +38,6 @@ final class PowerHosts {
     private static final Duration DETECTION_TIMEOUT = Duration.ofMillis(1_500);
     private static final Duration RESTART_DELAY = Duration.ofMillis(500);
 
-    
     private final SimScheduler scheduler;
     private final SimNetwork network;
     private final SimEngine engine;
@@ -87,7 +85,7 @@ final class PowerHosts {
     }
 
     PowerHosts(Setup setup, SimScheduler scheduler, SimNetwork network, LogLimits logLimits) {
-        this.setup = setup; 
+        this.setup = setup;
         this.scheduler = scheduler;
         this.network = network;
         this.engine = new SimEngine(scheduler, network);
@@ -208,8 +206,7 @@ final class PowerHosts {
 
         private Incarnation(Host host) {
             this.host = host;
-            this.found =
-                    host.journal();
+            this.found = host.journal();
             this.head = new JournalHead(
                     found.nextId(random), "n" + host.number, Map.of(), found.nextNumber(context.wallMillis()));
             this.voter = host.durable ? head.voter() : id + "@" + host.number;
@@ -260,7 +257,8 @@ final class PowerHosts {
         }
 
         /** Shuts down as {@code members.drain} makes it. */
-        void drain() { context.run(consensus()::giveUpSeat);
+        void drain() {
+            context.run(consensus()::giveUpSeat);
             leave();
         }
 
@@ -328,9 +326,12 @@ final class PowerHosts {
                     .map(one -> new Location("n" + one.host.number, "", ""));
         }
 
-        @Override public int writtenFormat() { return format; }
+        @Override
+        public int writtenFormat() {
+            return format;
+        }
 
- @Override
+        @Override
         public boolean hasSearched() {
             return scheduler.nowNanos() > startedNanos;
         }
@@ -348,10 +349,14 @@ final class PowerHosts {
         }
 
         @Override
-        public boolean isListed(String other) { return isFounder(other); }
+        public boolean isListed(String other) {
+            return isFounder(other);
+        }
 
         @Override
-        public int founders() { return setup.founders(); }
+        public int founders() {
+            return setup.founders();
+        }
 
         @Override
         public boolean isFounder(String other) {

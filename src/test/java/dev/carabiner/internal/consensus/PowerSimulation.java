@@ -331,7 +331,7 @@ final class PowerSimulation {
         others.forEach(host -> host.disk.put(JournalFile.NAME, Optional.empty()));
         others.forEach(hosts::start);
         ambush(random.nextBoolean() ? Moment.LEAVING : Moment.LEADER, List.of(survivor.host));
-boolean unused = await("a new group with the registers of " + survivor.voter, () -> {
+        boolean unused = await("a new group with the registers of " + survivor.voter, () -> {
             survivor.host
                     .running()
                     .ifPresent(process -> process.context.enter(() -> {

@@ -1,6 +1,5 @@
 package dev.carabiner.internal.consensus;
 
-import java.util.function.LongFunction;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.consensus.GroupSimulation.Outcome;
@@ -8,6 +7,7 @@ import dev.carabiner.sim.service.SimulationRun;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -41,7 +41,8 @@ class PowerSimulationTest {
             assertThat(simulation.run().violations()).isEmpty();
             return;
         }
-        assertThat(runAll("power", seed -> new PowerSimulation(seed).run())).containsKeys(
+        assertThat(runAll("power", seed -> new PowerSimulation(seed).run()))
+                .containsKeys(
                         "begun anew",
                         "damaged journals",
                         "deleted directories",
@@ -61,7 +62,13 @@ class PowerSimulationTest {
             return;
         }
         assertThat(runAll("operator", seed -> new OperatorSimulation(seed).run()))
-                .containsKeys("added directories", "begun anew", "begun anew from a copy", "changed numbers of voters", "deleted directories", "kept seats");
+                .containsKeys(
+                        "added directories",
+                        "begun anew",
+                        "begun anew from a copy",
+                        "changed numbers of voters",
+                        "deleted directories",
+                        "kept seats");
     }
 
     /** Returns how often each event was reached. */

@@ -1,22 +1,24 @@
 package dev.carabiner.internal.operations;
 
-import java.time.Duration;
-import dev.carabiner.internal.lock.rules.Grant;
-import dev.carabiner.internal.lock.messages.MemberMessage;
-import io.vertx.core.json.JsonObject;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.lock.messages.MemberMessage;
+import dev.carabiner.internal.lock.rules.Grant;
+import dev.carabiner.internal.lock.rules.LeaseId;
+import dev.carabiner.internal.lock.rules.LockCommand;
+import dev.carabiner.internal.lock.rules.Principal;
+import dev.carabiner.internal.lock.service.LockTestCluster;
+import dev.carabiner.internal.protocol.LeaseArgs;
+import dev.carabiner.internal.protocol.ReleaseArgs;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import dev.carabiner.internal.lock.rules.LeaseId;
-import dev.carabiner.internal.lock.service.LockTestCluster;
-import dev.carabiner.internal.protocol.ReleaseArgs;
-import dev.carabiner.internal.lock.rules.Principal;
-import io.vertx.core.Future;
-import dev.carabiner.internal.protocol.LeaseArgs;
-import dev.carabiner.ErrorCode;
 import org.junit.jupiter.api.Test;
-import dev.carabiner.internal.lock.rules.LockCommand;
-import static org.assertj.core.api.Assertions.assertThat;
+
 /** Tests what callers at {@code m2} hear when the owner {@code m1} dies with its tombstones. */
 final class OwnerCrashTest {
     private final LockTestCluster cluster = LockTestCluster.served("m2", "m3");
@@ -30,7 +32,8 @@ final class OwnerCrashTest {
 
     private Future<?> release(String id) {
         LeaseArgs lease = new LeaseArgs(LockTestCluster.LOCK, new LeaseId(id), Optional.empty());
-        return new LockOperations(cluster.member("m2"), cluster.ringOf("m2")).release(new ReleaseArgs(lease, Duration.ZERO), Principal.ANYBODY);
+        return new LockOperations(cluster.member("m2"), cluster.ringOf("m2"))
+                .release(new ReleaseArgs(lease, Duration.ZERO), Principal.ANYBODY);
     }
 
     @Test
@@ -54,7 +57,9 @@ final class OwnerCrashTest {
         cluster.hold("m2", "a");
         Future<Grant> waiting = cluster.acquire("m2", "b", 60_000);
         cluster.time.passMillis(50);
-        cluster.now(cluster.call("m3", from -> new LockCommand.Cancel(from, LockTestCluster.key("b"), Optional.empty(), Principal.ANYBODY)));
+        cluster.now(cluster.call(
+                "m3",
+                from -> new LockCommand.Cancel(from, LockTestCluster.key("b"), Optional.empty(), Principal.ANYBODY)));
 
         failOver();
         cluster.now(release("a"));

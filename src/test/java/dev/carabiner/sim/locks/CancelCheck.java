@@ -1,12 +1,12 @@
 package dev.carabiner.sim.locks;
 
-import java.util.Set;
-import java.util.Objects;
-import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.LockCommand;
-import java.util.List;
+import dev.carabiner.internal.lock.rules.LockReply;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+
 /** An owner that cancels a wait tells its coordinator at once, which would otherwise bring it to the next owner. */
 public final class CancelCheck implements LockCheck {
     @Override
@@ -14,8 +14,9 @@ public final class CancelCheck implements LockCheck {
         Set<List<?>> queued = new HashSet<>();
         for (LockHistory.Said said : history.said()) {
             Asked asked = history.asked().get(said.to());
- if (asked == null) { continue; // The refusal of a reclaim.
- }
+            if (asked == null) {
+                continue; // The refusal of a reclaim.
+            }
             List<?> wait = List.of(said.owner(), asked.key());
             if (said.reply() instanceof LockReply.Queued) {
                 queued.add(wait);
@@ -25,7 +26,8 @@ public final class CancelCheck implements LockCheck {
                     && cancelled.ended()
                     && cancelled.token().isEmpty()
                     && history.endPushedNanos(cancel.key()) > said.atNanos()) {
-                return Optional.of("no coordinator is told of " + cancel + " at " + LockHistory.seconds(said.atNanos()));
+                return Optional.of(
+                        "no coordinator is told of " + cancel + " at " + LockHistory.seconds(said.atNanos()));
             }
         }
         return Optional.empty();

@@ -1,10 +1,10 @@
 package dev.carabiner.sim.locks;
 
-import dev.carabiner.internal.lock.rules.Checkpoints;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessageCodec;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
 import dev.carabiner.internal.lock.rules.AttemptId;
+import dev.carabiner.internal.lock.rules.Checkpoints;
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
@@ -53,12 +53,14 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
     private final Map<Hearing, NavigableMap<Long, Long>> closedBelow = new HashMap<>();
     private final Map<String, Integer> reached = new TreeMap<>();
     private BiConsumer<String, Push.GrantedFromQueue> grantListener = (owner, grant) -> {};
-    private final List<Heard> heard = new ArrayList<>(); private final Map<LeaseKey, Long> endsPushed = new HashMap<>();
+    private final List<Heard> heard = new ArrayList<>();
+    private final Map<LeaseKey, Long> endsPushed = new HashMap<>();
     private final List<Handed> handed = new ArrayList<>();
     private final Map<Handed, Set<Integer>> handedParts = new HashMap<>();
     private final Map<String, Long> gone = new HashMap<>();
     private final Set<Told> told = new HashSet<>();
-    private final Map<Integer, Long> oldFormatUntil = new HashMap<>(); private final List<Long> losses = new ArrayList<>();
+    private final Map<Integer, Long> oldFormatUntil = new HashMap<>();
+    private final List<Long> losses = new ArrayList<>();
     private final NavigableMap<Long, Boolean> parkedSince = new TreeMap<>();
     private final NavigableMap<Long, Long> floors = new TreeMap<>();
     private final List<Long> begunAnew = new ArrayList<>();
@@ -252,7 +254,10 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
         if (message instanceof MemberMessage.Pushed pushed) {
             pushed.pushes().stream()
                     .filter(Push.GrantedFromQueue.class::isInstance)
-                    .forEach(push -> grantListener.accept(from, (Push.GrantedFromQueue) push)); pushed.pushes().stream().filter(Push.WaitEnded.class::isInstance).forEach(push -> endsPushed.putIfAbsent(push.key(), now()));
+                    .forEach(push -> grantListener.accept(from, (Push.GrantedFromQueue) push));
+            pushed.pushes().stream()
+                    .filter(Push.WaitEnded.class::isInstance)
+                    .forEach(push -> endsPushed.putIfAbsent(push.key(), now()));
         }
         if (message instanceof MemberMessage.Claimed claimed) {
             told.add(new Told(claimed.shard(), claimed.epoch(), to));
@@ -344,8 +349,11 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
             for (int loss = 0; loss < losses.size(); loss++) {
                 values.add(nothing(shard, loss + 1, losses.get(loss)));
             }
-            boolean old = false; for (SimRegister.Write write : registers.get(shard).writes()) {
-                if (old) { oldFormatUntil.put(shard, write.at().toNanos()); }
+            boolean old = false;
+            for (SimRegister.Write write : registers.get(shard).writes()) {
+                if (old) {
+                    oldFormatUntil.put(shard, write.at().toNanos());
+                }
                 old = ShardStateCodec.formatOf(write.value()) < Checkpoints.FORMAT;
                 values.add(new Stand(
                         shard,
@@ -387,7 +395,9 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
     }
 
     /** When an owner first sent word that this wait has ended. */
-    long endPushedNanos(LeaseKey key) { return endsPushed.getOrDefault(key, Long.MAX_VALUE); }
+    long endPushedNanos(LeaseKey key) {
+        return endsPushed.getOrDefault(key, Long.MAX_VALUE);
+    }
 
     /** The pushes that have reached their coordinators, in the order of their arrival. */
     List<Heard> heard() {

@@ -1,16 +1,17 @@
 package dev.carabiner.sim.locks;
 
 import dev.carabiner.internal.lock.rules.GrantId;
-import java.util.List;
-import dev.carabiner.internal.lock.rules.ShardState;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LeaseKey;
-import java.util.stream.Collectors;
-import java.util.Map;
-import java.util.TreeSet;
+import dev.carabiner.internal.lock.rules.ShardState;
 import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A lease that nobody renews ends, and so does a minimum hold. Time between two steps of one owner
  * counts against it. A change of owner gives none of that back if it is orderly, and else no more than the
@@ -31,10 +32,16 @@ public final class OverdueCheck implements LockCheck {
                 for (HeldLease lease : stand.all()) {
                     long spent = spentNanos.getOrDefault(lease.id(), 0L);
                     boolean extended = !lease.isKept() && isBetween(spoken.get(lease.key()), before, stand);
-                    if (extended || !hasSameTerm(earlier, lease) || !hasSameTerm(before, lease) || earlier.isNew() || before.isNew()) {
+                    if (extended
+                            || !hasSameTerm(earlier, lease)
+                            || !hasSameTerm(before, lease)
+                            || earlier.isNew()
+                            || before.isNew()) {
                         spent = 0;
                     } else if (stand.epoch() != before.epoch() && isOwned(before)) {
-                        spent = !history.hasCheckpoints(before) ? 0 : Math.max(0, spent - (long) (boundMillis(lease) * 1e6 * (1 + history.drift())));
+                        spent = !history.hasCheckpoints(before)
+                                ? 0
+                                : Math.max(0, spent - (long) (boundMillis(lease) * 1e6 * (1 + history.drift())));
                     } else if (isStep(earlier, before) && isStep(before, stand)) {
                         spent += stand.formedNanos() - before.formedNanos();
                         long most = (lease.isKept() ? lease.keptMillis() : lease.ttlMillis()) + ROUNDING_MILLIS;
@@ -56,7 +63,9 @@ public final class OverdueCheck implements LockCheck {
     }
 
     private static boolean hasSameTerm(Stand stand, HeldLease lease) {
-        return stand.same(lease).filter(there -> there.keptMillis() == lease.keptMillis()).isPresent();
+        return stand.same(lease)
+                .filter(there -> there.keptMillis() == lease.keptMillis())
+                .isPresent();
     }
 
     private static boolean isOwned(Stand stand) {
@@ -75,10 +84,13 @@ public final class OverdueCheck implements LockCheck {
     /** When a request for each lease reached an owner, or was answered. */
     private static Map<LeaseKey, TreeSet<Long>> spokenFor(LockHistory history) {
         Map<LeaseKey, TreeSet<Long>> times = new HashMap<>();
-        history.commandsByKey().forEach((key, commands) -> times.put(key, commands.stream()
-                .flatMap(asked -> asked.arrivals.stream())
-                .map(Asked.Arrival::atNanos)
-                .collect(Collectors.toCollection(TreeSet::new))));
+        history.commandsByKey()
+                .forEach((key, commands) -> times.put(
+                        key,
+                        commands.stream()
+                                .flatMap(asked -> asked.arrivals.stream())
+                                .map(Asked.Arrival::atNanos)
+                                .collect(Collectors.toCollection(TreeSet::new))));
         history.said().forEach(said -> Optional.ofNullable(history.asked().get(said.to()))
                 .flatMap(Asked::key)
                 .map(times::get)

@@ -13,9 +13,8 @@ final class EndingMutants {
             Mutant.of(
                     "expire half a second early",
                     "A lease never expires before its ttl has passed.",
-                    edit(
-                            ENDINGS,
-                            "first().dueNanos >= 0", "first().dueNanos >= -500_000_000L"), edit("Endings", "timer.deadlineNanos >= 0", "timer.deadlineNanos >= -500_000_000L")),
+                    edit(ENDINGS, "first().dueNanos >= 0", "first().dueNanos >= -500_000_000L"),
+                    edit("Endings", "timer.deadlineNanos >= 0", "timer.deadlineNanos >= -500_000_000L")),
             Mutant.of(
                     "a release frees any holder",
                     "A release by a stale holder ends no other lease.",

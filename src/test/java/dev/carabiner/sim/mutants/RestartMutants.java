@@ -1,22 +1,66 @@
 package dev.carabiner.sim.mutants;
 
-import java.util.List;
 import static dev.carabiner.sim.mutants.Mutant.edit;
 import static dev.carabiner.sim.mutants.Mutant.failing;
+
+import java.util.List;
 
 /** Mutants of what keeps the state, and the time of leases, over a restart. */
 final class RestartMutants {
     static final List<Mutant> ALL = List.of(
-Mutant.of("a renewal leaves the checkpoint", "What extends a lease beyond its checkpoint is committed.", failing("CheckpointsTest#extension_afterACheckpoint_isCommitted"), edit("Batch", "lease.leftMillis() < termMillis", "false")),
-Mutant.of("a claim ignores checkpoints", "A new owner goes on from the checkpoint.", failing("CheckpointsTest#owners_thatEachLastTenSeconds_letALeaseEnd"), edit("Ownership", "lease.claimedMillis()", "lease.termMillis()")),
-Mutant.of("checkpoints outlast a new beginning", "A register that lacks commits may lack a renewal.", failing("CheckpointsTest#beginAnew_dropsCheckpoints"), edit("ShardState", "incomplete ? withoutCheckpoints().leases : leases", "leases")),
-Mutant.of("a repeated release does not say so", "Sound work is never reported lost.", failing("OwnerCrashTest#release_committedByTheDeadOwner_saysThatItWasRepeated"), edit("LockRouter", "sends > 1", "false")),
-Mutant.of("a cancel tells no coordinator", "A wait ends with its cancel.", failing("OwnerCrashTest#wait_cancelledThroughAnotherMember_isNotGrantedByTheNextOwner"), edit("Endings", "waiting.ifPresent(this::tellCancelled);", "")),
-Mutant.of("all voters may stop with their seats", "The group parks where no quorum would stay.", failing("OrderlyRestartTest#two_thatStopAtOnce_needNotComeBack"), edit("VoterSelection", "voter.intent() == Intent.STAYS || voter.intent() == Intent.LEAVES", "true")),
-Mutant.of("a journal gives way without a trace", "The state that gives way is kept.", failing("OrderlyRestartTest#journal_thatGivesWayToMembersWhoRememberNothing_isKept"), edit("Consensus", "storage.setAside();", "")),
-Mutant.of("surplus voters stay", "A generation has as many seats as were asked for.", failing("OrderlyRestartTest#fiveVoters_startedAsThree_becomeThree"), edit("VoterSelection", "present.voters().size() == well", "true")),
-Mutant.of("names of voters are forgotten", "The journal keeps the names of voters without a directory.", failing("OrderlyRestartTest#onlyDirectory_afterAllHaveMoved_isNamed"), edit("Consensus", "others.namesakes().note(storage.names(), now());", "")),
-Mutant.of("a restarted spare raises the tokens", "Only the first leader after an outage raises them.", failing("OrderlyRestartTest#rollingRestart_ofFourMembers_raisesNoTokens"), edit("RestartCheck", "unconfirmed && !led", "unconfirmed")));
+            Mutant.of(
+                    "a renewal leaves the checkpoint",
+                    "What extends a lease beyond its checkpoint is committed.",
+                    failing("CheckpointsTest#extension_afterACheckpoint_isCommitted"),
+                    edit("Batch", "lease.leftMillis() < termMillis", "false")),
+            Mutant.of(
+                    "a claim ignores checkpoints",
+                    "A new owner goes on from the checkpoint.",
+                    failing("CheckpointsTest#owners_thatEachLastTenSeconds_letALeaseEnd"),
+                    edit("Ownership", "lease.claimedMillis()", "lease.termMillis()")),
+            Mutant.of(
+                    "checkpoints outlast a new beginning",
+                    "A register that lacks commits may lack a renewal.",
+                    failing("CheckpointsTest#beginAnew_dropsCheckpoints"),
+                    edit("ShardState", "incomplete ? withoutCheckpoints().leases : leases", "leases")),
+            Mutant.of(
+                    "a repeated release does not say so",
+                    "Sound work is never reported lost.",
+                    failing("OwnerCrashTest#release_committedByTheDeadOwner_saysThatItWasRepeated"),
+                    edit("LockRouter", "sends > 1", "false")),
+            Mutant.of(
+                    "a cancel tells no coordinator",
+                    "A wait ends with its cancel.",
+                    failing("OwnerCrashTest#wait_cancelledThroughAnotherMember_isNotGrantedByTheNextOwner"),
+                    edit("Endings", "waiting.ifPresent(this::tellCancelled);", "")),
+            Mutant.of(
+                    "all voters may stop with their seats",
+                    "The group parks where no quorum would stay.",
+                    failing("OrderlyRestartTest#two_thatStopAtOnce_needNotComeBack"),
+                    edit(
+                            "VoterSelection",
+                            "voter.intent() == Intent.STAYS || voter.intent() == Intent.LEAVES",
+                            "true")),
+            Mutant.of(
+                    "a journal gives way without a trace",
+                    "The state that gives way is kept.",
+                    failing("OrderlyRestartTest#journal_thatGivesWayToMembersWhoRememberNothing_isKept"),
+                    edit("Consensus", "storage.setAside();", "")),
+            Mutant.of(
+                    "surplus voters stay",
+                    "A generation has as many seats as were asked for.",
+                    failing("OrderlyRestartTest#fiveVoters_startedAsThree_becomeThree"),
+                    edit("VoterSelection", "present.voters().size() == well", "true")),
+            Mutant.of(
+                    "names of voters are forgotten",
+                    "The journal keeps the names of voters without a directory.",
+                    failing("OrderlyRestartTest#onlyDirectory_afterAllHaveMoved_isNamed"),
+                    edit("Consensus", "others.namesakes().note(storage.names(), now());", "")),
+            Mutant.of(
+                    "a restarted spare raises the tokens",
+                    "Only the first leader after an outage raises them.",
+                    failing("OrderlyRestartTest#rollingRestart_ofFourMembers_raisesNoTokens"),
+                    edit("RestartCheck", "unconfirmed && !led", "unconfirmed")));
 
     private RestartMutants() {}
 }

@@ -1,8 +1,5 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.sim.locks.CancelCheck;
-import dev.carabiner.sim.locks.SoundWorkCheck;
-import dev.carabiner.sim.locks.OverdueCheck;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
 import dev.carabiner.internal.lock.rules.LeaseId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
@@ -13,6 +10,7 @@ import dev.carabiner.sim.SimScheduler;
 import dev.carabiner.sim.locks.AnswerCheck;
 import dev.carabiner.sim.locks.BreakCheck;
 import dev.carabiner.sim.locks.Call;
+import dev.carabiner.sim.locks.CancelCheck;
 import dev.carabiner.sim.locks.CountCheck;
 import dev.carabiner.sim.locks.DowngradeCheck;
 import dev.carabiner.sim.locks.EarlyEndCheck;
@@ -31,12 +29,14 @@ import dev.carabiner.sim.locks.MinimumHoldCheck;
 import dev.carabiner.sim.locks.NoSecondGraceCheck;
 import dev.carabiner.sim.locks.OrderCheck;
 import dev.carabiner.sim.locks.Outcome;
+import dev.carabiner.sim.locks.OverdueCheck;
 import dev.carabiner.sim.locks.PlaceCheck;
 import dev.carabiner.sim.locks.RenewalCheck;
 import dev.carabiner.sim.locks.SetCheck;
 import dev.carabiner.sim.locks.SingleGrantCheck;
 import dev.carabiner.sim.locks.Situations;
 import dev.carabiner.sim.locks.Situations.Situation;
+import dev.carabiner.sim.locks.SoundWorkCheck;
 import dev.carabiner.sim.locks.TokenCheck;
 import dev.carabiner.sim.locks.TruthCheck;
 import dev.carabiner.sim.locks.UnconfirmedCheck;
@@ -75,7 +75,10 @@ final class LockSimulation {
             new RenewalCheck(),
             new GrantedAsAskedCheck(),
             new BreakCheck(),
-            new ExpiryCheck(), new OverdueCheck(), new SoundWorkCheck(), new CancelCheck(),
+            new ExpiryCheck(),
+            new OverdueCheck(),
+            new SoundWorkCheck(),
+            new CancelCheck(),
             new CountCheck(),
             new OrderCheck(),
             new PlaceCheck(),

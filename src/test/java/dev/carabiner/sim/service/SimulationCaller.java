@@ -163,7 +163,9 @@ final class SimulationCaller {
                 .onSuccess(lease -> {
                     // A caller that has cancelled leaves the lease to the library.
                     if (demand.cancelledNanos == HolderLife.NEVER && lease.isHeld()) {
-                        work(demand, lease).onSuccess(done -> lease.release().onFailure(failure -> refused(demand, failure)).onComplete(over));
+                        work(demand, lease).onSuccess(done -> lease.release()
+                                .onFailure(failure -> refused(demand, failure))
+                                .onComplete(over));
                     } else {
                         over.complete();
                     }
@@ -286,8 +288,9 @@ final class SimulationCaller {
     /** Notes a failure, unless it is that of work which has run. */
     void refused(Demand demand, Throwable failure) {
         application.note(demand + " fails: " + failure.getMessage());
-        demand.failure = String.valueOf(failure.getMessage()); demand.failedNanos = application.now();
- if (!demand.hasWorked() && failure instanceof LockException refusal) {
+        demand.failure = String.valueOf(failure.getMessage());
+        demand.failedNanos = application.now();
+        if (!demand.hasWorked() && failure instanceof LockException refusal) {
             demand.emptyHandedNanos = application.now();
             demand.refusal = Optional.of(refusal.code());
         }

@@ -43,7 +43,8 @@ final class SimulationShutdown implements GracefulShutdown.Steps {
     public Future<Void> handOver() {
         return checked(() -> {
             Promise<Void> done = Promise.promise();
-            cluster.members().prepareToLeave(node.member()); node.member().membership().leave().onComplete(left -> whenIdle(HANDOVER_TIMEOUT, done::complete));
+            cluster.members().prepareToLeave(node.member());
+            node.member().membership().leave().onComplete(left -> whenIdle(HANDOVER_TIMEOUT, done::complete));
             return done.future();
         });
     }
@@ -73,7 +74,8 @@ final class SimulationShutdown implements GracefulShutdown.Steps {
         Promise<Void> left = Promise.promise();
         inApplication(SimulationApplication::closeVertx)
                 .onSuccess(closed -> node.context().run(() -> {
-                    node.locks().coordinator().giveUpAll(); node.locks().checkpoint();
+                    node.locks().coordinator().giveUpAll();
+                    node.locks().checkpoint();
                     whenEmpty(WITHDRAWAL_TIMEOUT, () -> leaveRegister().onComplete(left));
                 }));
         return left.future();
@@ -118,7 +120,8 @@ final class SimulationShutdown implements GracefulShutdown.Steps {
 
     /** Waits until its coordinator has undone what it gave up, as a leaving member does next. */
     private void whenEmpty(Duration limit, Runnable next) {
-        if (limit.isNegative() || (node.locks().coordinator().waiting() == 0 && node.locks().isAtRest())) {
+        if (limit.isNegative()
+                || (node.locks().coordinator().waiting() == 0 && node.locks().isAtRest())) {
             next.run();
         } else {
             Duration pause = Duration.ofMillis(10);

@@ -35,23 +35,24 @@ public final class CounterSession {
     }
 
     /** @param format that the cluster writes */
- public Future<Long> count(String counter, OptionalLong expected, long value, int format) {
+    public Future<Long> count(String counter, OptionalLong expected, long value, int format) {
         if (closed) {
             return Future.failedFuture(new IllegalStateException("counter " + counter
                     + ": this member is leaving; nothing was changed (expected: a member that stays)"));
         }
         long number = ++lastNumber;
         open.add(number);
-        Operation.Count count = new Operation.Count(counter, expected, value, self, number, open.first(), format >= Counters.SPARSE_FORMAT); return operations.begin(count)
-                .onComplete(done -> open.remove(number))
-                .map(answer -> result(count, answer));
+        Operation.Count count = new Operation.Count(
+                counter, expected, value, self, number, open.first(), format >= Counters.SPARSE_FORMAT);
+        return operations.begin(count).onComplete(done -> open.remove(number)).map(answer -> result(count, answer));
     }
 
     private static long result(Operation.Count count, Answer answer) {
         if (answer instanceof Answer.Applied applied) {
-            return applied.value()
-                    .map(value -> value.getLong(0))
-                    .orElseThrow(() -> new Counters.Full(count)); } throw new IllegalStateException("counter " + count.counter()+ (answer instanceof Answer.Unknown
+            return applied.value().map(value -> value.getLong(0)).orElseThrow(() -> new Counters.Full(count));
+        }
+        throw new IllegalStateException("counter " + count.counter()
+                + (answer instanceof Answer.Unknown
                         ? ": no response; the change may have been applied (expected: a response from a quorum)"
                         : ": no leader; nothing was changed (expected: a leader elected by a quorum)"));
     }

@@ -29,7 +29,8 @@ public final class Departure {
     /** The generation whose leader knows that this member goes. */
     private Optional<Generation> knownIn = Optional.empty();
 
-    private boolean tellingLeader; private boolean returns;
+    private boolean tellingLeader;
+    private boolean returns;
 
     /** @param intent of this member until it leaves */
     public Departure(
@@ -42,7 +43,8 @@ public final class Departure {
             Storage storage) {
         this.storage = storage;
         this.self = self;
-        this.intent = intent; this.returns = intent == Intent.STAYS;
+        this.intent = intent;
+        this.returns = intent == Intent.STAYS;
         this.generations = generations;
         this.operations = operations;
         this.counters = counters;
@@ -51,16 +53,20 @@ public final class Departure {
 
     /** A member whose disk has failed offers its seat to others. */
     public Intent intent() {
-        if (keepsSeat() ) {
+        if (keepsSeat()) {
             return intent == Intent.GOES ? Intent.STOPS : Intent.STAYS;
         }
         return intent == Intent.STAYS && !storage.isSound() ? Intent.WATCHES : intent;
     }
 
-    private boolean keepsSeat() { return returns && generations.isVoter() && storage.isUpgraded() && storage.isSound(); }
+    private boolean keepsSeat() {
+        return returns && generations.isVoter() && storage.isUpgraded() && storage.isSound();
+    }
 
     /** Lets this member give up its seat when it leaves, although it could come back with it. */
-    public void giveUpSeat() { returns = false; }
+    public void giveUpSeat() {
+        returns = false;
+    }
 
     /** Offers the seat of this member to another one. Returns false if it is going already. */
     public boolean prepare() {
@@ -109,7 +115,8 @@ public final class Departure {
         if (present.isEmpty()
                 || tellingLeader
                 || !counters.isIdle()
-                || (generations.isVoter() && !keepsSeat()) || knownIn.equals(present)) {
+                || (generations.isVoter() && !keepsSeat())
+                || knownIn.equals(present)) {
             return;
         }
         tellingLeader = true;

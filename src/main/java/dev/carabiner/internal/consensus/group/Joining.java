@@ -1,10 +1,10 @@
 package dev.carabiner.internal.consensus.group;
 
-import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.packets.Intent;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketSender;
 import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
 import dev.carabiner.internal.consensus.voters.Contacts;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
@@ -107,8 +107,13 @@ public final class Joining {
             // A new, empty group would end the last copy of the registers. That is for an operator to decide.
             boolean keeps = there.voters().contains(from) ? !news.unseated() : VoterIds.isDurable(from) && news.holds();
             // The sender stays in its generation for as long as a durable voter may come back.
-            Optional<String> keeper = keeps ? Optional.of(from) : there.members().filter(id -> VoterIds.isDurable(id) && !others.isOut(there, id)).findFirst();
-            if (plan.strict() && keeper.isPresent()) { lastVoter = keeper;
+            Optional<String> keeper = keeps
+                    ? Optional.of(from)
+                    : there.members()
+                            .filter(id -> VoterIds.isDurable(id) && !others.isOut(there, id))
+                            .findFirst();
+            if (plan.strict() && keeper.isPresent()) {
+                lastVoter = keeper;
                 newsNanos = Optional.of(ticker.nanoTime());
                 forming.giveUp();
             }

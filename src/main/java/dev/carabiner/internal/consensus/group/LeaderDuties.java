@@ -69,7 +69,8 @@ public final class LeaderDuties {
         List<VoterSelection.Candidate> members = others.candidates(nowNanos);
         boolean stops = others.liveness().intentOf(self) == Intent.STOPS;
         nextVoters(present, members)
-                .or(() -> Optional.of(present.voters()).filter(same -> stops && VoterSelection.quorumStays(present, members)))
+                .or(() -> Optional.of(present.voters())
+                        .filter(same -> stops && VoterSelection.quorumStays(present, members)))
                 .filter(voters -> livenessCheck.isComplete(othersHere(voters), nowNanos))
                 .ifPresent(voters -> {
                     String first = !voters.contains(self) ? "" : stops ? heir(voters) : self;
@@ -86,17 +87,23 @@ public final class LeaderDuties {
     }
 
     private Optional<List<String>> nextVoters(Generation present, List<VoterSelection.Candidate> members) {
-        Set<String> out = present.members().filter(id -> VoterIds.isDurable(id) && others.isOut(present, id)).collect(Collectors.toSet());
+        Set<String> out = present.members()
+                .filter(id -> VoterIds.isDurable(id) && others.isOut(present, id))
+                .collect(Collectors.toSet());
         return VoterSelection.next(present, members, out, plan);
     }
 
     private String heir(List<String> voters) {
-        return voters.stream().filter(id -> isHere(id) && !others.liveness().intentOf(id).isGoing()).findFirst().orElse("");
+        return voters.stream()
+                .filter(id -> isHere(id) && !others.liveness().intentOf(id).isGoing())
+                .findFirst()
+                .orElse("");
     }
 
     /** A member wants to go. Returns whether it may: it has no seat, or the group can do without it as it is. */
     public boolean letsGo(String member, Optional<Seat> seat, long nowNanos) {
-        Optional<Generation> votesIn = seat.map(Seat::generation).filter(present -> present.voters().contains(member));
+        Optional<Generation> votesIn =
+                seat.map(Seat::generation).filter(present -> present.voters().contains(member));
         if (votesIn.isEmpty()) {
             others.liveness().heard(member, Intent.GOES, true, nowNanos);
             return true;

@@ -1,7 +1,6 @@
 package dev.carabiner.internal.consensus.group;
 
 import dev.carabiner.internal.consensus.packets.Packet;
-import java.util.stream.Stream;
 import dev.carabiner.internal.consensus.seat.Seat;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.VoterIds;
@@ -11,6 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Decides whether the group of a member can go on, and what the member does if not. Does
@@ -51,7 +51,8 @@ public final class QuorumLossPolicy {
      */
     public record View(
             Generation present,
-            boolean holdsLatest, boolean keepsCopy,
+            boolean holdsLatest,
+            boolean keepsCopy,
             Optional<Seat> seat,
             long begunNanos,
             long leaderNanos,
@@ -92,7 +93,10 @@ public final class QuorumLossPolicy {
                 && (seated ? !plan.strict() || hasEverything(view) : !plan.strict() && view.holdsLatest())) {
             return Decision.GOES_ON_ALONE;
         }
-        if (view.keepsCopy() || awaited(present).findAny().isPresent()) { return Decision.STAYS; } long gone = others.count(present, isDead.or(id -> others.isGone(present, id)));
+        if (view.keepsCopy() || awaited(present).findAny().isPresent()) {
+            return Decision.STAYS;
+        }
+        long gone = others.count(present, isDead.or(id -> others.isGone(present, id)));
         boolean over = gone == rest || (gone >= present.majority() && view.isLeaderless(DEATH_TIMEOUT));
         return !seated && over && !others.hearsVoter(view.nowNanos()) ? Decision.HAS_ENDED : Decision.STAYS;
     }
@@ -108,7 +112,8 @@ public final class QuorumLossPolicy {
 
     /** Returns the other durable voters that may still have the registers. */
     private Stream<String> awaited(Generation present) {
-        return present.members().filter(id -> VoterIds.isDurable(id) && !id.equals(self) && !others.isGone(present, id));
+        return present.members()
+                .filter(id -> VoterIds.isDurable(id) && !id.equals(self) && !others.isGone(present, id));
     }
 
     /**
@@ -122,7 +127,8 @@ public final class QuorumLossPolicy {
         }
         return view.keepsCopy()
                 ? Optional.of(new Packet.Lost(present.group(), present.number(), 0, 0))
-                : view.seat().filter(Seat::mayHaveServed).map(seat -> seat.logEnd().asLost());
+                : view.seat().filter(Seat::mayHaveServed).map(seat -> seat.logEnd()
+                        .asLost());
     }
 
     private boolean isOver(Generation present) {
@@ -138,8 +144,11 @@ public final class QuorumLossPolicy {
             return outlasted && view.seat().filter(Seat::isLeader).isPresent();
         }
         // Voters that are here decide together, and the other members follow them.
-        if (plan.strict() && other.isEmptyBeside(present)
-                && awaited(present).anyMatch(id -> view.seat().isEmpty() || !others.liveness().isHere(id))) {
+        if (plan.strict()
+                && other.isEmptyBeside(present)
+                && awaited(present)
+                        .anyMatch(id ->
+                                view.seat().isEmpty() || !others.liveness().isHere(id))) {
             return false;
         }
         return others.count(present, id -> others.isGone(present, id)) >= present.majority()

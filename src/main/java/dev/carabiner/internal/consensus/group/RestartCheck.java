@@ -35,8 +35,8 @@ public final class RestartCheck {
     /** Whether this member has its state from its journal, and no leader has confirmed it yet. */
     private boolean unconfirmed;
 
- /** Whether another member has led since this one started. It has seen to the tokens. */
- private boolean led;
+    /** Whether another member has led since this one started. It has seen to the tokens. */
+    private boolean led;
 
     /** @param resumed whether this member has found a generation in its journal */
     public RestartCheck(String self, OtherMembers others, PacketSender sender, boolean resumed, long nowNanos) {
@@ -74,7 +74,9 @@ public final class RestartCheck {
     }
 
     /** Takes news of the present generation. */
-    public void hears(String from, Packet.News news) { led |= news.committed() && news.leader().equals(from); }
+    public void hears(String from, Packet.News news) {
+        led |= news.committed() && news.leader().equals(from);
+    }
 
     /** Whether this member may help a voter to lead, perhaps itself, whose log ends there. */
     public boolean mayVoteFor(Generation present, String voter, Packet.LogEnd candidate, long nowNanos) {

@@ -1,7 +1,5 @@
 package dev.carabiner.internal.consensus.host;
 
-import dev.carabiner.internal.ports.Timers;
-import java.time.Duration;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
@@ -11,6 +9,7 @@ import dev.carabiner.internal.consensus.storage.JournalHead;
 import dev.carabiner.internal.consensus.storage.JournalStorage;
 import dev.carabiner.internal.mesh.Hello;
 import dev.carabiner.internal.ports.JournalStats;
+import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.vertx.Buffers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -26,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +40,8 @@ public final class DataDirectory {
     /** The JDK keeps a native buffer for the thread, as large as its largest read. */
     private static final int READ_BYTES_LIMIT = 1 << 20;
 
-    private static final long CLOSE_TIMEOUT_SECONDS = 2; private static final Duration VERIFY_INTERVAL = Duration.ofSeconds(1);
+    private static final long CLOSE_TIMEOUT_SECONDS = 2;
+    private static final Duration VERIFY_INTERVAL = Duration.ofSeconds(1);
 
     private final Path path;
     private final DirectoryLock lock;
@@ -51,7 +52,8 @@ public final class DataDirectory {
     private final JournalWatch watch;
 
     // Owned by the coordination context, from start on.
-    private JournalContent found; private boolean closed;
+    private JournalContent found;
+    private boolean closed;
     private Optional<FileDisk> disk = Optional.empty();
     private Optional<JournalStorage> storage = Optional.empty();
 
@@ -81,7 +83,8 @@ public final class DataDirectory {
                             + " all do, every lease and counter is lost");
         }
         return options.dataDir()
-                .map(path -> vertx.executeBlocking(() -> Optional.of(open(path.toAbsolutePath(), clusterName, options)), false))
+                .map(path -> vertx.executeBlocking(
+                        () -> Optional.of(open(path.toAbsolutePath(), clusterName, options)), false))
                 .orElseGet(() -> Future.succeededFuture(Optional.empty()));
     }
 
@@ -117,7 +120,11 @@ public final class DataDirectory {
             return;
         }
         if (Files.isSymbolicLink(path) && !Files.exists(path)) {
-            throw new FileSystemException(path.toString(), null, "a symbolic link to " + Files.readSymbolicLink(path) + ", which does not exist; create or mount that");
+            throw new FileSystemException(
+                    path.toString(),
+                    null,
+                    "a symbolic link to " + Files.readSymbolicLink(path)
+                            + ", which does not exist; create or mount that");
         }
         Path parent = path.getParent();
         if (parent == null || Files.exists(path)) {
@@ -135,7 +142,8 @@ public final class DataDirectory {
      * @throws IllegalArgumentException if a later release has written it
      */
     public static JournalContent read(Path directory) throws IOException {
-        return readFile(directory.resolve(JournalFile.NAME)); }
+        return readFile(directory.resolve(JournalFile.NAME));
+    }
 
     /** The same, for a journal of any name. */
     public static JournalContent readFile(Path journal) throws IOException {
@@ -216,7 +224,10 @@ public final class DataDirectory {
                 .recover(failure -> Future.failedFuture(unusable(path, failure)))
                 .onSuccess(opened -> {
                     storage = Optional.of(opened);
-                    tell(content); verifyLater(environment.timers()); }); }
+                    tell(content);
+                    verifyLater(environment.timers());
+                });
+    }
 
     private void verifyLater(Timers timers) {
         Timers.Timer unused = timers.within(VERIFY_INTERVAL, () -> {
@@ -230,7 +241,11 @@ public final class DataDirectory {
     private Future<Void> verify(JournalStorage open) {
         return disk.orElseThrow().verify().recover(cause -> {
             if (open.isSound() && cause instanceof DirectoryLock.Tampered) {
-                LOG.log(Level.WARNING, "data.dir: writing the journal in {0} again from memory: {1}", path, describe(cause));
+                LOG.log(
+                        Level.WARNING,
+                        "data.dir: writing the journal in {0} again from memory: {1}",
+                        path,
+                        describe(cause));
                 open.rewrite();
             }
             return Future.succeededFuture();
@@ -238,7 +253,9 @@ public final class DataDirectory {
     }
 
     /** Returns why the journal cannot be written now. */
-    Optional<String> failure() { return watch.failure(); }
+    Optional<String> failure() {
+        return watch.failure();
+    }
 
     private void tell(JournalContent content) {
         if (content.damage().isPresent()) {
@@ -256,7 +273,9 @@ public final class DataDirectory {
                     path,
                     content.hasSeat()
                             ? "has the state of a voter; resuming with it"
-                            : content.hasCopy() ? "has a copy of the state, and says which member has the latest" : resumes ? "says which members have the state" : "has no state yet");
+                            : content.hasCopy()
+                                    ? "has a copy of the state, and says which member has the latest"
+                                    : resumes ? "says which members have the state" : "has no state yet");
         }
     }
 
@@ -275,7 +294,8 @@ public final class DataDirectory {
      */
     Future<Void> close() {
         FileDisk files = disk.orElseThrow();
-        closed = true; return storage.map(open -> verify(open).compose(there -> open.close()))
+        closed = true;
+        return storage.map(open -> verify(open).compose(there -> open.close()))
                 .orElseGet(Future::succeededFuture)
                 .timeout(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .transform(written -> files.close().timeout(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS));

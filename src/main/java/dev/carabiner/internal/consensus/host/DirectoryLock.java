@@ -1,14 +1,15 @@
 package dev.carabiner.internal.consensus.host;
 
-import java.nio.file.attribute.BasicFileAttributes;
-import java.util.Objects;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.channels.FileChannel; import java.nio.channels.OverlappingFileLockException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,7 +46,9 @@ final class DirectoryLock implements Closeable {
     static final class Tampered extends IOException {
         private static final long serialVersionUID = 1L;
 
-        Tampered(String what) { super(what); }
+        Tampered(String what) {
+            super(what);
+        }
     }
 
     /** Takes the lock; empty if another member has it. */
@@ -69,7 +72,8 @@ final class DirectoryLock implements Closeable {
     }
 
     private static Optional<FileChannel> lock(Path path, StandardOpenOption creation) throws IOException {
-        FileChannel file = FileChannel.open(path, Set.of(creation, StandardOpenOption.WRITE), FileDisk.permitting(path, "rw-------"));
+        FileChannel file = FileChannel.open(
+                path, Set.of(creation, StandardOpenOption.WRITE), FileDisk.permitting(path, "rw-------"));
         boolean staysOpen = false;
         try {
             staysOpen = file.tryLock() != null;
@@ -87,7 +91,8 @@ final class DirectoryLock implements Closeable {
     /** Returns what tells a file from another one of its name, as far as the file system can; empty if there is none. */
     static Optional<Object> keyOf(Path path) throws IOException {
         try {
-            return Optional.of(Objects.requireNonNullElse(Files.readAttributes(path, BasicFileAttributes.class).fileKey(), ""));
+            return Optional.of(Objects.requireNonNullElse(
+                    Files.readAttributes(path, BasicFileAttributes.class).fileKey(), ""));
         } catch (NoSuchFileException gone) {
             return Optional.empty();
         }
@@ -106,7 +111,8 @@ final class DirectoryLock implements Closeable {
         if (!found.equals(fileKey)) {
             FileChannel former = file;
             file = (found.isEmpty() ? lock(path, StandardOpenOption.CREATE_NEW) : Optional.<FileChannel>empty())
-                    .orElseThrow(() -> new Tampered("its file lock was replaced; delete that if no other member uses the directory"));
+                    .orElseThrow(() -> new Tampered(
+                            "its file lock was replaced; delete that if no other member uses the directory"));
             fileKey = keyOf(path);
             former.close();
         }

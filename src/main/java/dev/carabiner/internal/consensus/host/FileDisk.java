@@ -1,12 +1,10 @@
 package dev.carabiner.internal.consensus.host;
 
-import java.util.Optional;
 import dev.carabiner.internal.consensus.journal.Disk;
 import dev.carabiner.internal.vertx.Buffers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -16,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -32,7 +31,8 @@ final class FileDisk implements Disk {
 
     private static final int ROOM_BYTES_LIMIT = 256 << 10;
 
-    private final Path directory; private final DirectoryLock lock;
+    private final Path directory;
+    private final DirectoryLock lock;
     private final Executor completions;
     private final ExecutorService writer = Executors.newSingleThreadExecutor(task -> {
         Thread thread = new Thread(task, "carabiner-journal");
@@ -42,7 +42,8 @@ final class FileDisk implements Disk {
 
     // Owned by the writer.
     private @Nullable FileChannel file;
-    private Optional<WrittenFile> written = Optional.empty();  private long writtenBytes;
+    private Optional<WrittenFile> written = Optional.empty();
+    private long writtenBytes;
     private long fileBytes;
 
     private interface Step {
@@ -50,7 +51,8 @@ final class FileDisk implements Disk {
     }
 
     /** @param completions runs the completion of each operation */
-    FileDisk(Path directory, DirectoryLock lock, Executor completions) { this.lock = lock;
+    FileDisk(Path directory, DirectoryLock lock, Executor completions) {
+        this.lock = lock;
         this.directory = directory;
         this.completions = completions;
     }
@@ -80,7 +82,8 @@ final class FileDisk implements Disk {
     @Override
     public Future<Void> create(String name) {
         return run(() -> {
-            lock.confirm(); closeFile();
+            lock.confirm();
+            closeFile();
             Path path = directory.resolve(name);
             Files.deleteIfExists(path);
             writtenBytes = 0;
@@ -88,7 +91,8 @@ final class FileDisk implements Disk {
             file = FileChannel.open(
                     path,
                     Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                    permitting(path, "rw-------")); written = Optional.of(new WrittenFile(path)); 
+                    permitting(path, "rw-------"));
+            written = Optional.of(new WrittenFile(path));
         });
     }
 
@@ -100,7 +104,8 @@ final class FileDisk implements Disk {
             if (open == null) {
                 throw new IOException("no file is open");
             }
-            int length = rest.remaining(); written.ifPresent(known -> known.wrote(writtenBytes, rest));
+            int length = rest.remaining();
+            written.ifPresent(known -> known.wrote(writtenBytes, rest));
             writtenBytes = write(open, rest, writtenBytes);
             int room = (int) Math.min(writtenBytes / 8, ROOM_BYTES_LIMIT);
             // A sync that changes the size also writes the inode, which takes half as long again.
@@ -113,7 +118,12 @@ final class FileDisk implements Disk {
 
     @Override
     public Future<Void> rename(String from, String to) {
-        return run(() -> { Files.move(directory.resolve(from), directory.resolve(to), StandardCopyOption.ATOMIC_MOVE); if (written.isPresent()) { written.get().renamed(directory.resolve(from), directory.resolve(to)); } });
+        return run(() -> {
+            Files.move(directory.resolve(from), directory.resolve(to), StandardCopyOption.ATOMIC_MOVE);
+            if (written.isPresent()) {
+                written.get().renamed(directory.resolve(from), directory.resolve(to));
+            }
+        });
     }
 
     @Override
@@ -125,7 +135,8 @@ final class FileDisk implements Disk {
     public Future<Void> delete(String name) {
         return run(() -> {
             closeFile(); // An open file keeps its room.
-            lock.confirm(); Files.deleteIfExists(directory.resolve(name));
+            lock.confirm();
+            Files.deleteIfExists(directory.resolve(name));
         });
     }
 
@@ -161,7 +172,8 @@ final class FileDisk implements Disk {
 
     private void closeFile() throws IOException {
         FileChannel open = file;
-        file = null; written = Optional.empty();
+        file = null;
+        written = Optional.empty();
         if (open != null) {
             open.close();
         }

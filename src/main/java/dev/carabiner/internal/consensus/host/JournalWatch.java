@@ -65,7 +65,9 @@ final class JournalWatch implements JournalListener {
     @Override
     public void failed(Throwable cause) {
         failures.incrementAndGet();
-        boolean first = failure.isEmpty(); failure = Optional.of("The journal in " + directory + " cannot be written: " + DataDirectory.describe(cause)); if (first) {
+        boolean first = failure.isEmpty();
+        failure = Optional.of("The journal in " + directory + " cannot be written: " + DataDirectory.describe(cause));
+        if (first) {
             LOG.log(
                     Level.ERROR,
                     "data.dir: this member cannot keep its state in {0}: {1}. Nothing is lost; it does not vote, and"
@@ -90,6 +92,8 @@ final class JournalWatch implements JournalListener {
                 failure.isPresent());
     }
 
-/** Returns why the journal cannot be written now. */
- Optional<String> failure() { return failure; }
+    /** Returns why the journal cannot be written now. */
+    Optional<String> failure() {
+        return failure;
+    }
 }

@@ -1,12 +1,11 @@
 package dev.carabiner.internal.consensus.host;
 
-import dev.carabiner.internal.consensus.state.Counters;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.consensus.Consensus;
 import dev.carabiner.internal.consensus.group.ConsensusStatus;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
-import dev.carabiner.internal.consensus.seat.ConsensusListener;
 import dev.carabiner.internal.consensus.seat.LogLimits;
+import dev.carabiner.internal.consensus.state.Counters;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.voters.Contacts;
@@ -87,7 +86,9 @@ public final class MemberRegisters implements LiveMembers {
         private final Map<String, Register> registers = new HashMap<>();
         private final ContextTimers timers = new ContextTimers(mesh.context());
         private final RaftStatusLog statusLog = new RaftStatusLog();
-        private final WrittenFormat written = new WrittenFormat(this::register, new SystemTicker()); private Optional<String> diskFailure = Optional.empty(); private @Nullable Consensus consensus;
+        private final WrittenFormat written = new WrittenFormat(this::register, new SystemTicker());
+        private Optional<String> diskFailure = Optional.empty();
+        private @Nullable Consensus consensus;
         private ConsensusStatus status = ConsensusStatus.UNKNOWN;
         private JoinList joinList;
         private boolean asks;
@@ -150,11 +151,14 @@ public final class MemberRegisters implements LiveMembers {
             }
             ConsensusStatus now = consensus().status();
             ids.look(now.generation().map(Generation::voters).orElse(List.of()));
-            written.look(format(), now.leader().isPresent()); Optional<String> disk = directory.flatMap(DataDirectory::failure); boolean newLeader = !now.leader().equals(status.leader());
+            written.look(format(), now.leader().isPresent());
+            Optional<String> disk = directory.flatMap(DataDirectory::failure);
+            boolean newLeader = !now.leader().equals(status.leader());
             JoinList listed = mayForm() ? judgeJoinList() : joinList;
             Set<String> aliveNow = alive();
             boolean otherMembers = !aliveNow.equals(alive);
-            if (!now.equals(status) || listed != joinList || otherMembers || !disk.equals(diskFailure)) { diskFailure = disk;
+            if (!now.equals(status) || listed != joinList || otherMembers || !disk.equals(diskFailure)) {
+                diskFailure = disk;
                 status = now;
                 joinList = listed;
                 report = report();
@@ -180,7 +184,9 @@ public final class MemberRegisters implements LiveMembers {
         /** Notes the group before the membership sees the ring, which may be before the next look. */
         Future<@Nullable Buffer> read(String name) {
             Future<@Nullable Buffer> value = register(name).read();
-            return name.equals(VertxRegisters.RING) ? value.andThen(answer -> noteGroup()).onSuccess(written::saw) : value;
+            return name.equals(VertxRegisters.RING)
+                    ? value.andThen(answer -> noteGroup()).onSuccess(written::saw)
+                    : value;
         }
 
         private void noteGroup() {
@@ -215,7 +221,9 @@ public final class MemberRegisters implements LiveMembers {
                             .map(Location::name)
                             .or(() -> VoterIds.nameOf(id))
                             .orElse(id),
-                    ids::lifeOf); return diskFailure.map(why -> RaftReport.withFailedDisk(plain, why)).orElse(plain); }
+                    ids::lifeOf);
+            return diskFailure.map(why -> RaftReport.withFailedDisk(plain, why)).orElse(plain);
+        }
 
         private Set<String> alive() {
             long now = System.nanoTime();
@@ -245,9 +253,14 @@ public final class MemberRegisters implements LiveMembers {
         /** A member that has only just started may not know yet that the cluster has room for more counters. */
         Future<Long> count(String counter, OptionalLong expected, long value) {
             int before = writtenFormat();
-            return consensus().count(counter, expected, value).recover(failure -> failure instanceof Counters.Full
-                    ? written.read().compose(known -> writtenFormat() > before ? count(counter, expected, value) : Future.failedFuture(failure))
-                    : Future.failedFuture(failure));
+            return consensus()
+                    .count(counter, expected, value)
+                    .recover(failure -> failure instanceof Counters.Full
+                            ? written.read()
+                                    .compose(known -> writtenFormat() > before
+                                            ? count(counter, expected, value)
+                                            : Future.failedFuture(failure))
+                            : Future.failedFuture(failure));
         }
 
         Future<Void> close() {
@@ -261,9 +274,12 @@ public final class MemberRegisters implements LiveMembers {
             return mesh.format();
         }
 
-        @Override public int writtenFormat() { return Math.min(written.get(), format()); }
+        @Override
+        public int writtenFormat() {
+            return Math.min(written.get(), format());
+        }
 
- @Override
+        @Override
         public Collection<String> connected() {
             return ids.connected();
         }
@@ -488,7 +504,9 @@ public final class MemberRegisters implements LiveMembers {
     }
 
     /** Lets this member leave for good, although it has a data directory. */
-    public void giveUpSeat() { mesh.context().runOnContext(now -> part.consensus().giveUpSeat()); }
+    public void giveUpSeat() {
+        mesh.context().runOnContext(now -> part.consensus().giveUpSeat());
+    }
 
     /** Lets another member vote in place of this one, which goes on using the registers. */
     public void prepareToLeave() {

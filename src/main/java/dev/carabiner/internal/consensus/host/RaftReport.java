@@ -81,10 +81,16 @@ final class RaftReport {
     /** Returns the status of a member that cannot write its journal. */
     static RaftStatus withFailedDisk(RaftStatus plain, String failure) {
         String disk = failure + ". This member does not vote, and retries every 5 s";
-        boolean alone = plain.group().filter(group -> group.voters().size() == 1).isPresent() && plain.isLost();
-        return new RaftStatus(plain.state(), plain.members(), plain.required(), plain.survives(),
+        boolean alone =
+                plain.group().filter(group -> group.voters().size() == 1).isPresent() && plain.isLost();
+        return new RaftStatus(
+                plain.state(),
+                plain.members(),
+                plain.required(),
+                plain.survives(),
                 alone ? "nothing is granted, renewed or released. " + disk : plain.explanation() + ". " + disk,
-                plain.group(), plain.survivors());
+                plain.group(),
+                plain.survivors());
     }
 
     private List<String> addresses(Stream<String> voters) {
@@ -154,18 +160,29 @@ final class RaftReport {
         if (status.leader().isEmpty()) {
             return status.hasMajority() ? State.SILENT : State.LOST;
         }
-        if (generation.voters().size() > plan.seats()) { return State.DEGRADED; } boolean whole = plan.strict() ? status.present().size() >= plan.seats() : missing.isEmpty();
+        if (generation.voters().size() > plan.seats()) {
+            return State.DEGRADED;
+        }
+        boolean whole = plan.strict() ? status.present().size() >= plan.seats() : missing.isEmpty();
         return whole ? State.WHOLE : State.DEGRADED;
     }
 
     private String explanation(State state) {
         int present = status.present().size();
-        String here = present + " of " + (plan.strict() ? Math.max(plan.seats(), generation.voters().size()) : generation.members().count()) + " voters are present"
+        String here = present + " of "
+                + (plan.strict()
+                        ? Math.max(plan.seats(), generation.voters().size())
+                        : generation.members().count()) + " voters are present"
                 + (missing.isEmpty() ? "" : ", missing " + String.join(", ", missing));
         return switch (state) {
             case FORMING -> throw new AssertionError("a group that has formed");
             case WHOLE -> durable.isEmpty() ? whole(present) : wholeWithDirectories(present);
-            case DEGRADED -> here + (generation.voters().size() > plan.seats() ? "; going down to " + plan.seats() + " voters: stop no member yet" : "; the next member to join or return fills the vacancy") + durability();
+            case DEGRADED ->
+                here
+                        + (generation.voters().size() > plan.seats()
+                                ? "; going down to " + plan.seats() + " voters: stop no member yet"
+                                : "; the next member to join or return fills the vacancy")
+                        + durability();
             case PARKED ->
                 !status.hasMajority() && !durable.isEmpty()
                         ? "nothing is granted, renewed or released. " + awaitingDirectories(missing)
@@ -190,7 +207,11 @@ final class RaftReport {
         if (!stored.isEmpty() && status.present().size() + stored.size() >= generation.majority()) {
             return "nothing is granted, renewed or released. " + out + awaitingDirectories(stored);
         }
-        String lost = stored.isEmpty() ? "" : "If the directory of " + String.join(" or ", stored) + " is lost for good, start that member with an empty one. ";String step = awaited.isEmpty()
+        String lost = stored.isEmpty()
+                ? ""
+                : "If the directory of " + String.join(" or ", stored)
+                        + " is lost for good, start that member with an empty one. ";
+        String step = awaited.isEmpty()
                 ? "The next step follows in a moment. If it does not, run carabiner cluster with the --url of a"
                         + " voter that is present"
                 : "Waiting for " + String.join(", ", awaited) + ". If a member still runs there, reconnect it, and"

@@ -47,7 +47,10 @@ final class ShardTokens implements Tokens {
 
     @Override
     public Optional<Buffer> withoutCheckpoints(String register, Buffer value) {
-        return ofShard(register, () -> Optional.of(ShardStateCodec.encode(ShardStateCodec.decode(value).withoutCheckpoints(), formatOf(register, value))));
+        return ofShard(
+                register,
+                () -> Optional.of(ShardStateCodec.encode(
+                        ShardStateCodec.decode(value).withoutCheckpoints(), formatOf(register, value))));
     }
 
     private <T> Optional<T> ofShard(String register, Supplier<Optional<T>> read) {

@@ -1,12 +1,13 @@
 package dev.carabiner.internal.consensus.host;
 
-import java.nio.file.Path;
-import java.nio.channels.FileChannel;
-import java.nio.ByteBuffer;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+
 /**
  * Remembers enough of a file that this process writes to notice that it was deleted, replaced or
  * overwritten. Writes to an open file succeed all the same. Owned by the writer of the journal.
@@ -15,7 +16,8 @@ final class WrittenFile {
     /** The header of a frame, whose checksum covers the salt of its file. */
     private static final int SAMPLE_BYTES = 16;
 
-    private Path path; private Optional<Object> key;
+    private Path path;
+    private Optional<Object> key;
 
     /** The last write before the last look, and the last of all. A copy from before that look lacks the first. */
     private final List<Sample> samples = new ArrayList<>();
@@ -23,12 +25,16 @@ final class WrittenFile {
     private record Sample(long position, ByteBuffer bytes) {}
 
     WrittenFile(Path path) throws IOException {
-        this.path = path; this.key = DirectoryLock.keyOf(path);
+        this.path = path;
+        this.key = DirectoryLock.keyOf(path);
     }
 
     /** Some file systems give a file another key with its name. */
     void renamed(Path from, Path to) throws IOException {
-        if (path.equals(from)) { path = to; key = DirectoryLock.keyOf(to); }
+        if (path.equals(from)) {
+            path = to;
+            key = DirectoryLock.keyOf(to);
+        }
     }
 
     void wrote(long position, ByteBuffer bytes) {

@@ -1,16 +1,17 @@
 package dev.carabiner.internal.consensus.host;
 
-import java.util.function.Function;
-import io.vertx.core.Future;
-import dev.carabiner.internal.ports.Ticker;
+import dev.carabiner.internal.base.binary.Format;
+import dev.carabiner.internal.consensus.seat.ConsensusListener;
+import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.ports.Register;
-import dev.carabiner.internal.consensus.seat.ConsensusListener;
-import org.jspecify.annotations.Nullable;
-import dev.carabiner.internal.base.binary.Format;
-import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.ports.Ticker;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Finds out whether the cluster has gone over to the newest format. The ring says so. A cluster whose
  * applications take no locks has no members in a ring, and notes it in a register of its own. Used on
@@ -32,9 +33,9 @@ final class WrittenFormat implements ConsensusListener {
     private Future<?> reading = Future.succeededFuture();
 
     /** From when the delay counts: since then, members of this release have served without a ring. */
- private long sinceNanos;
+    private long sinceNanos;
 
- private boolean formed;
+    private boolean formed;
 
     WrittenFormat(Function<String, Register> registers, Ticker ticker) {
         this.registers = registers;
@@ -50,9 +51,10 @@ final class WrittenFormat implements ConsensusListener {
     /** A group that is formed from nothing has nothing to roll back. */
     @Override
     public void begins(String member, Generation generation, Object state) {
-        formed |= generation.isFirst() && state.equals(new Registers()); }
+        formed |= generation.isFirst() && state.equals(new Registers());
+    }
 
-/** The next group may still write the old format. */
+    /** The next group may still write the old format. */
     @Override
     public void leaves(String member, Generation generation) {
         format = Format.OLDEST;
@@ -63,7 +65,10 @@ final class WrittenFormat implements ConsensusListener {
     /** @param common the newest format that all connected members know */
     void look(int common, boolean led) {
         long now = ticker.nanoTime();
-        formed &= common >= Format.NEWEST; if (common < Format.NEWEST || !led) { sinceNanos = now; } else if ( now - readNanos >= READ_INTERVAL.toNanos()) {
+        formed &= common >= Format.NEWEST;
+        if (common < Format.NEWEST || !led) {
+            sinceNanos = now;
+        } else if (now - readNanos >= READ_INTERVAL.toNanos()) {
             Future<?> unused = read();
         }
     }
@@ -72,7 +77,11 @@ final class WrittenFormat implements ConsensusListener {
     Future<?> read() {
         if (format < Format.NEWEST && reading.isComplete()) {
             readNanos = ticker.nanoTime();
-            reading = registers.apply(VertxRegisters.RING).read().compose(this::withRing).otherwiseEmpty();
+            reading = registers
+                    .apply(VertxRegisters.RING)
+                    .read()
+                    .compose(this::withRing)
+                    .otherwiseEmpty();
         }
         return reading;
     }
@@ -86,7 +95,10 @@ final class WrittenFormat implements ConsensusListener {
 
     private Future<Void> withRing(@Nullable Buffer ring) {
         saw(ring);
-        if (format == Format.NEWEST || (ring != null && !ring.toJsonObject().getJsonArray("members").isEmpty())) { formed = false; sinceNanos = ticker.nanoTime();
+        if (format == Format.NEWEST
+                || (ring != null && !ring.toJsonObject().getJsonArray("members").isEmpty())) {
+            formed = false;
+            sinceNanos = ticker.nanoTime();
             return Future.succeededFuture();
         }
         Register own = registers.apply(REGISTER);

@@ -78,7 +78,8 @@ public final class Journal {
     private static final class Job {
         private final BinaryWriter records = new BinaryWriter(EXPECTED_FRAME_BYTES);
         private final Iterator<Supplier<Buffer>> checkpoint;
-        private String name = JournalFile.NAME; private long position;
+        private String name = JournalFile.NAME;
+        private long position;
 
         Job(Iterator<Supplier<Buffer>> checkpoint, long position) {
             this.checkpoint = checkpoint;
@@ -198,7 +199,8 @@ public final class Journal {
         }
         busy = true;
         stalledTicks = 0;
-        Future<Void> written = job.checkpoint.hasNext() ? writeFile(job.name, job.checkpoint) : writeRecords(job.records);
+        Future<Void> written =
+                job.checkpoint.hasNext() ? writeFile(job.name, job.checkpoint) : writeRecords(job.records);
         written.onComplete(outcome -> {
             busy = false;
             if (outcome.failed()) {

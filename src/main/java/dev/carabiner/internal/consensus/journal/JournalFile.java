@@ -28,8 +28,8 @@ public record JournalFile(int format, List<Buffer> frames, int tornBytes, Option
     /** The name under which the last damaged file is kept. */
     public static final String DAMAGED_NAME = "journal.damaged";
 
- /** The last journal whose state had to give way to another group. */
- public static final String SUPERSEDED_NAME = "journal.superseded";
+    /** The last journal whose state had to give way to another group. */
+    public static final String SUPERSEDED_NAME = "journal.superseded";
 
     /** The name of a file that is not whole yet. */
     static final String NEW_NAME = "journal.new";

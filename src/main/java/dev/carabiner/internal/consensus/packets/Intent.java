@@ -22,9 +22,11 @@ public enum Intent {
     }
 
     /** Whether the member needs the registers no more. */
- public boolean isGoing() { return this == GOES || this == STOPS; }
+    public boolean isGoing() {
+        return this == GOES || this == STOPS;
+    }
 
- /** Returns the number that stands for it in a message. */
+    /** Returns the number that stands for it in a message. */
     int code() {
         return code;
     }

@@ -1,7 +1,5 @@
 package dev.carabiner.internal.consensus.seat;
 
-import dev.carabiner.internal.consensus.storage.Storage;
-import java.util.Collections;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.RaftMessages;
 import dev.carabiner.internal.consensus.packets.Voter;
@@ -11,6 +9,7 @@ import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.OperationCodec;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.storage.SeatState;
+import dev.carabiner.internal.consensus.storage.Storage;
 import dev.carabiner.internal.ports.Timers;
 import io.microraft.RaftNode;
 import io.microraft.RaftRole;
@@ -26,6 +25,7 @@ import io.microraft.model.message.RaftMessage;
 import io.microraft.model.message.VoteRequest;
 import io.microraft.model.message.VoteResponse;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +90,8 @@ public final class Seat {
     private final SeatListener callbacks;
     private final RaftNode node;
     private final RegisterStateMachine stateMachine;
-    private final SeatLog log; private final Storage storage;
+    private final SeatLog log;
+    private final Storage storage;
     private final Replication replication;
     private final Map<String, Long> silentNanos = new HashMap<>();
 
@@ -133,7 +134,9 @@ public final class Seat {
         this.parked = parked;
         this.callbacks = callbacks;
         this.timers = environment.timers();
-        this.clock = new SeatClock(environment.ticker(), () -> longer(environment.timeout().get(), diskTimeout)); this.storage = environment.storage();
+        this.clock = new SeatClock(
+                environment.ticker(), () -> longer(environment.timeout().get(), diskTimeout));
+        this.storage = environment.storage();
         this.executor = new SeatExecutor(timers, clock);
         int place = generation.voters().indexOf(self);
         this.stateMachine = new RegisterStateMachine(
@@ -155,7 +158,8 @@ public final class Seat {
                 .setStateMachine(stateMachine)
                 .setStore(log)
                 .setRandom(SeatClock.wide(
-                        environment.random(), () -> diskTimeout,
+                        environment.random(),
+                        () -> diskTimeout,
                         () -> durable ? Math.max(1, Math.min(state.term() - heardTerm, PATIENCE_LIMIT)) : 1))
                 .setClock(clock)
                 .setRaftNodeReportListener(report -> {
@@ -199,9 +203,11 @@ public final class Seat {
         watch();
     }
 
-    private static Duration longer(Duration one, Duration other) { return one.compareTo(other) >= 0 ? one : other; }
+    private static Duration longer(Duration one, Duration other) {
+        return one.compareTo(other) >= 0 ? one : other;
+    }
 
- private Stream<Voter> others() {
+    private Stream<Voter> others() {
         return generation.voters().stream().map(Voter::new).filter(voter -> !voter.equals(self));
     }
 
@@ -364,7 +370,8 @@ public final class Seat {
         Timers.Timer unused = timers.within(HEARTBEAT, this::watch);
         executor.execute(() -> {});
         if (!isLeader()) {
-            diskTimeout = Collections.min(List.of(storage.syncTime().multipliedBy(SYNCS_IN_A_TIMEOUT), DISK_TIMEOUT_LIMIT));
+            diskTimeout =
+                    Collections.min(List.of(storage.syncTime().multipliedBy(SYNCS_IN_A_TIMEOUT), DISK_TIMEOUT_LIMIT));
         }
         long silent = clock.agedNanos() - leaderHeardNanos;
         if (isLeader()) {

@@ -1,12 +1,12 @@
 package dev.carabiner.internal.consensus.state;
 
-import java.util.NavigableMap;
-import java.util.ArrayList;
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
@@ -31,9 +31,13 @@ public final class Counters {
 
     private long characters;
 
-    Counters() { this(new TreeMap<>()); }
+    Counters() {
+        this(new TreeMap<>());
+    }
 
-    private Counters(NavigableMap<String, Long> values) { this.values = values; }
+    private Counters(NavigableMap<String, Long> values) {
+        this.values = values;
+    }
 
     /** Reports that there is no room for a new counter. Nothing was changed. */
     public static final class Full extends IllegalStateException {
@@ -42,7 +46,8 @@ public final class Counters {
         public Full(Operation.Count refused) {
             super("counter " + refused.counter() + ": refused (expected: at most "
                     + (refused.sparse()
-                            ? SPARSE_LIMIT + " counters that are not zero, with " + CHARACTER_LIMIT + " characters in their names; set unused ones to zero)"
+                            ? SPARSE_LIMIT + " counters that are not zero, with " + CHARACTER_LIMIT
+                                    + " characters in their names; set unused ones to zero)"
                             : MAX + " counters in the cluster)"));
         }
     }
@@ -86,7 +91,8 @@ public final class Counters {
             return values.size() < MAX;
         }
         boolean staysZero = first.value() == 0 || first.expected().orElse(0) != 0;
-        return staysZero || (values.size() < SPARSE_LIMIT && characters + first.counter().length() <= CHARACTER_LIMIT);
+        return staysZero
+                || (values.size() < SPARSE_LIMIT && characters + first.counter().length() <= CHARACTER_LIMIT);
     }
 
     private void set(Operation.Count operation, long value) {
@@ -128,7 +134,8 @@ public final class Counters {
 
     Counters copy() {
         Counters copy = new Counters();
-        copy.values.putAll(values); copy.characters = characters;
+        copy.values.putAll(values);
+        copy.characters = characters;
         sessions.forEach((member, session) -> copy.sessions.put(member, session.copy()));
         return copy;
     }
@@ -144,7 +151,8 @@ public final class Counters {
         List<String> names = List.copyOf(values.keySet());
         List<Counters> pieces = new ArrayList<>();
         for (int from = 0; from < names.size(); from += MAX) {
-            pieces.add(new Counters(values.subMap(names.get(from), true, names.get(Math.min(from + MAX, names.size()) - 1), true)));
+            pieces.add(new Counters(
+                    values.subMap(names.get(from), true, names.get(Math.min(from + MAX, names.size()) - 1), true)));
         }
         pieces.get(0).sessions.putAll(sessions);
         return pieces;

@@ -19,7 +19,8 @@ public record Generation(String group, long number, List<String> voters) {
      */
     public static final long OPENING = 2;
 
-    private static final String VACANT = "vacant-"; private static final String CONTINUED = "/from/";
+    private static final String VACANT = "vacant-";
+    private static final String CONTINUED = "/from/";
     private static final int FOUNDER_BITS = 16;
     private static final int BIRTH_DIGITS_LIMIT = 18;
 

@@ -55,7 +55,9 @@ public sealed interface Operation {
      * @param open the lowest number of which the member may still ask for the result
      * @param sparse whether a counter at zero takes no room, and the limits of format 5 apply
      */
-    record Count(String counter, OptionalLong expected, long value, String member, long number, long open, boolean sparse) implements Operation {
+    record Count(
+            String counter, OptionalLong expected, long value, String member, long number, long open, boolean sparse)
+            implements Operation {
         /** A count of the formats before 5. */
         public Count(String counter, OptionalLong expected, long value, String member, long number, long open) {
             this(counter, expected, value, member, number, open, false);

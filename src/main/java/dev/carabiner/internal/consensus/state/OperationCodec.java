@@ -19,7 +19,8 @@ public final class OperationCodec {
     private static final int EXTEND = 7;
     private static final int READ_IF_CHANGED = 8;
     private static final int RAISE = 9;
-    private static final int TURN = 10; private static final int SPARSE_COUNT = 11;
+    private static final int TURN = 10;
+    private static final int SPARSE_COUNT = 11;
 
     private OperationCodec() {}
 
@@ -37,7 +38,9 @@ public final class OperationCodec {
         } else if (operation instanceof Operation.Seal seal) {
             out.tag(SEAL).list(seal.voters(), BinaryWriter::text).text(seal.first());
         } else if (operation instanceof Operation.Count count) {
-            out.tag(count.sparse() ? SPARSE_COUNT : COUNT).text(count.counter()).flag(count.expected().isPresent());
+            out.tag(count.sparse() ? SPARSE_COUNT : COUNT)
+                    .text(count.counter())
+                    .flag(count.expected().isPresent());
             out.number(count.expected().orElse(0)).number(count.value());
             out.text(count.member()).number(count.number()).number(count.open());
         } else if (operation instanceof Operation.Forget forget) {
@@ -106,7 +109,10 @@ public final class OperationCodec {
                 counter,
                 compares ? OptionalLong.of(expected) : OptionalLong.empty(),
                 in.number(),
-                in.text(), in.number(), in.number(), sparse);
+                in.text(),
+                in.number(),
+                in.number(),
+                sparse);
     }
 
     public static void write(BinaryWriter out, Version version) {

@@ -131,8 +131,10 @@ public final class Registers {
     /** Returns a copy in which each lease has its full term again. */
     public Registers withoutCheckpoints(Tokens tokens) {
         Registers copy = copy();
-        copy.entries.replaceAll((name, entry) -> tokens.withoutCheckpoints(name, entry.value().toBuffer())
-                .map(value -> new Entry(entry.version(), GrowingBytes.of(value))).orElse(entry));
+        copy.entries.replaceAll(
+                (name, entry) -> tokens.withoutCheckpoints(name, entry.value().toBuffer())
+                        .map(value -> new Entry(entry.version(), GrowingBytes.of(value)))
+                        .orElse(entry));
         return copy;
     }
 
@@ -177,7 +179,11 @@ public final class Registers {
                 room -= length;
             } while (from < value.length());
         }
-        for (Counters some : counters.pieces()) { piece.counters = some; pieces.add(piece); piece = new Registers(); }
+        for (Counters some : counters.pieces()) {
+            piece.counters = some;
+            pieces.add(piece);
+            piece = new Registers();
+        }
         return pieces;
     }
 

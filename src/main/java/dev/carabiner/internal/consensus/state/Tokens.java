@@ -48,6 +48,8 @@ public interface Tokens {
      */
     Optional<Buffer> raise(String register, Buffer value, long floor, boolean incomplete);
 
-/** Returns a value without its records of how far leases have run; empty if it is no shard. */
-    default Optional<Buffer> withoutCheckpoints(String register, Buffer value) { return Optional.empty(); }
+    /** Returns a value without its records of how far leases have run; empty if it is no shard. */
+    default Optional<Buffer> withoutCheckpoints(String register, Buffer value) {
+        return Optional.empty();
+    }
 }

@@ -38,12 +38,14 @@ public final class GenerationTracker {
     }
 
     /** Goes on where an earlier process with the same id has stopped. */
-    void restore(LeftGroups before, Optional<SeatState> seat, Optional<Packet.Start> copy, Optional<Generation> followed) {
+    void restore(
+            LeftGroups before, Optional<SeatState> seat, Optional<Packet.Start> copy, Optional<Generation> followed) {
         givenUp.putAll(before.reached());
         reached.putAll(givenUp);
         served.addAll(before.served());
         left = before.last();
-        latest = seat.map(SeatState::start).or(() -> copy)
+        latest = seat.map(SeatState::start)
+                .or(() -> copy)
                 .or(() -> followed.map(generation -> new Packet.Start(generation, "", new Registers())));
         present().ifPresent(present -> reached.put(present.group(), present.number()));
         holds = seat.isPresent() || copy.isPresent();

@@ -33,7 +33,9 @@ public final class JournalContent {
     private LeftGroups left = LeftGroups.NONE;
     private Optional<SeatState> seat = Optional.empty();
     private Optional<Generation> follows = Optional.empty();
-    private Optional<Packet.Start> copy = Optional.empty(); private Optional<Map<String, String>> names = Optional.empty(); private boolean whole;
+    private Optional<Packet.Start> copy = Optional.empty();
+    private Optional<Map<String, String>> names = Optional.empty();
+    private boolean whole;
 
     private JournalContent(JournalFile file) {
         this.file = file;
@@ -76,12 +78,14 @@ public final class JournalContent {
             case JournalRecords.FOLLOWS -> follows = Optional.of(PacketCodec.generation(in));
             case JournalRecords.SEAT ->
                 seat = Optional.of(new SeatState(new Packet.Start(PacketCodec.generation(in), "", new Registers())));
-            case JournalRecords.COPY -> copy = Optional.of(new Packet.Start(PacketCodec.generation(in), "", new Registers()));
+            case JournalRecords.COPY ->
+                copy = Optional.of(new Packet.Start(PacketCodec.generation(in), "", new Registers()));
             case JournalRecords.NAMES -> {
                 names = names.or(() -> Optional.of(new HashMap<>()));
                 names.orElseThrow().putAll(map(in, BinaryReader::text));
             }
-            case JournalRecords.REGISTERS -> copy.orElseGet(() -> seated().start()).registers().append(Registers.read(in));
+            case JournalRecords.REGISTERS ->
+                copy.orElseGet(() -> seated().start()).registers().append(Registers.read(in));
             case JournalRecords.TERM -> seated().voted(in.smallNumber(), in.text());
             case JournalRecords.ENTRY -> {
                 List<LogEntry> log = seated().entries();
@@ -199,10 +203,16 @@ public final class JournalContent {
         return follows;
     }
 
-/** Whether it holds the registers of a parked generation, in which the member does not vote. */
-    public boolean hasCopy() { return copy.isPresent(); }
+    /** Whether it holds the registers of a parked generation, in which the member does not vote. */
+    public boolean hasCopy() {
+        return copy.isPresent();
+    }
 
-    Optional<Packet.Start> copy() { return copy; }
+    Optional<Packet.Start> copy() {
+        return copy;
+    }
 
-    Optional<Map<String, String>> names() { return names; }
+    Optional<Map<String, String>> names() {
+        return names;
+    }
 }

@@ -1,9 +1,8 @@
 package dev.carabiner.internal.consensus.storage;
 
-import java.util.Map;
-import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.base.binary.BinaryWriter;
 import dev.carabiner.internal.consensus.journal.Journal;
+import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.packets.SeatEntry;
 import dev.carabiner.internal.consensus.state.Generation;
@@ -13,8 +12,8 @@ import dev.carabiner.internal.consensus.state.Registers;
 import io.microraft.model.log.LogEntry;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -35,7 +34,9 @@ public final class JournalRecords {
     static final int TERM = 6;
     static final int ENTRY = 7;
     static final int CUT = 8;
-    static final int END_OF_CHECKPOINT = 9; static final int NAMES = 10; static final int COPY = 11;
+    static final int END_OF_CHECKPOINT = 9;
+    static final int NAMES = 10;
+    static final int COPY = 11;
 
     private static final int EXPECTED_BYTES = 1 << 10;
 
@@ -55,19 +56,32 @@ public final class JournalRecords {
     }
 
     static void names(BinaryWriter out, Map<String, String> names) {
-        out.tag(NAMES).list(new TreeMap<>(names).entrySet(), (to, each) -> to.text(each.getKey()).text(each.getValue()));
+        out.tag(NAMES).list(new TreeMap<>(names).entrySet(), (to, each) -> to.text(each.getKey())
+                .text(each.getValue()));
     }
 
     /** All that a journal holds beside its head. */
-    record Kept(LeftGroups left, Optional<SeatState> seat, Optional<Generation> follows, Optional<Packet.Start> copy, Optional<Map<String, String>> names) {}
+    record Kept(
+            LeftGroups left,
+            Optional<SeatState> seat,
+            Optional<Generation> follows,
+            Optional<Packet.Start> copy,
+            Optional<Map<String, String>> names) {}
 
     /** Returns the frames with which a file begins. They show the state of this moment, whenever they are encoded. */
-    static List<Supplier<Buffer>> checkpoint(JournalHead head, Kept kept) {List<Consumer<BinaryWriter>> frames = new ArrayList<>();
+    static List<Supplier<Buffer>> checkpoint(JournalHead head, Kept kept) {
+        List<Consumer<BinaryWriter>> frames = new ArrayList<>();
         frames.add(out -> {
             head(out, head);
-            left(out, kept.left()); kept.names().ifPresent(names -> names(out, names)); kept.follows().ifPresent(generation -> PacketCodec.write(out.tag(FOLLOWS), generation));
+            left(out, kept.left());
+            kept.names().ifPresent(names -> names(out, names));
+            kept.follows().ifPresent(generation -> PacketCodec.write(out.tag(FOLLOWS), generation));
         });
-        kept.seat().ifPresent(state -> addSeat(frames, state)); kept.copy().ifPresent(copy -> { frames.add(out -> PacketCodec.write(out.tag(COPY), copy.generation())); addRegisters(frames, copy); });
+        kept.seat().ifPresent(state -> addSeat(frames, state));
+        kept.copy().ifPresent(copy -> {
+            frames.add(out -> PacketCodec.write(out.tag(COPY), copy.generation()));
+            addRegisters(frames, copy);
+        });
         frames.add(out -> out.tag(END_OF_CHECKPOINT));
         return frames.stream().map(JournalRecords::encoded).toList();
     }
@@ -101,7 +115,8 @@ public final class JournalRecords {
             PacketCodec.write(out.tag(SEAT), seat.generation());
             term(out, term, vote);
         });
-        addRegisters(frames, seat.start());List<LogEntry> log = List.copyOf(seat.entries());
+        addRegisters(frames, seat.start());
+        List<LogEntry> log = List.copyOf(seat.entries());
         int from = 0;
         int bytes = 0;
         for (int to = 1; to <= log.size(); to++) {
@@ -115,7 +130,9 @@ public final class JournalRecords {
         }
     }
 
-private static void addRegisters(List<Consumer<BinaryWriter>> frames, Packet.Start start) {
-        for (Registers piece : start.registers().pieces(Journal.FRAME_BYTES_LIMIT)) { frames.add(out -> piece.write(out.tag(REGISTERS))); }
+    private static void addRegisters(List<Consumer<BinaryWriter>> frames, Packet.Start start) {
+        for (Registers piece : start.registers().pieces(Journal.FRAME_BYTES_LIMIT)) {
+            frames.add(out -> piece.write(out.tag(REGISTERS)));
+        }
     }
 }

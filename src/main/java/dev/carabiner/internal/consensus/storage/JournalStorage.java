@@ -1,24 +1,24 @@
 package dev.carabiner.internal.consensus.storage;
 
-import java.util.function.Supplier;
-import java.util.Map;
-import io.vertx.core.buffer.Buffer;
-import dev.carabiner.internal.consensus.packets.Packet;
-import java.util.function.Predicate;
-import java.util.List;
 import dev.carabiner.internal.base.binary.BinaryWriter;
 import dev.carabiner.internal.consensus.journal.Disk;
 import dev.carabiner.internal.consensus.journal.Journal;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.journal.JournalListener;
+import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -35,9 +35,9 @@ public final class JournalStorage extends Storage {
     private static final int LOGS_IN_A_FILE_LIMIT = 3;
 
     /** The first format of the cluster whose journals have names and copies. */
- private static final int UPGRADED_FORMAT = 5;
+    private static final int UPGRADED_FORMAT = 5;
 
- private final JournalHead head;
+    private final JournalHead head;
     private final Timers timers;
     private final long appendedBytesLimit;
     private final JournalListener listener;
@@ -48,7 +48,9 @@ public final class JournalStorage extends Storage {
     // Owned by the coordination context.
     private LeftGroups left;
     private Optional<SeatState> seat;
-    private Optional<Generation> follows; private Optional<Packet.Start> copy; private Optional<Map<String, String>> names;
+    private Optional<Generation> follows;
+    private Optional<Packet.Start> copy;
+    private Optional<Map<String, String>> names;
 
     /** Whether these differ from what the journal was given. */
     private boolean changed;
@@ -82,11 +84,14 @@ public final class JournalStorage extends Storage {
         this.listener = listener;
         this.left = content.left();
         this.seat = content.seat();
-        this.follows = content.follows(); this.copy = content.copy(); this.names = content.names();
+        this.follows = content.follows();
+        this.copy = content.copy();
+        this.names = content.names();
         this.journal = new Journal(disk, timers, environment.ticker(), environment.random(), new JournalListener() {
             @Override
             public void synced(long nanos, long fileBytes) {
-                syncNanos += (nanos - syncNanos) / 2; listener.synced(nanos, fileBytes);
+                syncNanos += (nanos - syncNanos) / 2;
+                listener.synced(nanos, fileBytes);
             }
 
             @Override
@@ -134,7 +139,8 @@ public final class JournalStorage extends Storage {
     }
 
     @Override
-    public void restore(GenerationTracker generations, Predicate<Generation> parked, Runnable onFailure) { parks = parked;
+    public void restore(GenerationTracker generations, Predicate<Generation> parked, Runnable onFailure) {
+        parks = parked;
         failed = onFailure;
         generations.restore(left, seat, copy, follows);
     }
@@ -158,7 +164,8 @@ public final class JournalStorage extends Storage {
     @Override
     public void begin(SeatState next, LeftGroups leftNow) {
         seat = Optional.of(next);
-        follows = Optional.empty(); copy = Optional.empty();
+        follows = Optional.empty();
+        copy = Optional.empty();
         left = leftNow;
         rewrite();
     }
@@ -179,7 +186,8 @@ public final class JournalStorage extends Storage {
     @Override
     public void leave() {
         seat = Optional.empty();
-        follows = Optional.empty(); copy = Optional.empty();
+        follows = Optional.empty();
+        copy = Optional.empty();
         changed = true;
     }
 
@@ -188,10 +196,14 @@ public final class JournalStorage extends Storage {
         // Until the next generation has committed, its voters may not have stored the registers.
         Optional<Generation> next = generations
                 .present()
-                .filter(present -> !generations.isVoter() && ((seat.isEmpty() && copy.isEmpty()) || generations.hasCommitted() || (seat.isEmpty() && parks.test(present))));
+                .filter(present -> !generations.isVoter()
+                        && ((seat.isEmpty() && copy.isEmpty())
+                                || generations.hasCommitted()
+                                || (seat.isEmpty() && parks.test(present))));
         if (next.isPresent() && !next.equals(follows)) {
             leave();
-            follows = next; copy = generations.start().filter(start -> isUpgraded() && parks.test(start.generation()));
+            follows = next;
+            copy = generations.start().filter(start -> isUpgraded() && parks.test(start.generation()));
         }
         LeftGroups leftNow = generations.leftGroups();
         if (changed || !leftNow.equals(left) || journal.appendedBytes() > appendedBytesLimit) {
@@ -206,7 +218,10 @@ public final class JournalStorage extends Storage {
         journal.afterSync(Math.max(checkpoint, journal.position() - changes), task);
     }
 
-    @Override public boolean isUpgraded() { return names.isPresent(); }
+    @Override
+    public boolean isUpgraded() {
+        return names.isPresent();
+    }
 
     @Override
     public void name(Map<String, String> voters, int format) {
@@ -216,20 +231,28 @@ public final class JournalStorage extends Storage {
         }
     }
 
-    @Override public Map<String, String> names() { return names.orElse(Map.of()); }
+    @Override
+    public Map<String, String> names() {
+        return names.orElse(Map.of());
+    }
 
-    @Override public Optional<Packet.Start> copy() { return copy; }
+    @Override
+    public Optional<Packet.Start> copy() {
+        return copy;
+    }
 
     @Override
     public void setAside() {
         if (seat.isPresent() || copy.isPresent()) {
             superseded = Optional.of(frames());
         }
- names = Optional.empty(); // The next group may still write the old format.
-
+        names = Optional.empty(); // The next group may still write the old format.
     }
 
-    @Override public Duration syncTime() { return Duration.ofNanos(syncNanos); }
+    @Override
+    public Duration syncTime() {
+        return Duration.ofNanos(syncNanos);
+    }
 
     private List<Supplier<Buffer>> frames() {
         return JournalRecords.checkpoint(head, new JournalRecords.Kept(left, seat, follows, copy, names));
@@ -241,7 +264,8 @@ public final class JournalStorage extends Storage {
         if (!changed) {
             superseded.ifPresent(frames -> {
                 journal.writeAside(frames.iterator());
-                journal.afterSync(journal.position(), () -> superseded = superseded.filter(later -> !later.equals(frames)));
+                journal.afterSync(
+                        journal.position(), () -> superseded = superseded.filter(later -> !later.equals(frames)));
             });
             journal.replace(frames().iterator());
             checkpoint = journal.position();

@@ -1,13 +1,13 @@
 package dev.carabiner.internal.consensus.storage;
 
-import java.util.Map;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.consensus.packets.Packet;
-import java.util.function.Predicate;
-import java.time.Duration;
 import dev.carabiner.internal.base.binary.BinaryWriter;
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.state.Generation;
+import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * What a member keeps beyond its process. This class keeps nothing, so nothing waits for it; a
@@ -70,20 +70,28 @@ public sealed class Storage permits JournalStorage {
     }
 
     /** Whether the journal has records of format 5: it then keeps names and copies, and a seat over a stop. */
-    public boolean isUpgraded() { return false; }
+    public boolean isUpgraded() {
+        return false;
+    }
 
     /** Keeps the names of voters that have no directory. Does nothing before the cluster writes format 5. */
     public void name(Map<String, String> voters, int format) {}
 
     /** Returns the names that were kept. */
-    public Map<String, String> names() { return Map.of(); }
+    public Map<String, String> names() {
+        return Map.of();
+    }
 
     /** Returns the registers with which a parked generation began, if they are kept without a seat in it. */
-    public Optional<Packet.Start> copy() { return Optional.empty(); }
+    public Optional<Packet.Start> copy() {
+        return Optional.empty();
+    }
 
     /** Keeps the seat or the copy in a file of its own, because it is about to be forgotten. */
     public void setAside() {}
 
     /** Returns how long a sync has taken of late. */
-    public Duration syncTime() { return Duration.ZERO; }
+    public Duration syncTime() {
+        return Duration.ZERO;
+    }
 }

@@ -30,7 +30,7 @@ public final class MemberLiveness {
         /** Since when the member has had no seat, though it votes in the present generation. */
         private long seatedNanos;
 
- private boolean seated;
+        private boolean seated;
 
         Entry(long nowNanos) {
             heardNanos = nowNanos - SILENCE_TIMEOUT.toNanos();
@@ -47,7 +47,8 @@ public final class MemberLiveness {
     public void heard(String id, Intent intent, boolean seated, long nowNanos) {
         Entry entry = members.computeIfAbsent(id, first -> new Entry(nowNanos));
         entry.heardNanos = nowNanos;
-        entry.intent = intent; entry.seated = seated;
+        entry.intent = intent;
+        entry.seated = seated;
         if (seated) {
             entry.seatedNanos = nowNanos;
         }
@@ -142,10 +143,16 @@ public final class MemberLiveness {
     }
 
     /** Whether a member had the seat that it should have when it spoke last. */
- public boolean hasSeat(String id) { Entry entry = members.get(id); return entry != null && entry.seated; }
+    public boolean hasSeat(String id) {
+        Entry entry = members.get(id);
+        return entry != null && entry.seated;
+    }
 
- /** Returns what a member has said last. */
-    public Intent intentOf(String id) { Entry entry = members.get(id); return entry == null ? Intent.STAYS : entry.intent; }
+    /** Returns what a member has said last. */
+    public Intent intentOf(String id) {
+        Entry entry = members.get(id);
+        return entry == null ? Intent.STAYS : entry.intent;
+    }
 
     /** Whether the member was heard within the last minute. */
     public boolean isKnown(String id) {

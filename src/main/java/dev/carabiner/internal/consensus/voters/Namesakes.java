@@ -57,10 +57,13 @@ public final class Namesakes {
 
     /** Takes the names of the voters that another member knows. */
     public void hears(Packet.News news, long nowNanos) {
-        note(news.names(), nowNanos); }
+        note(news.names(), nowNanos);
+    }
 
     /** Takes names by the ids of their voters. */
-    public void note(Map<String, String> names, long nowNanos) { names.forEach((id, name) -> note(id, name, nowNanos)); }
+    public void note(Map<String, String> names, long nowNanos) {
+        names.forEach((id, name) -> note(id, name, nowNanos));
+    }
 
     private void note(String id, String name, long nowNanos) {
         lives.computeIfAbsent(id, first -> new Known(name, lastPing)).notedNanos = nowNanos;

@@ -62,7 +62,9 @@ public final class VoterSelection {
 
         /** Returns a voter that stops as one that has said nothing, and so is replaced only when it is gone. */
         Candidate asIfItCrashed() {
-            return intent == Intent.STOPS ? new Candidate(id, founder, here, since, Intent.STAYS, unseated, location) : this;
+            return intent == Intent.STOPS
+                    ? new Candidate(id, founder, here, since, Intent.STAYS, unseated, location)
+                    : this;
         }
 
         boolean isGone() {
@@ -105,9 +107,11 @@ public final class VoterSelection {
             return Optional.empty();
         }
         List<Candidate> newcomers = newcomers(present, voters, members, plan);
-        boolean seatsStay = quorumStays(present, members) && present.voters().size() == plan.seats()
+        boolean seatsStay = quorumStays(present, members)
+                && present.voters().size() == plan.seats()
                 && newcomers.stream().noneMatch(Candidate::isDurable);
-        List<Candidate> seen = seatsStay ? voters.stream().map(Candidate::asIfItCrashed).toList() : voters;
+        List<Candidate> seen =
+                seatsStay ? voters.stream().map(Candidate::asIfItCrashed).toList() : voters;
         List<String> next = DurableQuorum.keptIn(choose(present, seen, newcomers, plan), present, out);
         boolean begins = next.stream()
                         .filter(id -> known.containsKey(id) && known.get(id).here())
@@ -121,9 +125,12 @@ public final class VoterSelection {
     /** Whether a majority of the voters is here, can vote, and is not about to go. */
     public static boolean quorumStays(Generation present, Collection<Candidate> members) {
         return members.stream()
-                .filter(member -> member.here() && !member.lacksSeat() && present.voters().contains(member.id()))
-                .filter(voter -> voter.intent() == Intent.STAYS || voter.intent() == Intent.LEAVES)
-                .count() >= present.majority();
+                        .filter(member -> member.here()
+                                && !member.lacksSeat()
+                                && present.voters().contains(member.id()))
+                        .filter(voter -> voter.intent() == Intent.STAYS || voter.intent() == Intent.LEAVES)
+                        .count()
+                >= present.majority();
     }
 
     private static List<Candidate> newcomers(

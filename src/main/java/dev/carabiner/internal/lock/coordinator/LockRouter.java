@@ -147,7 +147,8 @@ public final class LockRouter {
         private final int shard;
         private final Line line;
         private LossProbe probe;
-        private int moves; private int sends;
+        private int moves;
+        private int sends;
         private boolean ended;
         private final Function<AttemptId, LockCommand> command;
         private final long deadlineNanos;
@@ -249,7 +250,8 @@ public final class LockRouter {
             attempts.add(number);
             lastSentNanos = now;
             open.put(number, new Attempt(this, now));
-            newestAttempt = number; sends++;
+            newestAttempt = number;
+            sends++;
             LockCommand made = command.apply(new AttemptId(memberId, number));
             probe = made instanceof LockCommand.Upkeep ? line.upkeep : line.others;
             post(to, new Ask.Asked(shard, made, request));

@@ -1,8 +1,8 @@
 package dev.carabiner.internal.lock.messages;
 
-import dev.carabiner.internal.lock.rules.Checkpoints;
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
+import dev.carabiner.internal.lock.rules.Checkpoints;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.InvocationId;
@@ -72,13 +72,23 @@ final class BinaryLocks {
     static HeldLease readLease(BinaryReader in, Function<BinaryReader, List<InvocationId>> grantedTo) {
         LeaseRequest request = readRequest(in);
         long first = in.number();
-        long keptMillis = first == 0 ? in.number() : 0; long leftMillis = 0;
-        if (first == 0 && keptMillis == 0) { leftMillis = in.number(); keptMillis = in.number(); }
+        long keptMillis = first == 0 ? in.number() : 0;
+        long leftMillis = 0;
+        if (first == 0 && keptMillis == 0) {
+            leftMillis = in.number();
+            keptMillis = in.number();
+        }
         FencingToken token = new FencingToken(first == 0 ? in.number() : first);
         long ttlMillis = in.number();
         boolean same = ttlMillis == 0;
         return new HeldLease(
-                request, token, same ? request.ttlMillis() : ttlMillis, in.number(), grantedTo.apply(in), keptMillis, leftMillis);
+                request,
+                token,
+                same ? request.ttlMillis() : ttlMillis,
+                in.number(),
+                grantedTo.apply(in),
+                keptMillis,
+                leftMillis);
     }
 
     /** Passes over what {@link #writeLease} wrote. */
@@ -88,7 +98,10 @@ final class BinaryLocks {
         in.skipText();
         in.skipText();
         in.skipText();
-        if (in.number() == 0) { skipNumbers(in, in.number() == 0 ? 3 : 1); } skipNumbers(in, 2);
+        if (in.number() == 0) {
+            skipNumbers(in, in.number() == 0 ? 3 : 1);
+        }
+        skipNumbers(in, 2);
     }
 
     static void skipKey(BinaryReader in) {

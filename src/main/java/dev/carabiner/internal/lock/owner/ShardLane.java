@@ -53,7 +53,8 @@ public final class ShardLane {
     private int batchSize;
 
     private long batchNanos;
-    private boolean closed; private boolean wantsCheckpoints;
+    private boolean closed;
+    private boolean wantsCheckpoints;
     private Optional<String> successor = Optional.empty();
     private final HandoverInbox handed = new HandoverInbox();
     private Optional<Timers.Timer> due = Optional.empty();

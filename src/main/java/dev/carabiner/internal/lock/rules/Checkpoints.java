@@ -34,7 +34,9 @@ public final class Checkpoints {
 
     /** What a crash may add to a lease. A holder renews sooner, up to a time to live of a minute. */
     private static long intervalMillis(HeldLease lease) {
-        return Math.min(30_000, lease.isKept() ? Math.max(1_000, lease.keptMillis() / 20) : Math.max(10_000, lease.ttlMillis() / 2));
+        return Math.min(
+                30_000,
+                lease.isKept() ? Math.max(1_000, lease.keptMillis() / 20) : Math.max(10_000, lease.ttlMillis() / 2));
     }
 
     /** Writes the checkpoint of a lease that is due, and has not run out. */

@@ -75,11 +75,13 @@ final class Endings {
      */
     void expireDue() {
         int left = batch.limits.piece();
-        while (left-- > 0
-                && !soft.deadlines.isEmpty()
-                && batch.now.nanos() - soft.deadlines.first().dueNanos >= 0) {
+        while (left-- > 0 && !soft.deadlines.isEmpty() && batch.now.nanos() - soft.deadlines.first().dueNanos >= 0) {
             LeaseTimer timer = soft.deadlines.first();
-            if (batch.now.nanos() - timer.deadlineNanos >= 0) { expire(timer); } else { Checkpoints.write(batch, timer); }
+            if (batch.now.nanos() - timer.deadlineNanos >= 0) {
+                expire(timer);
+            } else {
+                Checkpoints.write(batch, timer);
+            }
         }
     }
 
@@ -243,7 +245,8 @@ final class Endings {
         Optional<HeldLease> held = batch.find(key);
         held.ifPresent(this::undo);
         Optional<Waiter> waiting = soft.waits.find(key);
-        waiting.ifPresent(this::tellCancelled); waiting.ifPresent(this::drop);
+        waiting.ifPresent(this::tellCancelled);
+        waiting.ifPresent(this::drop);
         Optional<LockCommand.Acquire> tried = Optional.ofNullable(soft.tries.get(key));
         tried.ifPresent(this::refuse);
         return held.isPresent() || waiting.isPresent() || tried.isPresent();

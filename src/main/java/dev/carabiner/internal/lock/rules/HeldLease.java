@@ -25,7 +25,8 @@ public record HeldLease(
         long ttlMillis,
         long acquiredMillis,
         List<InvocationId> grantedTo,
-        long keptMillis, long leftMillis) {
+        long keptMillis,
+        long leftMillis) {
     public HeldLease {
         grantedTo = List.copyOf(grantedTo);
     }
@@ -51,7 +52,9 @@ public record HeldLease(
     }
 
     /** How long an owner lets the lease run that claims the shard without a handover. */
-    long claimedMillis() { return leftMillis > 0 ? leftMillis : termMillis(); }
+    long claimedMillis() {
+        return leftMillis > 0 ? leftMillis : termMillis();
+    }
 
     HeldLease withLeftMillis(long next) {
         return new HeldLease(request, token, ttlMillis, acquiredMillis, grantedTo, keptMillis, next);

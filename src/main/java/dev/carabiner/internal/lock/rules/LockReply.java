@@ -169,7 +169,9 @@ public sealed interface LockReply {
      */
     record Refused(Refusal reason, String message, Optional<LockView> view) implements LockReply {
         /** Whether the owner has neither this lease nor its tombstone. */
-        public boolean knowsNothingOf(LeaseKey key) { return equals(Refusing.notHeld(key)); }
+        public boolean knowsNothingOf(LeaseKey key) {
+            return equals(Refusing.notHeld(key));
+        }
 
         @Override
         public <R> R match(Cases<R> cases) {

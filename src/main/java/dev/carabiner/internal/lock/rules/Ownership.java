@@ -66,7 +66,7 @@ public final class Ownership {
             for (HeldLease lease : held) {
                 // Never end a lease early: use the time left if the former owner recorded it, else
                 // its checkpoint or a full time to live.
- long termMillis = remaining.getOrDefault(lease.key(), lease.claimedMillis());
+                long termMillis = remaining.getOrDefault(lease.key(), lease.claimedMillis());
                 if (!graceLeft.isZero()) {
                     // The holder cannot renew during the grace, so its time starts after it.
                     termMillis = graceLeft.toMillis() + lease.termMillis();

@@ -64,12 +64,21 @@ public record ShardState(
     public ShardState raisedTo(FencingToken base, boolean incomplete) {
         FencingToken last = incomplete ? base : lastToken.movedTo(base);
         // A claim may be missing too, after which leases were renewed beyond their remaining times.
-        return new ShardState(epoch, owner, "floor:" + base, last, incomplete ? withoutCheckpoints().leases : leases, incomplete ? Map.of() : remainingMillis); }
+        return new ShardState(
+                epoch,
+                owner,
+                "floor:" + base,
+                last,
+                incomplete ? withoutCheckpoints().leases : leases,
+                incomplete ? Map.of() : remainingMillis);
+    }
 
     /** Returns this state with a full term for each lease, for a register that may lack renewals. */
- public ShardState withoutCheckpoints() {
+    public ShardState withoutCheckpoints() {
         Map<LockName, List<HeldLease>> plain = new LinkedHashMap<>();
-        leases.forEach((lock, held) -> plain.put(lock, Holders.of(held.stream().map(lease -> lease.withLeftMillis(0)).toList())));
+        leases.forEach((lock, held) -> plain.put(
+                lock,
+                Holders.of(held.stream().map(lease -> lease.withLeftMillis(0)).toList())));
         return new ShardState(epoch, owner, commitId, lastToken, plain, Map.of());
     }
 

@@ -37,7 +37,8 @@ public final class SoftState {
     /** When the last step was taken, if it left grants to the next one. */
     OptionalLong unfinishedNanos = OptionalLong.empty();
 
-    boolean hasUnreadReclaims; boolean writesCheckpoints;
+    boolean hasUnreadReclaims;
+    boolean writesCheckpoints;
     final long epoch;
     private long sequence;
     private long serial;
@@ -124,7 +125,8 @@ public final class SoftState {
 
     /** Has each lease get a checkpoint at that time at the latest, unless it is extended before. */
     public void checkpointAllBy(long nanos) {
-        List<LeaseTimer> later = deadlines.stream().filter(timer -> timer.dueNanos - nanos > 0).toList();
+        List<LeaseTimer> later =
+                deadlines.stream().filter(timer -> timer.dueNanos - nanos > 0).toList();
         later.forEach(timer -> lookAt(timer, nanos));
     }
 

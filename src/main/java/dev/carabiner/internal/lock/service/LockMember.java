@@ -174,10 +174,14 @@ public final class LockMember {
     }
 
     /** Writes what is left of each lease that is served here, because there may be no handover. */
-    public void checkpoint() { lanes.forEach(ShardLane::checkpoint); }
+    public void checkpoint() {
+        lanes.forEach(ShardLane::checkpoint);
+    }
 
     /** Whether this member has nothing to write. */
-    public boolean isAtRest() { return lanes.stream().allMatch(ShardLane::isAtRest); }
+    public boolean isAtRest() {
+        return lanes.stream().allMatch(ShardLane::isAtRest);
+    }
 
     public int shardOf(LeaseKey key) {
         return shards.of(key.lock());

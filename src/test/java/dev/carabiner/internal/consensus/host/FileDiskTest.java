@@ -1,21 +1,22 @@
 package dev.carabiner.internal.consensus.host;
 
-import dev.carabiner.Platform;
-import io.vertx.core.buffer.Buffer;
-import java.nio.file.Path;
-import org.junit.jupiter.api.BeforeEach;
-import java.io.IOException;
-import java.util.Optional;
-import org.junit.jupiter.api.io.TempDir;
-import java.nio.file.Files;
-import io.vertx.core.Future;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import dev.carabiner.cluster.TestCluster;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.Platform;
+import dev.carabiner.cluster.TestCluster;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import java.io.IOException;
 import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests what others may do to a directory while its member runs. */
 final class FileDiskTest {
@@ -93,7 +94,9 @@ final class FileDiskTest {
 
     @Test
     void lock_fromAnotherClassLoader_isRefused() throws Exception {
-        URL[] classes = {DirectoryLock.class.getProtectionDomain().getCodeSource().getLocation()};
+        URL[] classes = {
+            DirectoryLock.class.getProtectionDomain().getCodeSource().getLocation()
+        };
         try (URLClassLoader loader = new URLClassLoader(classes, getClass().getClassLoader()) {
             @Override
             public Class<?> loadClass(String name) throws ClassNotFoundException {

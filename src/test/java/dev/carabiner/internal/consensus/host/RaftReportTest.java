@@ -291,7 +291,7 @@ class RaftReportTest {
                 .map(Life::of));
     }
 
-@Test
+    @Test
     void fiveVoters_whereThreeAreAskedFor_areNotWhole() {
         RaftStatus status = status(STRICT, List.of(A, B, C, X, Y), A, A, B, C);
 

@@ -1,12 +1,12 @@
 package dev.carabiner.internal.consensus.host;
 
-import dev.carabiner.internal.lock.rules.FencingToken;
-import dev.carabiner.internal.lock.rules.HeldLease;
-import dev.carabiner.internal.base.binary.Format;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
+import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.Grant;
+import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.ShardState;
 import dev.carabiner.internal.lock.service.LockTestCluster;
@@ -99,14 +99,18 @@ class ShardTokensTest {
         assertThat(cluster.register.state().remainingMillis()).isEmpty();
     }
 
-@Test
+    @Test
     void withoutCheckpoints_givesALeaseItsFullTerm() {
         FencingToken token = new FencingToken(7);
         HeldLease lease = new HeldLease(LockTestCluster.request("a"), token, 10_000, 0, List.of(), 0, 20);
-        ShardState state = new ShardState(1, Optional.of("m"), "m:1", token, Map.of(LockTestCluster.LOCK, List.of(lease)), Map.of());
+        ShardState state = new ShardState(
+                1, Optional.of("m"), "m:1", token, Map.of(LockTestCluster.LOCK, List.of(lease)), Map.of());
 
-        Buffer plain = new ShardTokens().withoutCheckpoints("shard/0", ShardStateCodec.encode(state, Format.NEWEST)).orElseThrow();
+        Buffer plain = new ShardTokens()
+                .withoutCheckpoints("shard/0", ShardStateCodec.encode(state, Format.NEWEST))
+                .orElseThrow();
 
-        assertThat(ShardStateCodec.decode(plain).leases().get(LockTestCluster.LOCK)).containsExactly(new HeldLease(lease.request(), token, 10_000, 0, List.of()));
+        assertThat(ShardStateCodec.decode(plain).leases().get(LockTestCluster.LOCK))
+                .containsExactly(new HeldLease(lease.request(), token, 10_000, 0, List.of()));
     }
 }

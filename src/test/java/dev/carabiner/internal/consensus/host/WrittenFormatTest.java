@@ -1,15 +1,17 @@
 package dev.carabiner.internal.consensus.host;
 
-import org.junit.jupiter.api.Test;
-import dev.carabiner.internal.consensus.state.Registers;
-import dev.carabiner.internal.consensus.state.Generation;
-import dev.carabiner.internal.base.binary.Format;
-import dev.carabiner.internal.ports.ScriptedRegister;
-import io.vertx.core.json.JsonObject;
-import dev.carabiner.internal.ports.ManualTime;
-import io.vertx.core.json.JsonArray;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.internal.base.binary.Format;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Registers;
+import dev.carabiner.internal.ports.ManualTime;
+import dev.carabiner.internal.ports.ScriptedRegister;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
 final class WrittenFormatTest {
     private final ManualTime time = new ManualTime();
     private final ScriptedRegister ring = new ScriptedRegister(time);
@@ -29,7 +31,9 @@ final class WrittenFormatTest {
     }
 
     private void ringIn(int number) {
-        var unused = ring.compareAndSet(ring.value(), JsonObject.of("format", number, "members", JsonArray.of("a")).toBuffer());
+        var unused = ring.compareAndSet(
+                ring.value(),
+                JsonObject.of("format", number, "members", JsonArray.of("a")).toBuffer());
     }
 
     @Test
@@ -59,7 +63,7 @@ final class WrittenFormatTest {
         assertThat(after(1, Format.NEWEST, true)).isEqualTo(Format.NEWEST);
     }
 
-@Test
+    @Test
     void member_thatGivesWayToAnOlderCluster_writesItsFormat() {
         ringIn(Format.NEWEST);
         assertThat(after(3, Format.NEWEST, true)).isEqualTo(Format.NEWEST);

@@ -1,11 +1,13 @@
 package dev.carabiner.internal.consensus.state;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
-import java.util.stream.IntStream;
 import java.util.OptionalLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
+
 final class SparseCountersTest {
     private final Registers registers = new Registers();
     private long number;
@@ -13,7 +15,8 @@ final class SparseCountersTest {
     private boolean adds(Registers to, String counter, long value, boolean sparse) {
         number++;
         BinaryWriter entry = new BinaryWriter(64);
-        OperationCodec.write(entry, new Operation.Count(counter, OptionalLong.empty(), value, "a", number, number, sparse));
+        OperationCodec.write(
+                entry, new Operation.Count(counter, OptionalLong.empty(), value, "a", number, number, sparse));
         Answer answer = to.apply(new Version(1, number), OperationCodec.read(new BinaryReader(entry.toBuffer())));
         return ((Answer.Applied) answer).value().isPresent();
     }

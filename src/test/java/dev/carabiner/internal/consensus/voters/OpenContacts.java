@@ -10,9 +10,12 @@ public interface OpenContacts extends Contacts {
         return Format.NEWEST;
     }
 
-    @Override default int writtenFormat() { return format(); }
+    @Override
+    default int writtenFormat() {
+        return format();
+    }
 
- @Override
+    @Override
     default void meet(String id) {}
 
     @Override

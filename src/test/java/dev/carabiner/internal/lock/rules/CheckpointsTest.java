@@ -1,20 +1,21 @@
 package dev.carabiner.internal.lock.rules;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.List;
-import io.vertx.core.buffer.Buffer;
-import dev.carabiner.internal.lock.messages.ShardStateCodec;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.api.Test;
-import dev.carabiner.internal.lock.messages.StoredTokens;
-import org.junit.jupiter.params.ParameterizedTest;
-import static org.assertj.core.api.Assertions.assertThat;
 import static dev.carabiner.internal.lock.rules.Commands.exclusive;
 import static dev.carabiner.internal.lock.rules.Commands.keep;
 import static dev.carabiner.internal.lock.rules.Commands.renew;
 import static dev.carabiner.internal.lock.rules.Commands.tryFor;
 import static java.time.Duration.ofMillis;
 import static java.time.Duration.ofSeconds;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.internal.lock.messages.ShardStateCodec;
+import dev.carabiner.internal.lock.messages.StoredTokens;
+import io.vertx.core.buffer.Buffer;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class CheckpointsTest {
     private static ShardBench inFormat(int format, ShardBench bench) {
@@ -129,7 +130,9 @@ final class CheckpointsTest {
         ShardState state = bench.run(ofSeconds(25)).state();
         Buffer bytes = ShardStateCodec.encode(state, Checkpoints.FORMAT);
 
-        assertThat(state.leases().values()).hasSize(2).allMatch(held -> held.get(0).leftMillis() > 0);
+        assertThat(state.leases().values())
+                .hasSize(2)
+                .allMatch(held -> held.get(0).leftMillis() > 0);
         assertThat(ShardStateCodec.decode(bytes)).isEqualTo(state);
         assertThat(StoredTokens.last(bytes)).isEqualTo(state.lastToken());
     }

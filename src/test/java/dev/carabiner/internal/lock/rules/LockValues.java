@@ -104,7 +104,8 @@ public final class LockValues {
                 Math.max(1, positive()),
                 number(),
                 List.of(),
-                keptMillis(), 0);
+                keptMillis(),
+                0);
     }
 
     private long keptMillis() {
@@ -247,7 +248,8 @@ public final class LockValues {
                         Stream.generate(this::invocation)
                                 .limit(random.nextInt(3))
                                 .toList(),
-                        keptMillis(), 0));
+                        keptMillis(),
+                        0));
                 remaining.put(key, positive());
             }
             leases.put(name, held);
