@@ -72,7 +72,9 @@ public final class SimContext implements Timers, Ticker {
 
     @Override
     public Timer after(Duration delay, Runnable task) {
-        SimScheduler.Event event = scheduler.schedule(this, (long) (delay.toNanos() / rate), task);
+        // On a fast clock, the last nanosecond before a deadline would round to none, and time would stand still.
+long trueNanos = Math.max((long) (delay.toNanos() / rate), Long.signum(delay.toNanos()));
+SimScheduler.Event event = scheduler.schedule(this, trueNanos, task);
         return event::cancel;
     }
 
