@@ -73,8 +73,8 @@ public final class SimContext implements Timers, Ticker {
     @Override
     public Timer after(Duration delay, Runnable task) {
         // On a fast clock, the last nanosecond before a deadline would round to none, and time would stand still.
-long trueNanos = Math.max((long) (delay.toNanos() / rate), Long.signum(delay.toNanos()));
-SimScheduler.Event event = scheduler.schedule(this, trueNanos, task);
+        long trueNanos = Math.max((long) (delay.toNanos() / rate), Long.signum(delay.toNanos()));
+        SimScheduler.Event event = scheduler.schedule(this, trueNanos, task);
         return event::cancel;
     }
 

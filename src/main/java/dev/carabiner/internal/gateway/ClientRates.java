@@ -116,7 +116,7 @@ public final class ClientRates {
     /**
      * Counts a request on a gateway that can delay the client. Returns for how many nanoseconds to
      * delay it. Empty if the request must be refused, because earlier requests of the same client
-     * have used up {@link #DELAY_LIMIT_NANOS}, beyond as much for sockets that borrow several tokens.
+     * have used up {@link #DELAY_LIMIT_NANOS}, or twice that if its sockets borrow several tokens.
      */
     public OptionalLong borrow(ClientKey client, long nowNanos) {
         if (perSecond.isEmpty()) {

@@ -258,4 +258,15 @@ final class DataDirectoryIT {
     private static String permissions(Path path) throws IOException {
         return PosixFilePermissions.toString(Files.getPosixFilePermissions(path));
     }
+
+    @Test
+    void directory_thatAnEarlierReleaseMadeUnderATilde_staysInUse() throws Exception {
+        Platform.assumePosix("a shell");
+        Files.move(directory, Files.createDirectory(folder.resolve("~")).resolve("locks"));
+        List<String> inFolder = List.of("sh", "-c", "cd \"$0\" && exec \"$@\"", folder.toString());
+
+        try (SingleNode node = SingleNode.start(inFolder, folder, Path.of("~/locks"), Map.of())) {
+            left.lease().assertHeldAt(node.http());
+        }
+    }
 }

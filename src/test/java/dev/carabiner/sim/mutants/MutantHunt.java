@@ -3,6 +3,8 @@ package dev.carabiner.sim.mutants;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Runs simulations of a mutant until one of them finds a violation. */
 final class MutantHunt {
@@ -20,42 +22,43 @@ final class MutantHunt {
      * @param what the violated invariants, and the description of the first
      */
     record Catch(String by, String what) {
+        private static final String SEED = "seed ";
+
+        Optional<Long> seed() {
+            return by.startsWith(SEED) ? Optional.of(Long.valueOf(by.substring(SEED.length()))) : Optional.empty();
+        }
+
         String invariants() {
             return what.substring(0, what.indexOf(':'));
         }
     }
 
-    /** Hunts a mutant by the unit test that it names, if any, which is quick. Then in simulations. */
+    /** Hunts a mutant by the unit test that it names, if any, which is quick. Then in simulations, with its recorded seed first. */
     static Optional<Catch> hunt(MutantCompiler compiler, Mutant mutant, long most) {
         Map<String, byte[]> changed = compiler.compile(mutant);
+        LongStream recorded =
+                Stream.ofNullable(MutantSeeds.read().get(mutant.name())).mapToLong(Long::longValue);
+        LongStream seeds = LongStream.concat(recorded, LongStream.rangeClosed(1, most));
         return mutant.test()
                 .flatMap(test -> UnitTestRun.failure(new MutantLoader(changed), test)
                         .map(what -> new Catch(test.toString(), "UnitTest: " + what)))
-                .or(() -> hunt(changed, most, simulationOf(mutant)));
+                .or(() -> hunt(changed, seeds, simulationOf(mutant)));
     }
 
     /** Runs seeds 1, 2, … on the code with these classes in the place of the originals. */
     static Optional<Catch> hunt(Map<String, byte[]> changed, long most) {
-        return hunt(changed, most, LOCKS);
+        return hunt(changed, LongStream.rangeClosed(1, most), LOCKS);
     }
 
-    private static Optional<Catch> hunt(Map<String, byte[]> changed, long most, String simulation) {
+    private static Optional<Catch> hunt(Map<String, byte[]> changed, LongStream seeds, String simulation) {
         LongFunction<String> run = simulation(new MutantLoader(changed), simulation);
         try {
-            return hunt(run, most);
+            return seeds.mapToObj(seed -> new Catch(Catch.SEED + seed, run.apply(seed)))
+                    .filter(caught -> !caught.what().isEmpty())
+                    .findFirst();
         } finally {
             ((Runnable) run).run(); // This is how the simulation is closed.
         }
-    }
-
-    private static Optional<Catch> hunt(LongFunction<String> run, long most) {
-        for (long seed = 1; seed <= most; seed++) {
-            String violation = run.apply(seed);
-            if (!violation.isEmpty()) {
-                return Optional.of(new Catch("seed " + seed, violation));
-            }
-        }
-        return Optional.empty();
     }
 
     /** Returns the smallest simulation that runs the code. */

@@ -109,6 +109,7 @@ class MutantsTest {
                         .toList(),
                 SEEDS);
         Files.writeString(Path.of("target", "mutants.md"), report.toString());
+        MutantSeeds.write(report);
         assertThat(report.survivors()).isEmpty();
     }
 }

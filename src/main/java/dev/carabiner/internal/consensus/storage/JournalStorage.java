@@ -59,7 +59,7 @@ public final class JournalStorage extends Storage {
     private long checkpoint;
 
     /** What has given way to another group, until its file is written. */
-    private Optional<Iterable<Supplier<Buffer>>> superseded = Optional.empty();
+    private Optional<List<Supplier<Buffer>>> superseded = Optional.empty();
 
     private Predicate<Generation> parks = generation -> false;
     private long syncNanos;

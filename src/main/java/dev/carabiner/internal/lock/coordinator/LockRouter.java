@@ -61,7 +61,7 @@ public final class LockRouter {
     /** After so many answers {@code moved}, the ring is slow to arrive, and the pause is so many times as long. */
     private static final int QUICK_MOVES = 10;
 
-    /** The window of all calls is so many times that of new acquires, which thus never fill it. */
+    /** The window of all calls is so many times that of new acquires, which leaves room for renewals and releases. */
     static final int WINDOW_FACTOR = 2;
 
     private final String memberId;

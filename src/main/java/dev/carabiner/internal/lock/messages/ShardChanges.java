@@ -14,7 +14,7 @@ import java.util.Set;
 
 /**
  * The form of the leases that one commit has changed. From format 5 on, each lease stands alone.
- * Before, a commit lists all leases of each lock that it has touched.
+ * Up to format 4, a commit lists all leases of each lock that it has touched.
  */
 final class ShardChanges {
     private static final int BY_LEASE_FORMAT = 5;

@@ -385,10 +385,11 @@ public final class LinkedLease implements Lease, Holding {
 
     private Optional<MinimumHold> minimumHold() {
         OptionalLong kept = keptUntilNanos;
+        if (kept.isEmpty()) {
+            return Optional.empty();
+        }
         Terms latest = new Terms(granted.token(), latestFromNanos, latestTtlMillis);
-        return kept.isPresent()
-                ? Optional.of(new MinimumHold(context, link, key, latest, kept.getAsLong()))
-                : Optional.empty();
+        return Optional.of(new MinimumHold(context, link, key, latest, kept.getAsLong()));
     }
 
     private final class Renewals implements RenewalSchedule.Listener {
