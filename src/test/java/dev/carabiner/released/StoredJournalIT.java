@@ -91,21 +91,32 @@ class StoredJournalIT {
     }
 
     @Test
-void format1_withRegistersOfFormat5_hasItsLeasesWithTheirTimeLeft(@TempDir Path directory) throws Exception {
-byte[] journal = Files.readAllBytes(Path.of("src/test/resources/journals/format-1-registers-5/journal"));
-assertThat(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(journal)))
- .isEqualTo("0c576d5847b031efcf76e2941148c7985894e7246c6098deb731b1d8fa86522a");
-Carabiner member = resume(directory, journal);
-try {
-assertThat(leases(member, "orders")).containsExactly("exclusive lease-orders 1885782084157441 1/1 3600000 Zoë {}");
-assertThat(lock(member, "orders").getJsonArray("holders").getJsonObject(0).getLong("remaining")).as("an hour, of which 65 s had passed").isBetween(3_400_000L, 3_535_000L);
-assertThat(leases(member, "catalog")).containsExactly("shared lease-reader-1 1885782084157441 1/1 3600000  {}", "shared lease-reader-2 1885782153363458 1/1 3600000  {}");
-assertThat(counter(member, "invoices")).isEqualTo(42);
-assertThat(counter(member, "balance")).isZero();
-} finally { member.close().await(60, SECONDS); }
-}
+    void format1_withRegistersOfFormat5_hasItsLeasesWithTheirTimeLeft(@TempDir Path directory) throws Exception {
+        byte[] journal = Files.readAllBytes(Path.of("src/test/resources/journals/format-1-registers-5/journal"));
+        assertThat(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(journal)))
+                .isEqualTo("0c576d5847b031efcf76e2941148c7985894e7246c6098deb731b1d8fa86522a");
+        Carabiner member = resume(directory, journal);
+        try {
+            assertThat(leases(member, "orders"))
+                    .containsExactly("exclusive lease-orders 1885782084157441 1/1 3600000 Zoë {}");
+            assertThat(lock(member, "orders")
+                            .getJsonArray("holders")
+                            .getJsonObject(0)
+                            .getLong("remaining"))
+                    .as("an hour, of which 65 s had passed")
+                    .isBetween(3_400_000L, 3_535_000L);
+            assertThat(leases(member, "catalog"))
+                    .containsExactly(
+                            "shared lease-reader-1 1885782084157441 1/1 3600000  {}",
+                            "shared lease-reader-2 1885782153363458 1/1 3600000  {}");
+            assertThat(counter(member, "invoices")).isEqualTo(42);
+            assertThat(counter(member, "balance")).isZero();
+        } finally {
+            member.close().await(60, SECONDS);
+        }
+    }
 
-private static Carabiner resume(Path directory, byte[] journal) throws Exception {
+    private static Carabiner resume(Path directory, byte[] journal) throws Exception {
         Files.write(directory.resolve("journal"), journal);
         CarabinerOptions options = CarabinerOptions.defaults()
                 .with(Map.of("cluster.name", "stored", "locks.shards", "4", "data.dir", directory.toString()))

@@ -7,6 +7,7 @@ import dev.carabiner.internal.lock.rules.ShardState;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -22,7 +23,7 @@ public final class OverdueCheck implements LockCheck {
 
     @Override
     public Optional<String> violation(LockHistory history) {
-        Map<LeaseKey, TreeSet<Long>> spoken = spokenFor(history);
+        Map<LeaseKey, NavigableSet<Long>> spoken = spokenFor(history);
         for (List<Stand> stands : history.stands()) {
             Map<GrantId, Long> spentNanos = new HashMap<>();
             for (int i = 2; i < stands.size(); i++) {
@@ -76,14 +77,14 @@ public final class OverdueCheck implements LockCheck {
         return stand.epoch() == before.epoch() && isOwned(stand) && !stand.isRaised();
     }
 
-    private static boolean isBetween(@Nullable TreeSet<Long> times, Stand before, Stand stand) {
+    private static boolean isBetween(@Nullable NavigableSet<Long> times, Stand before, Stand stand) {
         Long first = times == null ? null : times.ceiling(before.formedNanos());
         return first != null && first <= stand.atNanos();
     }
 
     /** When a request for each lease reached an owner, or was answered. */
-    private static Map<LeaseKey, TreeSet<Long>> spokenFor(LockHistory history) {
-        Map<LeaseKey, TreeSet<Long>> times = new HashMap<>();
+    private static Map<LeaseKey, NavigableSet<Long>> spokenFor(LockHistory history) {
+        Map<LeaseKey, NavigableSet<Long>> times = new HashMap<>();
         history.commandsByKey()
                 .forEach((key, commands) -> times.put(
                         key,

@@ -34,7 +34,7 @@ public final class CounterSession {
         closed = true;
     }
 
-    /** @param format that the cluster writes */
+    /** Changes a counter, with the kind of entry that the cluster has in this format. */
     public Future<Long> count(String counter, OptionalLong expected, long value, int format) {
         if (closed) {
             return Future.failedFuture(new IllegalStateException("counter " + counter

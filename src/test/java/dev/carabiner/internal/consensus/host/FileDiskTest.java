@@ -41,7 +41,9 @@ final class FileDiskTest {
 
     @AfterEach
     void close() {
-        Optional.ofNullable(disk).map(FileDisk::close).ifPresent(TestCluster::await);
+        Optional.ofNullable(disk).map(FileDisk::close).ifPresent(closed -> {
+            var unused = TestCluster.await(closed);
+        });
     }
 
     private void append(String text) {
