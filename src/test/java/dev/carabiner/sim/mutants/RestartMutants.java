@@ -59,7 +59,7 @@ final class RestartMutants {
             Mutant.of(
                     "a restarted spare raises the tokens",
                     "Only the first leader after an outage raises them.",
-                    failing("OrderlyRestartTest#rollingRestart_ofFourMembers_raisesNoTokens"),
+                    failing("OrderlyRestartTest#spare_thatLeadsFirstAfterItsRestart_raisesNoTokens"),
                     edit("RestartCheck", "unconfirmed && !led", "unconfirmed")));
 
     private RestartMutants() {}
