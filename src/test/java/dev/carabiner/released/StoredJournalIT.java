@@ -107,8 +107,8 @@ class StoredJournalIT {
                     .isBetween(3_400_000L, 3_535_000L);
             assertThat(leases(member, "catalog"))
                     .containsExactly(
-                            "shared lease-reader-1 1885782084157441 1/1 3600000  {}",
-                            "shared lease-reader-2 1885782153363458 1/1 3600000  {}");
+                            "shared lease-reader-1 1885782084157441 1/null 3600000  {}",
+                            "shared lease-reader-2 1885782153363458 1/null 3600000  {}");
             assertThat(counter(member, "invoices")).isEqualTo(42);
             assertThat(counter(member, "balance")).isZero();
         } finally {

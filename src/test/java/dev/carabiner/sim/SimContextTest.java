@@ -24,15 +24,15 @@ class SimContextTest {
         assertThat(ran).containsExactly("other 40", "first 110", "second 120");
     }
 
-@Test
-void timer_ofOneNanosecondOnAFastClock_letsTimePass() {
-SimScheduler scheduler = new SimScheduler(1);
-SimContext fast = new SimContext(scheduler, "fast", 0, 1.01);
-List<Long> shown = new ArrayList<>();
-var unused = fast.after(Duration.ofNanos(1), () -> shown.add(fast.nanoTime()));
+    @Test
+    void timer_ofOneNanosecondOnAFastClock_letsTimePass() {
+        SimScheduler scheduler = new SimScheduler(1);
+        SimContext fast = new SimContext(scheduler, "fast", 0, 1.01);
+        List<Long> shown = new ArrayList<>();
+        var unused = fast.after(Duration.ofNanos(1), () -> shown.add(fast.nanoTime()));
 
-scheduler.runFor(Duration.ofSeconds(1));
+        scheduler.runFor(Duration.ofSeconds(1));
 
-assertThat(shown).containsExactly(1L);
-}
+        assertThat(shown).containsExactly(1L);
+    }
 }

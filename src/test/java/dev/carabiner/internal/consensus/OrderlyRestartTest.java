@@ -1,12 +1,12 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.group.RestartCheck;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.internal.consensus.GroupSimulation.Setup;
 import dev.carabiner.internal.consensus.PowerHosts.Host;
 import dev.carabiner.internal.consensus.PowerHosts.Incarnation;
+import dev.carabiner.internal.consensus.group.RestartCheck;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.state.Answer;
@@ -195,22 +195,27 @@ final class OrderlyRestartTest {
     }
 
     @Test
-void spare_thatLeadsFirstAfterItsRestart_raisesNoTokens() {
-PowerHosts hosts = startAll(hosts(4, THREE));
-stop(hosts.all().get(0));
-Incarnation spare = startAll(hosts).all().get(0).running().orElseThrow();
-scheduler.runFor(RestartCheck.TIMEOUT);
-assertThat(spare.consensus().hasSeat()).isFalse();
-Incarnation leader = hosts.processOf(spare.consensus().leader().orElseThrow());
-List<String> voters = hosts.running().stream().filter(one -> one != leader).map(one -> one.voter).toList();
+    void spare_thatLeadsFirstAfterItsRestart_raisesNoTokens() {
+        PowerHosts hosts = startAll(hosts(4, THREE));
+        stop(hosts.all().get(0));
+        Incarnation spare = startAll(hosts).all().get(0).running().orElseThrow();
+        scheduler.runFor(RestartCheck.TIMEOUT);
+        assertThat(spare.consensus().hasSeat()).isFalse();
+        Incarnation leader = hosts.processOf(spare.consensus().leader().orElseThrow());
+        List<String> voters = hosts.running().stream()
+                .filter(one -> one != leader)
+                .map(one -> one.voter)
+                .toList();
 
-leader.context.run(() -> { var unused = leader.consensus().seal(voters, spare.voter); });
+        leader.context.run(() -> {
+            var unused = leader.consensus().seal(voters, spare.voter);
+        });
 
-assertThat(startAll(hosts).running()).allMatch(one -> one.floor == 0);
-assertThat(spare.consensus().isLeader()).isTrue();
-}
+        assertThat(startAll(hosts).running()).allMatch(one -> one.floor == 0);
+        assertThat(spare.consensus().isLeader()).isTrue();
+    }
 
-@ParameterizedTest
+    @ParameterizedTest
     @ValueSource(ints = {450, 700})
     void disks_thatAreAllSlow_keepALeader_andServe(int syncMillis) {
         PowerHosts hosts = startAll(hosts(3, THREE));

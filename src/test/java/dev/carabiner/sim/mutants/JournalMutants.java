@@ -166,7 +166,8 @@ final class JournalMutants {
                     "elections do not wait for slow disks",
                     "Each would end before its votes are synced.",
                     failing(CLUSTER_TEST + "voters_whoseSyncsAllTakeLongerThanAnElection_stillElectALeader"),
-                    edit(SEAT, "PATIENCE_LIMIT = 8", "PATIENCE_LIMIT = 1"), edit(SEAT, "SYNCS_IN_A_TIMEOUT = 4", "SYNCS_IN_A_TIMEOUT = 0")),
+                    edit(SEAT, "PATIENCE_LIMIT = 8", "PATIENCE_LIMIT = 1"),
+                    edit(SEAT, "SYNCS_IN_A_TIMEOUT = 4", "SYNCS_IN_A_TIMEOUT = 0")),
             Mutant.of(
                     "durable voters hand their seats to any member",
                     "The last one to stop would take the registers with it.",

@@ -160,7 +160,10 @@ final class EarlyConfirmationTest {
     void wait_thatEndsWhileItsConfirmationIsUnderWay_isToldAtOnce() {
         Future<Grant> b = queued("m2", "b");
         cluster.lose((to, message) -> to.equals("m2")); // The notice of the cancel comes below.
-cluster.now(cluster.call( "m3", origin -> new LockCommand.Cancel(origin, key("b"), Optional.empty(), Principal.ANYBODY))); cluster.loseNothing(); cluster.delay(Duration.ofMillis(10));
+        cluster.now(cluster.call(
+                "m3", origin -> new LockCommand.Cancel(origin, key("b"), Optional.empty(), Principal.ANYBODY)));
+        cluster.loseNothing();
+        cluster.delay(Duration.ofMillis(10));
         assertThat(b.isComplete()).isFalse();
 
         coordinator.releases(LOCK);
