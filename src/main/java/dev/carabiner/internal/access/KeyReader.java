@@ -20,6 +20,7 @@ import java.security.spec.X509EncodedKeySpec;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -37,17 +38,20 @@ record KeyReader(Vertx vertx, List<String> allowed) {
 
     /**
      * @param keys the key, once for each algorithm
-     * @param weakness what RFC 7518 has against it
+     * @param weakness what speaks against it
      */
     record Read(List<IssuerKey> keys, Optional<String> weakness) {}
 
     /** Reads a JWK. Issuers also list keys for encryption and other algorithms; those give nothing. */
-    Read jwk(JsonObject listed) {
+    Read jwk(JsonObject written) {
+        // Serializers write null for what a key does not have.
+        JsonObject listed = written.copy();
+        listed.getMap().values().removeIf(Objects::isNull);
         String type = String.valueOf(listed.getValue("kty"));
         List<String> algorithms = algorithmsOf(type).stream()
-                .filter(algorithm -> !listed.containsKey("alg") || algorithm.equals(listed.getValue("alg")))
+                .filter(algorithm -> listed.getValue("alg") == null || algorithm.equals(listed.getValue("alg")))
                 .toList();
-        if (algorithms.isEmpty() || (listed.containsKey("use") && !"sig".equals(listed.getValue("use")))) {
+        if (algorithms.isEmpty() || !isForSignatures(listed)) {
             return new Read(List.of(), Optional.empty());
         }
         if (!type.equals("oct") && listed.containsKey("d")) {
@@ -57,7 +61,7 @@ record KeyReader(Vertx vertx, List<String> allowed) {
         JsonObject key = type.equals("RSA") ? withoutCertificate(listed) : listed;
         Optional<String> weakness =
                 switch (type) {
-                    case "RSA" -> weakness(new BigInteger(1, bytes(key, "n")));
+                    case "RSA" -> weakness(new BigInteger(1, bytes(key, "n"))).or(() -> expiry(listed));
                     case "oct" -> weakness(bytes(key, "k").length, algorithms);
                     default -> Optional.empty();
                 };
@@ -68,6 +72,15 @@ record KeyReader(Vertx vertx, List<String> allowed) {
             return new JWTAuthOptions().addJwk(bound);
         };
         return new Read(bind(id, algorithms, binding), weakness);
+    }
+
+    /** RFC 7517, sections 4.2 and 4.3. Some issuers publish the operation of their private key. */
+    private static boolean isForSignatures(JsonObject key) {
+        return "sig".equals(key.getValue("use", "sig"))
+                && (!(key.getValue("key_ops") instanceof JsonArray operations)
+                        || operations.isEmpty()
+                        || operations.contains("verify")
+                        || operations.contains("sign"));
     }
 
     /** Reads a block of a PEM file. */
@@ -132,17 +145,24 @@ record KeyReader(Vertx vertx, List<String> allowed) {
             return bare;
         }
         X509Certificate certificate = certificate(String.valueOf(chain.getValue(0)));
-        Instant end = certificate.getNotAfter().toInstant();
-        if (end.isBefore(Instant.now())) {
-            throw new IllegalArgumentException(
-                    "x5c expired at " + end + " (expected: a certificate that is valid now)");
-        }
         if (!(certificate.getPublicKey() instanceof RSAPublicKey rsa)) {
             throw new IllegalArgumentException("x5c for another type of key (expected: RSA)");
         }
         Base64.Encoder encoder = Base64.getUrlEncoder().withoutPadding();
         return bare.put("n", encoder.encodeToString(rsa.getModulus().toByteArray()))
                 .put("e", encoder.encodeToString(rsa.getPublicExponent().toByteArray()));
+    }
+
+    /** Issuers go on signing with such a key, and it is trusted for where it came from. */
+    private static Optional<String> expiry(JsonObject key) {
+        if (!(key.getValue("x5c") instanceof JsonArray chain) || chain.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(certificate(String.valueOf(chain.getValue(0)))
+                        .getNotAfter()
+                        .toInstant())
+                .filter(Instant.now()::isAfter)
+                .map(end -> "x5c expired at " + end + " (expected: a certificate that is valid now)");
     }
 
     private static X509Certificate certificate(String base64) {

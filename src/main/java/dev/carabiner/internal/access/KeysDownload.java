@@ -87,6 +87,8 @@ record KeysDownload(Vertx vertx, Jwt options, Duration timeout) {
                 // A redirect could lead to clear text, or take the token to another host.
                 .setFollowRedirects(false)
                 .putHeader("User-Agent", "carabiner")
+                // Without this header, a server may choose any encoding.
+                .putHeader("Accept-Encoding", "identity")
                 .putHeader("Accept", "application/jwk-set+json, application/json");
         token.ifPresent(secret -> request.putHeader("Authorization", "Bearer " + secret));
         return request;
@@ -103,6 +105,10 @@ record KeysDownload(Vertx vertx, Jwt options, Duration timeout) {
         if (status != 200) {
             String hint = status == 401 || status == 403 ? "; if the issuer wants a token, set auth.jwt.keysToken" : "";
             return refused("status " + status + " (expected: 200, without a redirect" + hint + ")");
+        }
+        String encoding = String.valueOf(response.getHeader("Content-Encoding"));
+        if (encoding.matches("(?i)gzip|deflate|br|zstd")) {
+            return refused("Content-Encoding: " + encoding + " (expected: identity, as the request asked)");
         }
         Buffer body = Buffer.buffer();
         response.endHandler(end -> whole.tryComplete(body)).handler(part -> {

@@ -141,6 +141,18 @@ class FetchedKeysIT {
     }
 
     @Test
+    void keys_areAskedForWithoutCompression_andRefusedWithIt() throws Exception {
+        server.answer(request -> KeyServer.reply(request, 200, jwks(jwk(OLD, request.getHeader("Accept-Encoding")))));
+        assertThat(accepts(open(PATIENT), token(OLD, "identity"))).isTrue();
+
+        server.answer(request -> {
+            request.response().putHeader("Content-Encoding", "gzip");
+            KeyServer.reply(request, 200, "packed");
+        });
+        refused(PATIENT, "Content-Encoding: gzip (expected: identity");
+    }
+
+    @Test
     void filesOfTokenAndCa_areReadForEachFetch_alsoAsWindowsWritesThem() throws Exception {
         Path file = Files.writeString(folder.resolve("token"), "first\n");
         settings.put("auth.jwt.keysToken", file.toString());

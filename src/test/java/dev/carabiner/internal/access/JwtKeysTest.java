@@ -10,6 +10,7 @@ import dev.carabiner.TestAuthority;
 import dev.carabiner.TestAuthority.Leaf;
 import dev.carabiner.TestAuthority.Wish;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.security.KeyPair;
@@ -76,14 +77,28 @@ class JwtKeysTest {
 
         JwtKeys keys = parse(text.replaceFirst("]}$", ",7]}"), "RS256");
 
-        assertThat(idsFor(keys)).containsExactly("good", "new");
+        assertThat(idsFor(keys)).containsExactly("retired", "good", "new");
         assertThat(keys.verify(token("RS256", "SHA256withRSA", early.keys()))).isTrue();
         assertThat(keys.warnings())
                 .satisfiesExactly(
-                        line -> assertThat(line).startsWith("keys[0] (kid retired) is ignored: x5c expired at "),
+                        line -> assertThat(line)
+                                .startsWith("keys[0] (kid retired) is weak, but stays in use: x5c expired at "),
                         line -> assertThat(line).startsWith("keys[1] (kid broken) is ignored: not a valid key"),
                         line -> assertThat(line).startsWith("keys[2] (kid private) is ignored: a private key"),
                         line -> assertThat(line).startsWith("keys[5] is ignored: not an object"));
+    }
+
+    @Test
+    void parse_nullsAndOperations_meanWhatTheirWriterMeant() {
+        JwtKeys keys = parse(
+                jwks(
+                        jwk(KEYS, "nulls").putNull("alg").putNull("use").putNull("d"),
+                        jwk(KEYS, "encrypts").put("key_ops", JsonArray.of("encrypt")),
+                        jwk(KEYS, "verifies").put("key_ops", JsonArray.of("verify"))),
+                "RS256");
+
+        assertThat(idsFor(keys)).containsExactly("nulls", "verifies");
+        assertThat(keys.warnings()).isEmpty();
     }
 
     @Test
