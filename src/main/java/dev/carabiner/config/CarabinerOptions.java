@@ -1,5 +1,6 @@
 package dev.carabiner.config;
 
+import dev.carabiner.internal.base.text.Words;
 import dev.carabiner.ring.HashRing;
 import dev.carabiner.ring.RingMember;
 import java.nio.file.Path;
@@ -96,7 +97,8 @@ public final class CarabinerOptions {
         this.detection = detection(settings);
         this.log = new Log(
                 settings.oneOf(OptionKey.LOG_FORMAT, List.of("text", "json")),
-                settings.oneOf(OptionKey.LOG_LEVEL, List.of("debug", "info", "warning", "error", "off")));
+                settings.oneOf(
+                        OptionKey.LOG_LEVEL, List.of("debug", "info", "warning", "error", "off"), Words::logLevel));
     }
 
     private static Cluster cluster(Settings settings) {

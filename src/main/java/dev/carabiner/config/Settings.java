@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -137,7 +138,12 @@ final class Settings {
 
     /** Returns the one of these words that the setting is, in any letter case. */
     String oneOf(OptionKey key, List<String> words) {
-        String text = text(key);
+        return oneOf(key, words, UnaryOperator.identity());
+    }
+
+    /** The same, for words that have other names too. */
+    String oneOf(OptionKey key, List<String> words, UnaryOperator<String> meaning) {
+        String text = meaning.apply(text(key));
         // Tools that follow YAML 1.1 read off as a boolean, and write it back as false.
         return words.stream()
                 .filter(word -> word.equalsIgnoreCase(text) || (word.equals("off") && isNo(text)))

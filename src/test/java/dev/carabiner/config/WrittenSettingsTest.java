@@ -180,4 +180,10 @@ class WrittenSettingsTest {
         assertThat(fromFile("data.dir: ~/locks").dataDir()).contains(Path.of(System.getProperty("user.home"), "locks"));
         assertThat(fromFile("data.dir: ~locks/~").dataDir()).contains(Path.of("~locks/~"));
     }
+
+    @ParameterizedTest
+    @CsvSource({"WARN, warning", "trace, debug", "ALL, debug", "Fatal, error", "OFF, off"})
+    void logLevel_asSlf4jAndLog4jNameIt_works(String written, String meant) throws IOException {
+        assertThat(fromFile("log.level: " + written).log().level()).isEqualTo(meant);
+    }
 }

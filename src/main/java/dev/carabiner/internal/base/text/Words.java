@@ -25,4 +25,15 @@ public final class Words {
     public static boolean isNo(String text) {
         return NO.contains(text.toLowerCase(Locale.ROOT));
     }
+
+    /** Returns our word for a log level, in lower case, also from the names of SLF4J and Log4j. */
+    public static String logLevel(String written) {
+        String word = written.toLowerCase(Locale.ROOT);
+        return switch (word) {
+            case "all", "trace" -> "debug";
+            case "warn" -> "warning";
+            case "fatal" -> "error";
+            default -> word;
+        };
+    }
 }

@@ -2,6 +2,7 @@ package dev.carabiner.internal.cli.log;
 
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.base.text.PlatformText;
+import dev.carabiner.internal.base.text.Words;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import java.io.IOException;
 import java.io.InputStream;
@@ -136,7 +137,7 @@ public final class ProcessLog {
      * level is no reason not to start.
      */
     public static Optional<Level> level(Map<String, String> environment) {
-        String word = environment.getOrDefault(LEVEL, "").toLowerCase(Locale.ROOT);
+        String word = Words.logLevel(environment.getOrDefault(LEVEL, ""));
         return Optional.ofNullable(LEVELS.get(word));
     }
 
