@@ -54,6 +54,7 @@ spec:
       automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
+        seccompProfile: {type: RuntimeDefault}
         runAsUser: 10001
         runAsGroup: 10001
         # Lets the member write to a new volume. Later mounts leave the mode of its files alone.

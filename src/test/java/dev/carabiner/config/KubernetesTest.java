@@ -38,6 +38,14 @@ class KubernetesTest {
     }
 
     @Test
+    void pods_haveTheSeccompProfileThatRestrictedNamespacesDemand() {
+        Object type = Manifest.at(
+                manifest.kind("StatefulSet"), "spec", "template", "spec", "securityContext", "seccompProfile", "type");
+
+        assertThat(type).isEqualTo("RuntimeDefault");
+    }
+
+    @Test
     void variables_areSettings() {
         assertThat(manifest.environment("10.1.0.7", "carabiner-0").keySet())
                 .isSubsetOf(Arrays.stream(OptionKey.values())
