@@ -47,7 +47,9 @@ final class CheckedMap<K, V> implements AsyncMap<K, V> {
         if (readable.isEmpty()) {
             return map;
         }
-        Deployables.ofCaller(vertx).forEach(readable.get().own()::consider);
+        OwnClasses own = readable.get().own();
+        Deployables.ofCaller(vertx).forEach(own::consider);
+        own.guess();
         return new CheckedMap<>(vertx, map, ((SerializationServiceSupport) hazelcast).getSerializationService());
     }
 

@@ -58,6 +58,9 @@ final class OwnClasses {
 
     private final Set<Class<?>> known = new CopyOnWriteArraySet<>();
 
+    /** These count too, but a wrong guess must not keep the application from becoming known. */
+    private final Set<Class<?>> guessed = new CopyOnWriteArraySet<>();
+
     /** Starts from the classes that are calling Carabiner on this thread. */
     static OwnClasses ofCaller() {
         // Hidden frames, because a reference to a constructor has no other.
@@ -76,6 +79,10 @@ final class OwnClasses {
 
     /** Takes this class as known, unless it seems to be a library's. */
     void consider(Class<?> type) {
+        consider(type, known);
+    }
+
+    private static void consider(Class<?> type, Set<Class<?>> known) {
         if (known.contains(type) || isOfFramework(type)) {
             return;
         }
@@ -85,8 +92,23 @@ final class OwnClasses {
         }
     }
 
+    /**
+     * Guesses if no class is known, as under the stock launcher on a plain thread: from the nearest caller
+     * that is no framework.
+     */
+    void guess() {
+        if (known.isEmpty()) {
+            StackWalker.getInstance(Option.RETAIN_CLASS_REFERENCE)
+                    .walk(frames -> frames.map(StackFrame::getDeclaringClass)
+                            .filter(type -> !isOfFramework(type))
+                            .findFirst())
+                    .ifPresent(caller -> consider(caller, guessed));
+        }
+    }
+
     boolean contains(String className) {
-        return !isInFramework(className) && known.stream().anyMatch(type -> isNear(className, type));
+        return !isInFramework(className)
+                && Stream.concat(known.stream(), guessed.stream()).anyMatch(type -> isNear(className, type));
     }
 
     /** Returns the loader of the application's classes, if that is a child of this one. */
