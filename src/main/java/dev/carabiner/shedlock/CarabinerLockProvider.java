@@ -15,10 +15,11 @@ import net.javacrumbs.shedlock.core.SimpleLock;
  *
  * <ul>
  *   <li>{@code lockAtMostFor} is the time to live of a lease that is not renewed. It counts from the
- *       grant, and must lie between {@code locks.ttl.min} and {@code locks.ttl.max}.
+ *       grant, is rounded up to {@code locks.ttl.min}, and must not exceed {@code locks.ttl.max}.
  *   <li>{@code lockAtLeastFor} is a minimum hold. It counts from when the configuration was created.
  *   <li>{@link SimpleLock#extend} renews the lease and replaces the minimum hold. It never brings the
- *       end of the lease nearer. If it throws, the old lock stays valid, and is still to be unlocked.
+ *       end of the lease nearer. In an outage it keeps trying while the lease is held.
+ *       If it throws, the old lock stays valid, and is still to be unlocked.
  * </ul>
  */
 public final class CarabinerLockProvider implements ExtensibleLockProvider {
@@ -38,10 +39,11 @@ public final class CarabinerLockProvider implements ExtensibleLockProvider {
      */
     @Override
     public Optional<SimpleLock> lock(LockConfiguration configuration) {
-        LockOptions options =
-                LockOptions.defaults().withTtl(configuration.getLockAtMostFor()).withoutRenewal();
+        LockOptions options = LockOptions.defaults().withoutRenewal();
         try {
-            return locks.tryAcquire(configuration.getName(), options).map(lease -> JobLock.of(lease, configuration));
+            return JobTtl.within(configuration.getLockAtMostFor(), ttl -> locks.tryAcquire(
+                            configuration.getName(), options.withTtl(ttl))
+                    .map(lease -> JobLock.of(lease, configuration, ttl)));
         } catch (LockException | InterruptedException failure) {
             throw JobLock.failed("taken", configuration, failure);
         }

@@ -5,6 +5,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.LockException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -12,14 +13,20 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 
 /** The lease of one run of a job, until it is unlocked or extended. */
 final class JobLock extends AbstractSimpleLock {
+    private static final long RETRY_DELAY_MILLIS = 250;
+    private static final Set<String> PASSING = Set.of(ErrorCode.UNAVAILABLE.label(), ErrorCode.TOO_MANY.label());
+
     private final BlockingLease lease;
 
+    /** Whether the lease lasts longer than ShedLock has asked for. */
+    private final boolean roundedUp;
+
     /** Gives the lease the minimum hold that the configuration has left. */
-    static SimpleLock of(BlockingLease lease, LockConfiguration configuration) {
+    static SimpleLock of(BlockingLease lease, LockConfiguration configuration, Duration ttl) {
         Duration left = Duration.between(ClockProvider.now(), configuration.getLockAtLeastUntil());
         // That clock counts whole milliseconds. A fraction would keep a lock that asks for no hold.
         lease.holdAtLeast(Duration.ofMillis(Math.max(0, left.toMillis())));
-        return new JobLock(lease, configuration);
+        return new JobLock(lease, configuration, ttl);
     }
 
     /** Turns a failure into the exception that ShedLock's providers throw. An interrupt stays set. */
@@ -33,9 +40,10 @@ final class JobLock extends AbstractSimpleLock {
                 "lock " + configuration.getName() + " was not " + verb + ": " + reason, failure);
     }
 
-    private JobLock(BlockingLease lease, LockConfiguration configuration) {
+    private JobLock(BlockingLease lease, LockConfiguration configuration, Duration ttl) {
         super(configuration);
         this.lease = lease;
+        this.roundedUp = ttl.compareTo(configuration.getLockAtMostFor()) > 0;
     }
 
     @Override
@@ -45,9 +53,15 @@ final class JobLock extends AbstractSimpleLock {
 
     @Override
     protected Optional<SimpleLock> doExtend(LockConfiguration next) {
+        if (roundedUp && ClockProvider.now().isAfter(lockConfiguration.getLockAtMostUntil())) {
+            lease.close();
+            return Optional.empty();
+        }
         try {
-            lease.renew(next.getLockAtMostFor());
-            return Optional.of(of(lease, next));
+            return JobTtl.within(next.getLockAtMostFor(), ttl -> {
+                renewWhileHeld(ttl);
+                return Optional.of(of(lease, next, ttl));
+            });
         } catch (LockException | InterruptedException failure) {
             if (failure instanceof LockException refused && refused.code().equals(ErrorCode.LOST.label())) {
                 // ShedLock allows no unlock after this, and the members may still keep the lease.
@@ -55,6 +69,21 @@ final class JobLock extends AbstractSimpleLock {
                 return Optional.empty();
             }
             throw failed("extended", next, failure);
+        }
+    }
+
+    /** After one failure, {@code KeepAliveLockProvider} would never extend again. A lease that has ended throws {@code lost}. */
+    private void renewWhileHeld(Duration ttl) throws InterruptedException {
+        while (true) {
+            try {
+                lease.renew(ttl);
+                return;
+            } catch (LockException failure) {
+                if (!PASSING.contains(failure.code())) {
+                    throw failure;
+                }
+                Thread.sleep(RETRY_DELAY_MILLIS);
+            }
         }
     }
 }

@@ -9,6 +9,7 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.carabiner.Carabiner;
 import dev.carabiner.client.BlockingClient;
@@ -229,19 +230,30 @@ final class CarabinerLockProviderIT {
     }
 
     @Test
-    void lockAndExtend_forATimeThatMembersRefuse_throwAndChangeNothing() {
-        for (Duration refused : List.of(ofMillis(50), ofDays(2))) {
-            assertThatThrownBy(() -> take(refused, ZERO))
-                    .isInstanceOf(LockException.class)
-                    .hasMessageContainingAll(name, "ttl", "expected");
+    void lockAndExtend_forTooLong_nameTheSetting_andChangeNothing() {
+        Duration refused = Duration.ofHours(25);
+        assertThatThrownBy(() -> take(refused, ZERO))
+                .isInstanceOf(LockException.class)
+                .hasMessageContainingAll(name, "lockAtMostFor: 25h", "locks.ttl.max");
+        SimpleLock lock = take(LONG, ZERO);
+        assertThatThrownBy(() -> lock.extend(refused, refused))
+                .isInstanceOf(LockException.class)
+                .hasMessageContainingAll(name, "lockAtMostFor: 25h", "locks.ttl.max");
+        lock.unlock();
+        assertThat(isFree()).isTrue();
+    }
 
-            SimpleLock lock = take(LONG, ZERO);
-            assertThatThrownBy(() -> lock.extend(refused, refused))
-                    .isInstanceOf(LockException.class)
-                    .hasMessageContainingAll(name, "ttl", "expected");
-            lock.unlock();
-            assertThat(isFree()).isTrue();
-        }
+    @Test
+    void lockAndExtend_forTooShortATime_areRoundedUp() {
+        SimpleLock brief = take(LONG, ZERO).extend(ofMillis(50), ZERO).orElseThrow();
+        Instant over = Instant.now().plusMillis(60);
+        awaitUntil("the end of what was asked for", () -> Instant.now().isAfter(over));
+        assertThat(brief.extend(LONG, ZERO)).isEmpty();
+
+        // On a busy machine, so short a lease can end before it arrives.
+        assertThat(catchThrowable(() -> take(ZERO, ZERO).unlock()))
+                .satisfiesAnyOf(none -> assertThat(none).isNull(), late -> assertThat(late)
+                        .hasMessageFindingMatch("ended before|longer than the time to live"));
     }
 
     @Test
@@ -258,15 +270,17 @@ final class CarabinerLockProviderIT {
     }
 
     @Test
-    void outage_failsLockAndExtend_butNotUnlock() {
+    void outage_failsLock_andExtendWhenTheLeaseHasEnded_butNotUnlock() {
         Carabiner only = join();
         try (BlockingClient cutOff = BlockingClient.connect(only.http())) {
             LockProvider stranded = new CarabinerLockProvider(cutOff.locks());
             SimpleLock lock = stranded.lock(job(LONG, ZERO)).orElseThrow();
+            SimpleLock brief = stranded.lock(new LockConfiguration(Instant.now(), name + "/brief", ofSeconds(8), ZERO))
+                    .orElseThrow();
             TestCluster.await(only.close());
 
             assertThatThrownBy(() -> stranded.lock(job(LONG, ZERO))).isInstanceOf(LockException.class);
-            assertThatThrownBy(() -> lock.extend(LONG, ZERO)).isInstanceOf(LockException.class);
+            assertThat(brief.extend(LONG, ZERO)).isEmpty();
             lock.unlock();
         } finally {
             TestCluster.await(only.close());
