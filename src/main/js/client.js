@@ -74,6 +74,7 @@ export class Client {
     this.#link = new Link(urls, options, clock, this.#alarms, {
       identified: ({ subject, scopes, expires }) => (this.identity = { subject, scopes, expires }),
       up: welcome => this.#up(welcome),
+      down: () => this.#context.acquisitions.forEach(acquisition => acquisition.watchOutage()),
       event: (name, data) => this.#heard(name, data),
       state: (state, error) => this.#enter(state, error),
     });

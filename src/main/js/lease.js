@@ -335,10 +335,11 @@ export class Lease {
  *
  * @param {{alarms: Alarms}} context
  * @param {Lease} lease
+ * @param {number} [most] a shorter time to wait
  * @returns {Promise<CarabinerError | null>} the failure, if any
  */
-export function releaseBriefly({ alarms }, lease) {
-  return alarms.limit(RELEASE_TIMEOUT, lease.release().then(() => null, failure => failure));
+export function releaseBriefly({ alarms }, lease, most = Infinity) {
+  return alarms.limit(Math.min(RELEASE_TIMEOUT, most), lease.release().then(() => null, failure => failure));
 }
 
 /**
@@ -365,6 +366,7 @@ export class Acquisition {
   #token = null;
   #backoff = new Backoff(25, 500);
   #cancelTimer = () => {};
+  #cancelOutageTimer = () => {};
   #onAbort = () => this.#fail(this.#options.signal.reason, true);
 
   constructor(context, lock, options) {
@@ -380,6 +382,18 @@ export class Acquisition {
     context.acquisitions.add(this);
     options.signal?.addEventListener('abort', this.#onAbort);
     this.#ask();
+    this.watchOutage();
+  }
+
+  /** Tells the caller in time if the client has no connection, whatever step the acquire is at. */
+  watchOutage() {
+    this.#cancelOutageTimer();
+    const left = this.#context.link.outageLeft(this.#deadline);
+    if (left === 0) {
+      this.giveUp(unavailable('no member responded in time'));
+    } else if (left < Infinity) {
+      this.#cancelOutageTimer = this.#context.alarms.after(left, () => this.watchOutage());
+    }
   }
 
   #ask() {
@@ -550,7 +564,7 @@ export class Acquisition {
       const args = { lock: this.#lock, leaseId: this.#leaseId };
       const cancel = () => this.#context.link.call('lock.cancel', args);
       const { tried } = new Ending(this.#context, this.#options.ttl ?? 30_000, cancel);
-      await this.#context.alarms.limit(RELEASE_TIMEOUT, tried);
+      await this.#context.alarms.limit(Math.min(RELEASE_TIMEOUT, this.#context.link.outageLeft(this.#deadline)), tried);
     }
     this.reject(why);
   }
@@ -558,6 +572,7 @@ export class Acquisition {
   #end() {
     this.#over = true;
     this.#cancelTimer();
+    this.#cancelOutageTimer();
     this.#context.acquisitions.delete(this);
     this.#options.signal?.removeEventListener('abort', this.#onAbort);
   }

@@ -18,6 +18,8 @@ const PONG_TIMEOUT = 2_000;
 const ANSWER_TIMEOUT = 4_000;
 /** How long after the end of its wait a request may be unanswered by all members. */
 const GIVE_UP_TIMEOUT = 10_000;
+/** The same for an acquire while there is no connection: time enough to move to another member. */
+const FAILOVER_TIMEOUT = 2_000;
 /** How long an abandoned socket stays open after the next one has opened, so that waits keep their places. */
 const OVERLAP = 1_000;
 /** The close code of a socket whose client goes on over another one. */
@@ -134,6 +136,9 @@ export class Link {
   #user;
   #socket = null;
   #up = false;
+  /** @type {number | null} When the connection was lost, or the first attempt at one failed; null while it is up. */
+  #downAt = null;
+  #hurriedAt = -Infinity;
   #left = null;
   #nextId = 1;
   #calls = new Map();
@@ -157,7 +162,7 @@ export class Link {
   #ended = null;
   #state = 'connecting';
 
-  /** @param user what to tell: identified(answer), up(welcome), event(name, data), state(state, error) */
+  /** @param user what to tell: identified(answer), up(welcome), down(), event(name, data), state(state, error) */
   constructor(urls, options, clock, alarms, user) {
     this.#options = options;
     this.#clock = clock;
@@ -179,6 +184,14 @@ export class Link {
 
   get url() {
     return this.#up ? this.#addresses.current : null;
+  }
+
+  /**
+   * @param {number} deadline when the wait of an acquire ends
+   * @returns {number} how much longer its caller may be kept waiting; Infinity unless there is an outage
+   */
+  outageLeft(deadline) {
+    return Math.max(0, Math.max(deadline, this.#downAt ?? Infinity) + FAILOVER_TIMEOUT - this.#clock.now());
   }
 
   /** Resolves with the result. Rejects with a CarabinerError. */
@@ -206,7 +219,18 @@ export class Link {
       const id = this.#nextId++;
       this.#calls.set(id, call);
       this.#present(id, call);
+      if (op === 'lock.acquire') {
+        this.#endLongPause(call.at);
+      }
     });
+  }
+
+  /** @param {number} now the time of an acquire, which would give up within the pause although the cluster is back */
+  #endLongPause(now) {
+    if (now - Math.max(this.#downAt ?? now, this.#hurriedAt) >= FAILOVER_TIMEOUT) {
+      this.#hurriedAt = now;
+      this.#alarms.after(0, () => this.hurry());
+    }
   }
 
   #present(id, { op, args }) {
@@ -442,6 +466,7 @@ export class Link {
   #welcomed(welcome) {
     this.#cancelTimeout();
     this.#up = true;
+    this.#downAt = null;
     this.#window = new SendWindow(id => this.#send(id), () => this.#sendPing());
     this.#openedAt = this.#clock.now();
     this.#refusals = 0;
@@ -487,6 +512,10 @@ export class Link {
     this.#window = null;
     this.#cancelTimeout();
     this.#cancelAuth();
+    if (this.#downAt === null) {
+      this.#downAt = this.#clock.now();
+      this.#user.down();
+    }
     if (wasUp && this.#clock.now() - this.#openedAt > 1_000) {
       this.#addresses.settle();
     }
@@ -530,7 +559,8 @@ export class Link {
       this.#watchSocket(now);
     }
     for (const [id, call] of [...this.#calls]) {
-      if (now - call.at > call.wait + GIVE_UP_TIMEOUT) {
+      const unwanted = call.op === 'lock.acquire' && this.outageLeft(call.at + call.wait) === 0;
+      if (unwanted || now - call.at > call.wait + GIVE_UP_TIMEOUT) {
         this.#forget(id);
         call.reject(unavailable('no member responded in time'));
       }

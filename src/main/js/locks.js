@@ -221,7 +221,8 @@ export class Locks {
     const deadline = this.#context.clock.now() + wait;
     const leases = [];
     const stop = new AbortController();
-    const giveBack = () => Promise.all(leases.map(lease => releaseBriefly(this.#context, lease)));
+    const giveBack = () => Promise.all(leases.map(lease =>
+      releaseBriefly(this.#context, lease, this.#context.link.outageLeft(deadline))));
     const onAbort = () => stop.abort(signal.reason);
     const onLoss = ({ lock }) => stop.abort(this.#context.closing
       ? unavailable('this client is closed')
@@ -231,7 +232,7 @@ export class Locks {
       if (!(failure instanceof CarabinerError)) {
         throw failure;
       }
-      if (failure.code === 'timeout' && left > 0) {
+      if (failure.code === 'timeout' && left > 0 && this.#context.link.isUp) {
         return ask(name, 0); // The wait may have been shorter than a round trip, with the lock free.
       }
       throw failure.code === 'held' && wait > 0
