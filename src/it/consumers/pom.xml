@@ -18,9 +18,12 @@
     <module>service-file</module>
     <module>member</module>
     <module>released</module>
+    <module>vertx-4-5</module>
+    <module>vertx-5-0</module>
     <module>vertx-5-1</module>
     <module>modular</module>
     <module>spring</module>
+    <module>spring-4-0</module>
     <module>spring-3</module>
     <module>spring-3-netty</module>
     <module>slf4j</module>

@@ -21,6 +21,12 @@
       <version>@project.version@</version>
     </dependency>
     <dependency>
+      <!-- Only for Boot releases whose Netty is older than 4.2.16, such as 4.0.0 and 4.1.0. -->
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-core</artifactId>
+      <version>5.1.10</version>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter</artifactId>
     </dependency>

@@ -22,7 +22,7 @@ import dev.carabiner.internal.member.GracefulShutdown;
 import dev.carabiner.internal.member.MemberService;
 import dev.carabiner.internal.observe.Observation;
 import dev.carabiner.internal.vertx.Contexts;
-import dev.carabiner.internal.vertx.NettyVersion;
+import dev.carabiner.internal.vertx.LibraryVersions;
 import dev.carabiner.internal.vertx.Verticles;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -100,7 +100,7 @@ public final class Carabiner {
      * a library of a member, or has an unsupported version of Hazelcast or Netty.
      */
     public static Future<Carabiner> open(VertxOptions vertxOptions, CarabinerOptions options) {
-        Optional<String> missing = NettyVersion.tooOld().or(() -> MemberLibraries.missing(options));
+        Optional<String> missing = LibraryVersions.tooOld().or(() -> MemberLibraries.missing(options));
         if (missing.isPresent()) {
             return Future.failedFuture(new IllegalStateException(missing.get()));
         }
@@ -201,6 +201,9 @@ public final class Carabiner {
 
     /** Does the second half: joins the ring and serves requests. */
     public Future<Carabiner> join() {
+        if (Contexts.isClosing(vertx)) {
+            return Future.failedFuture(new IllegalStateException("member: closed (expected: an open one)"));
+        }
         Promise<Carabiner> joined = Promise.promise();
         closingOnFailure(vertx, service.join(http).map(in -> this), joined);
         return joined.future();
@@ -380,7 +383,7 @@ public final class Carabiner {
      * exit if it has nothing else to do.
      */
     public Future<Void> closed() {
-        return closed.future();
+        return Contexts.isClosing(vertx) && !closing.get() ? service.left() : closed.future();
     }
 
     /**
@@ -414,11 +417,11 @@ public final class Carabiner {
     public Future<Void> close() {
         if (closing.compareAndSet(false, true)) {
             if (Contexts.isClosing(vertx)) {
-                service.left().onComplete(closed); // The member leaves by itself.
+                service.left().onComplete(closed::handle); // The member leaves by itself.
             } else {
                 // Not on the caller's context, which ends with its verticle.
                 Contexts.create(vertx).runOnContext(now -> GracefulShutdown.run(new ShutdownSteps())
-                        .onComplete(closed));
+                        .onComplete(closed::handle));
             }
         }
         return CloseFutures.forCaller(vertx, locks, closed.future());

@@ -6,7 +6,8 @@ import java.util.concurrent.locks.Lock;
 
 /**
  * A lock of the cluster as a {@link Lock}: fair, and re-entrant for the thread that holds it. To a
- * thread, all such objects of one name from one {@link Locks} are the same lock.
+ * thread, all such objects of one name from one {@link Locks} are the same lock, and those of
+ * one mode are equal. If a thread ends without unlocking, the lock stays held, with a warning.
  *
  * <p>Unlike a lock in one JVM, it can be lost while it is held, so send the token of {@link #lease}
  * along with what the work writes. The methods that lock throw a {@link LockException}:
@@ -40,6 +41,7 @@ public interface LeasedLock extends Lock {
 
     /**
      * Undoes one locking by this thread. The last one releases the lease, as {@link BlockingLease#close} does.
+     * The last one as a writer, by a thread that has also locked as a reader, downgrades the lease.
      *
      * @throws IllegalMonitorStateException if this thread has not locked the lock. Also if the lease
      *     was lost: the work may have overlapped with another holder's. The call counts all the same

@@ -114,7 +114,7 @@ public final class Ring {
         }
 
         void wake() {
-            context.runOnContext(now -> look());
+            Contexts.run(context, this::look, () -> {});
         }
 
         private void look() {

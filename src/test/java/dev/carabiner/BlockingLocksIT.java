@@ -14,6 +14,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -24,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -377,5 +379,58 @@ final class BlockingLocksIT {
 
         reading.unlock();
         assertThat(operator.isFree(name)).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void asLock_unlockedAsAWriterWhileItReads_isDowngraded(Side side) throws Exception {
+        LeasedLock writer = side.locks().asLock(name);
+        LeasedLock reader = side.locks().asLock(name, NOW.shared());
+        writer.lock();
+        writer.lock();
+        reader.lock();
+        reader.lock();
+        reader.unlock();
+        writer.unlock();
+        assertThat(rival.tryAcquire(name, NOW.shared())).isEmpty();
+
+        writer.unlock();
+
+        rival.acquire(name, NOW.shared().waitingFor(Duration.ofMinutes(1))).close();
+        assertThat(rival.tryAcquire(name)).isEmpty();
+        assertThatThrownBy(writer::lock).hasMessageContaining("would wait for itself");
+        reader.unlock();
+        rival.acquire(name, PATIENT).close();
+    }
+
+    @Test
+    void asLock_ofOneNameAndMode_isEqual() {
+        BlockingLocks locks = client.locks();
+
+        assertThat(locks.asLock(name))
+                .isEqualTo(locks.asLock(name, PATIENT))
+                .hasSameHashCodeAs(locks.asLock(name, PATIENT))
+                .isNotIn(locks.asLock(second), locks.asLock(name, NOW.shared()), rival.asLock(name));
+    }
+
+    @Test
+    void asLock_ofAThreadThatHasEnded_staysHeld_withAWarning() throws Exception {
+        LeasedLock lock = client.locks().asLock(name);
+        CompletableFuture<BlockingLease> left = new CompletableFuture<>();
+        try (Warnings warnings = Warnings.open()) {
+            new Thread(
+                            () -> {
+                                lock.lock();
+                                left.complete(lock.lease());
+                            },
+                            "forgetful")
+                    .start();
+
+            TestCluster.awaitUntil("the warning", () -> !warnings.with(name).isEmpty());
+
+            assertThat(warnings.with(name)).singleElement().asString().contains("forgetful", "stays held");
+            assertThat(rival.tryAcquire(name)).isEmpty();
+            left.get().close();
+        }
     }
 }

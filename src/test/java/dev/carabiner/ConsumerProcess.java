@@ -42,9 +42,15 @@ public final class ConsumerProcess implements AutoCloseable {
     /** Starts a main class of one module with the libraries of another, in place of its own. */
     static ConsumerProcess start(Path directory, String module, String libraries, String main, String... args)
             throws IOException {
+        return start(directory, module, libraries(libraries), main, args);
+    }
+
+    /** The same, with these jars. */
+    static ConsumerProcess start(Path directory, String module, List<String> jars, String main, String... args)
+            throws IOException {
         String classPath = BUILT.resolve(module).resolve("target/classes")
                 + File.pathSeparator
-                + String.join(File.pathSeparator, libraries(libraries));
+                + String.join(File.pathSeparator, jars);
         return start(directory, classPath, Map.of(), main, args);
     }
 

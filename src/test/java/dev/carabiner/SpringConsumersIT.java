@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the application of the page "Spring", with the class paths that Spring Boot 4 and 3.5 give it. */
 @ExtendWith(SharedMembers.class)
@@ -38,7 +40,8 @@ final class SpringConsumersIT {
     @Test
     void application_startedOnBoot4AndOnBoot3WithNettySet_runsEachPeriodOnce(ThreeMembers members) throws IOException {
         String address = "--locks.members=" + String.join(",", members.urls());
-        try (ConsumerProcess four = ConsumerProcess.start(logs, "spring", "spring", "app.Application", address);
+        try (ConsumerProcess four =
+                        ConsumerProcess.start(logs, "spring", withOurVertx("spring"), "app.Application", address);
                 ConsumerProcess three =
                         ConsumerProcess.start(logs, "spring", "spring-3-netty", "app.Application", address)) {
             for (ConsumerProcess application : List.of(four, three)) {
@@ -95,6 +98,57 @@ final class SpringConsumersIT {
             }
         }
         assertThat(netty("spring-3-netty")).isEqualTo(netty("client"));
+    }
+
+    @Test
+    void application_onTheFirstBoot4_startsWithoutACluster_andRunsWithOne(ThreeMembers members) throws IOException {
+        String nobody =
+                "--locks.members=ws://127.0.0.1:" + TestCluster.freePorts(1).remove();
+        try (ConsumerProcess early = ConsumerProcess.start(logs, "spring", "spring-4-0", "app.Application", nobody);
+                ConsumerProcess served = ConsumerProcess.start(
+                        logs,
+                        "spring",
+                        "spring-4-0",
+                        "app.Application",
+                        "--locks.members=" + members.urls().get(0))) {
+            early.await(Pattern.compile("Started Application"));
+            early.await(Pattern.compile("was not taken: .*no member responded in time"));
+            served.await(Pattern.compile("stock: granted to this thread true, to another false"));
+        }
+    }
+
+    @Test
+    void entries_withOurVertxOnTheFirstBoot4_nameItsNettyAndTheProperty(ThreeMembers members) throws IOException {
+        List<String> jars = withOurVertx("spring-4-0");
+
+        assertRefused(
+                jars,
+                members,
+                "Netty: " + netty("spring-4-0") + " .expected: 4.2.16 or later.* netty.version to " + netty("client"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"vertx-5-0, 5.0.5", "vertx-4-5, 4.5.21"})
+    void entries_besideAnOldVertx_letItStart_andNameIt(String module, String version, ThreeMembers members)
+            throws IOException {
+        assertRefused(ConsumerProcess.libraries(module), members, "Vert.x: " + version + " .expected: 5.1 or 5.2");
+    }
+
+    /** The libraries of an application that does not declare a Vert.x. */
+    private static List<String> withOurVertx(String module) {
+        return Stream.concat(
+                        ConsumerProcess.libraries("client").stream().filter(jar -> jar.contains("vertx-core")),
+                        ConsumerProcess.libraries(module).stream().filter(jar -> !jar.contains("vertx-core")))
+                .toList();
+    }
+
+    private void assertRefused(List<String> jars, ThreeMembers members, String line) throws IOException {
+        try (ConsumerProcess entries = ConsumerProcess.start(
+                logs, "client", jars, "app.Entries", members.urls().get(0))) {
+            for (String entry : List.of("client", "member", "blocking")) {
+                entries.await(Pattern.compile(entry + ": .*IllegalStateException: " + line));
+            }
+        }
     }
 
     /** So a check in {@code CarabinerClient.connect} would never be reached. */

@@ -5,7 +5,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.LockException;
 import dev.carabiner.internal.lock.holder.LinkedLocks;
 import dev.carabiner.internal.lock.holder.blocking.BlockedThreads;
-import dev.carabiner.internal.vertx.NettyVersion;
+import dev.carabiner.internal.vertx.LibraryVersions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.function.Function;
@@ -46,7 +46,7 @@ public final class BlockingClient implements AutoCloseable {
      *     {@link ClientOptions#connecting}, or if the thread was interrupted, which stays set;
      *     {@code unauthenticated} or {@code forbidden} if a member refused the credentials. Nothing is
      *     left open then
-     * @throws IllegalStateException if the class path has a Netty before 4.2, as under Spring Boot 3
+     * @throws IllegalStateException if the Vert.x or Netty of the class path is too old; it names the cure
      */
     public static BlockingClient connect(ClientOptions options) {
         return connect(own -> CarabinerClient.connect(own, options));
@@ -59,7 +59,7 @@ public final class BlockingClient implements AutoCloseable {
 
     private static BlockingClient connect(Function<Vertx, Future<CarabinerClient>> connecting) {
         BlockedThreads.requireMayBlock("CarabinerClient.connect");
-        NettyVersion.require();
+        LibraryVersions.require();
         OwnVertx vertx = new OwnVertx();
         try {
             return new BlockingClient(vertx, vertx.call(connecting));

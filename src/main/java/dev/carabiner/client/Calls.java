@@ -2,6 +2,7 @@ package dev.carabiner.client;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.lock.holder.lease.Outage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -122,6 +123,16 @@ final class Calls {
             remove(byWaitEnd.firstKey().id()).ifPresent(removed::add);
         }
         return removed;
+    }
+
+    /** Removes and returns the acquires that this outage has outlasted. */
+    List<Request> removeAcquiresOverAt(Outage outage, long nowNanos) {
+        List<Long> over = byWaitEnd.entrySet().stream()
+                .takeWhile(call -> nowNanos - outage.giveUpNanos(call.getKey().nanos()) >= 0)
+                .filter(call -> call.getValue().acquires())
+                .map(call -> call.getKey().id())
+                .toList();
+        return over.stream().flatMap(id -> remove(id).stream()).toList();
     }
 
     /** Whether the current member should have answered one of the calls by now. */

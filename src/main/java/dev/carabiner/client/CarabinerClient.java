@@ -11,6 +11,7 @@ import dev.carabiner.internal.lock.holder.lease.JsonLink;
 import dev.carabiner.internal.lock.holder.lease.OwnContext;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.Contexts;
+import dev.carabiner.internal.vertx.LibraryVersions;
 import dev.carabiner.internal.vertx.Verticles;
 import io.vertx.core.Closeable;
 import io.vertx.core.Context;
@@ -43,6 +44,9 @@ import java.util.function.Supplier;
  * do. If the <em>owner</em> of a lock changes, the members deal with it; the client notices a
  * slower answer at most.
  *
+ * <p><b>Outage.</b> Without a connection, an acquire fails with {@code unavailable} 2 s after the end
+ * of its wait, or after the loss of the connection if that is later. It is cancelled in the background.
+ *
  * <p><b>End.</b> The client ends with {@link #close}, when the verticle that made it is undeployed,
  * or when its Vert.x closes and all verticles have stopped. It also ends if a member refuses its
  * credentials (401 or 403 to the handshake, 4401 or 4403 as close code) and it has no others,
@@ -69,7 +73,8 @@ public final class CarabinerClient {
      *     the first calls may fail with {@code unavailable}. If connecting fails, nothing is left
      *     open, and the failure is an {@link dev.carabiner.OperationFailure}: {@code unavailable}
      *     if there was no socket within {@link ClientOptions#connecting}, {@code unauthenticated}
-     *     or {@code forbidden} if a member refused the credentials.
+     *     or {@code forbidden} if a member refused the credentials. It is an
+     *     {@link IllegalStateException} if the Vert.x or Netty of the class path is too old.
      */
     public static Future<CarabinerClient> connect(Vertx vertx, ClientOptions options) {
         return connect(vertx, options, new Credentials(options, Optional.empty()));
@@ -89,10 +94,15 @@ public final class CarabinerClient {
     }
 
     private static Future<CarabinerClient> connect(Vertx vertx, ClientOptions options, Credentials credentials) {
+        Optional<String> tooOld = LibraryVersions.tooOld();
+        if (tooOld.isPresent()) {
+            return Future.failedFuture(new IllegalStateException(tooOld.get()));
+        }
         warnOfOpenCredential(options);
         Context owner = vertx.getOrCreateContext();
         SocketLink link = new SocketLink(vertx, options, credentials, new Random());
-        JsonLink json = new JsonLink(link::call, link::bulkBytes);
+        JsonLink json = new JsonLink(link::call, link::bulkBytes, link::outage);
+        link.onDisconnect(json::disconnected);
         link.onEvent(json::heard);
         link.onReconnect(json::reconnected);
         OwnContext context = new OwnContext(vertx, link.context(), owner);
@@ -114,7 +124,8 @@ public final class CarabinerClient {
                     new OperationFailure(ErrorCode.UNAVAILABLE, "vertx: closed (expected: an open Vert.x)"));
         }
         CallerPromise<CarabinerClient> connected = new CallerPromise<>(owner);
-        link.open().map(client).onComplete(connected);
+        // Passed as a Completable, it would keep this class from loading beside Vert.x 4, and from saying why.
+        link.open().map(client).onComplete(connected::complete);
         link.closed().onComplete(ended -> Contexts.forget(owner, closing));
         return connected.future();
     }
@@ -171,7 +182,8 @@ public final class CarabinerClient {
      * @param args the arguments, which are copied; optional ones may be left out
      * @return the result. Fails with an {@link dev.carabiner.OperationFailure}: with the error that
      *     a member answered; {@code unavailable} if no member answered within the wait and 10 s
-     *     more (the outcome is then unknown: repeat the call with the same {@code leaseId}, or
+     *     more, or 2 s more for an acquire without a connection
+     *     (the outcome is then unknown: repeat the call with the same {@code leaseId}, or
      *     cancel it); {@code too_many} if {@link ClientOptions#inFlight} calls are unanswered
      *     already; {@code too_large} if the request is longer than {@link ClientOptions#frame};
      *     {@code bad_request} if {@code args} have no JSON form. If a member has refused a repeated
@@ -233,11 +245,7 @@ public final class CarabinerClient {
      */
     public Future<Void> close() {
         if (closing.compareAndSet(false, true)) {
-            // Each step throws if Vert.x has closed; then nothing is left to do.
-            Future.<Void>succeededFuture()
-                    .eventually(locks::close)
-                    .eventually(link::close)
-                    .onComplete(ended -> closed.complete());
+            locks.close().eventually(link::close).onComplete(ended -> closed.complete());
         }
         return locks.isCalledByWork() ? Future.succeededFuture() : closed.future();
     }

@@ -24,7 +24,7 @@ import javax.net.ssl.TrustManagerFactory;
  *     {@link dev.carabiner.LockOptions#holder} is empty; at most 256 characters. If this is empty
  *     too, as by default, the client sends {@code HOST:PID}.
  * @param connecting how long {@link CarabinerClient#connect} keeps trying before it fails; at least
- *     1 ms, default 10 s
+ *     1 ms, default 10 s. Zero if it does not wait: see {@link #connectingInBackground}
  * @param silence how long a member may be silent before the client leaves it for the next one;
  *     500 ms to 1 min, default 3 s. The client sends a ping after two fifths of this time. A wait
  *     keeps its place in the queue if the client repeats it at another member within 4 s, so a
@@ -75,7 +75,7 @@ public record ClientOptions(
                 "credential",
                 "(not shown)",
                 "visible ASCII characters");
-        require(connecting.toMillis() > 0, "connecting", connecting, "at least 1 ms");
+        require(connecting.isZero() || connecting.toMillis() > 0, "connecting", connecting, "at least 1 ms");
         require(
                 silence.compareTo(MIN_SILENCE) >= 0 && silence.compareTo(MAX_SILENCE) <= 0,
                 "silence",
@@ -161,6 +161,21 @@ public record ClientOptions(
 
     /** The same options, with another time limit for {@link CarabinerClient#connect}. */
     public ClientOptions connectingFor(Duration atMost) {
+        require(!atMost.isZero(), "connecting", atMost, "at least 1 ms");
+        return withConnecting(atMost);
+    }
+
+    /**
+     * The same options, for an application that must start while the cluster is down. {@code connect}
+     * returns at once, and the client keeps trying. Until it reaches a member, calls fail with
+     * {@code unavailable} as in any outage. If a member refuses the credentials, the client logs that
+     * and ends. Takes the place of {@link #connectingFor}.
+     */
+    public ClientOptions connectingInBackground() {
+        return withConnecting(Duration.ZERO);
+    }
+
+    private ClientOptions withConnecting(Duration atMost) {
         return new ClientOptions(
                 addresses, credential, holder, atMost, silence, inFlight, frame, trust, certificate, discovering);
     }

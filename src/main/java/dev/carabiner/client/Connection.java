@@ -32,6 +32,9 @@ final class Connection implements MemberSocket.Listener {
     /** How long an abandoned socket stays open after its successor has carried all retries. */
     private static final long CUT_DELAY_MILLIS = 1_000;
 
+    /** However many calls come in an outage, they begin no more rounds than one in this time. */
+    private static final Duration HURRY_INTERVAL = Duration.ofSeconds(2);
+
     /** What a request takes beside its leases. */
     private static final int ENVELOPE_BYTES = 128;
 
@@ -64,6 +67,7 @@ final class Connection implements MemberSocket.Listener {
 
     private Optional<CloseReason> lastCloseReason = Optional.empty();
     private Optional<Long> retryTimer = Optional.empty();
+    private long hurriedNanos = System.nanoTime();
 
     /** Receives the events of a connection. */
     interface User {
@@ -81,6 +85,9 @@ final class Connection implements MemberSocket.Listener {
 
         /** A member has refused the credentials; there will be no further socket. */
         void refused(OperationFailure refusal);
+
+        /** An attempt to connect has thrown, as when a library lacks a class. Another one will follow. */
+        void threw(Throwable cause);
     }
 
     Connection(Vertx vertx, ClientOptions options, Credentials credentials, AddressRotation rotation, User user) {
@@ -96,10 +103,34 @@ final class Connection implements MemberSocket.Listener {
     }
 
     private void connect() {
+        guarded(this::attempt);
+    }
+
+    /** Without this, nothing would ever follow an attempt that throws. */
+    private void guarded(Runnable step) {
+        try {
+            step.run();
+        } catch (RuntimeException | Error thrown) {
+            Optional<CloseReason> reason = Optional.of(CloseReason.broken(thrown.toString()));
+            if (!reason.equals(lastCloseReason)) {
+                LOG.log(Level.WARNING, "connecting to " + rotation.here() + " has failed", thrown);
+            }
+            current.ifPresent(MemberSocket::cut);
+            current = Optional.empty();
+            lastCloseReason = reason;
+            connectAfter(rotation.moveOn(false));
+            user.threw(thrown);
+        }
+    }
+
+    private void attempt() {
         ClientOptions shown;
         try {
             shown = credentials.next();
         } catch (RuntimeException none) {
+            if (options.connecting().isZero()) {
+                throw none; // The source of the credential may be down too.
+            }
             user.refused(new OperationFailure(
                     ErrorCode.UNAUTHENTICATED, "credential: missing or unusable (expected: visible ASCII characters)"));
             return;
@@ -111,10 +142,10 @@ final class Connection implements MemberSocket.Listener {
         HostNames.resolveAll(vertx.getOrCreateContext(), address.host())
                 .onSuccess(resolved -> {
                     if (isCurrent(socket)) {
-                        socket.connect(
+                        guarded(() -> socket.connect(
                                 rotation.choose(resolved),
                                 shown,
-                                offersSubprotocol ? List.of(Discovery.SUBPROTOCOL) : List.of());
+                                offersSubprotocol ? List.of(Discovery.SUBPROTOCOL) : List.of()));
                     }
                 })
                 .onFailure(unknown -> ended(socket, CloseReason.of(unknown)));
@@ -240,13 +271,30 @@ final class Connection implements MemberSocket.Listener {
         if (wasUp && gone.age(System.nanoTime()).compareTo(STABLE_PERIOD) > 0) {
             rotation.restartRounds();
         }
-        Duration before = rotation.moveOn(wasUp && closeReason.isSentOn());
-        retryTimer = Optional.of(vertx.setTimer(Math.max(1, before.toMillis()), over -> {
+        connectAfter(rotation.moveOn(wasUp && closeReason.isSentOn()));
+        if (wasUp) {
+            hurriedNanos = System.nanoTime();
+            user.down(closeReason);
+        }
+    }
+
+    private void connectAfter(Duration pause) {
+        retryTimer = Optional.of(vertx.setTimer(Math.max(1, pause.toMillis()), over -> {
             retryTimer = Optional.empty();
             connect();
         }));
-        if (wasUp) {
-            user.down(closeReason);
+    }
+
+    /**
+     * Ends a long pause with a quick round over all members, for a call that cannot wait so long. The
+     * cluster may be back.
+     */
+    void hurry(long nowNanos) {
+        if (retryTimer.isPresent() && nowNanos - hurriedNanos >= HURRY_INTERVAL.toNanos()) {
+            hurriedNanos = nowNanos;
+            retryTimer.ifPresent(vertx::cancelTimer);
+            rotation.restartRounds();
+            connectAfter(Duration.ZERO);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.carabiner.client;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.Registration;
+import dev.carabiner.internal.lock.holder.lease.Outage;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;
@@ -16,6 +17,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.EncodeException;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,6 +33,10 @@ import java.util.random.RandomGenerator;
 final class SocketLink {
     private static final System.Logger LOG = System.getLogger(SocketLink.class.getName());
     private static final long TICK_INTERVAL_MILLIS = 200;
+
+    /** How long a client connects in the background before it logs why it has no member. */
+    private static final Duration WARNING_DELAY = Duration.ofSeconds(5);
+
     /** The id of the ping of {@link SendWindow}. The ids of calls begin at 1. */
     private static final long PING_ID = 0;
 
@@ -43,6 +49,7 @@ final class SocketLink {
     private final Credentials credentials;
     private final List<Listener> listeners = new CopyOnWriteArrayList<>();
     private final List<Runnable> reconnectListeners = new CopyOnWriteArrayList<>();
+    private final List<Runnable> disconnectListeners = new CopyOnWriteArrayList<>();
     private final Promise<Void> opened = Promise.promise();
     private final Promise<Void> closed = Promise.promise();
 
@@ -52,7 +59,11 @@ final class SocketLink {
     private final AddressRotation rotation;
     private Optional<Connection> connection = Optional.empty();
     private Optional<OperationFailure> over = Optional.empty();
-    private long begunNanos;
+
+    /** When the last socket ended; before the first, when the link began to connect. */
+    private long downNanos;
+
+    private boolean warned;
     private long tickTimer;
 
     /** Written on the context of the link, read from any thread. */
@@ -81,22 +92,22 @@ final class SocketLink {
 
     /**
      * Begins to connect. Completes when the first socket is open; fails if none opens in time, or
-     * if the credentials are refused.
+     * if the credentials are refused. In the background, it completes at once.
      */
     Future<Void> open() {
-        run(() -> {
+        context.runOnContext(now -> {
             if (over.isEmpty()) {
-                begunNanos = System.nanoTime();
+                downNanos = System.nanoTime();
                 // Created on this context, so that its sockets belong to it too.
                 connection = Optional.of(new Connection(vertx, options, credentials, rotation, new Use()));
                 if (over.isEmpty()) {
                     tickTimer = vertx.setPeriodic(TICK_INTERVAL_MILLIS, tick -> tick(System.nanoTime()));
                 } else {
-                    connection.map(Connection::close).ifPresent(done -> {}); // There was no usable credential.
+                    connection.map(Connection::close).ifPresent(done -> {}); // The first attempt has ended the link.
                 }
             }
         });
-        return opened.future();
+        return options.connecting().isZero() ? Future.succeededFuture() : opened.future();
     }
 
     /** The context on which the link does its work. */
@@ -127,6 +138,18 @@ final class SocketLink {
     /** Registers a listener that runs when calls go over another socket than before. */
     void onReconnect(Runnable listener) {
         reconnectListeners.add(listener);
+    }
+
+    void onDisconnect(Runnable listener) {
+        disconnectListeners.add(listener);
+    }
+
+    Optional<Outage> outage() {
+        return isUp() ? Optional.empty() : Optional.of(new Outage(downNanos, noResponse()));
+    }
+
+    private String noResponse() {
+        return "no member responded in time" + lastCloseReason();
     }
 
     /** Registers a listener that runs on the context of the caller. */
@@ -195,10 +218,6 @@ final class SocketLink {
         }
     }
 
-    private void run(Runnable task) {
-        context.runOnContext(now -> task.run());
-    }
-
     private static OperationFailure unavailable(String message) {
         return new OperationFailure(ErrorCode.UNAVAILABLE, message);
     }
@@ -220,6 +239,9 @@ final class SocketLink {
         } else {
             // A call that can never be sent fails now, and not when there is a socket.
             Optional<String> unused = messageOrRefuse(id, request, System.nanoTime());
+            if (request.acquires() || request.renews()) {
+                connection.ifPresent(down -> down.hurry(System.nanoTime()));
+            }
         }
     }
 
@@ -299,6 +321,8 @@ final class SocketLink {
         @Override
         public void down(CloseReason closeReason) {
             member = Optional.empty();
+            downNanos = System.nanoTime();
+            disconnectListeners.forEach(Runnable::run);
             calls.removeIf(call -> call.isSent() && !call.isRepeatable())
                     .forEach(call ->
                             call.fail(unavailable(call.op() + " may or may not have been executed: " + closeReason)));
@@ -311,7 +335,17 @@ final class SocketLink {
 
         @Override
         public void refused(OperationFailure refusal) {
+            if (options.connecting().isZero()) {
+                LOG.log(System.Logger.Level.ERROR, "the client has ended: {0}", refusal.getMessage());
+            }
             finish(refusal);
+        }
+
+        @Override
+        public void threw(Throwable cause) {
+            if (!opened.future().isComplete() && !options.connecting().isZero()) {
+                finish(unavailable("connecting has failed: " + cause));
+            }
         }
 
         @Override
@@ -352,14 +386,33 @@ final class SocketLink {
                 current.leave("it is not responding");
             }
         });
-        for (Request call : calls.removeOverAt(nowNanos)) {
-            call.fail(unavailable("no member responded in time" + lastCloseReason()));
-            call.undoing().ifPresent(this::undo);
+        calls.removeOverAt(nowNanos).forEach(this::giveUp);
+        // Sent later, they would take locks that nobody wants any more.
+        outage().ifPresent(
+                        outage -> calls.removeAcquiresOverAt(outage, nowNanos).forEach(this::giveUp));
+        if (!opened.future().isComplete()) {
+            checkConnecting(nowNanos);
         }
-        if (!opened.future().isComplete()
-                && nowNanos - begunNanos > options.connecting().toNanos()) {
-            finish(unavailable("no connection to any of " + options.addresses() + " within "
-                    + options.connecting().toMillis() + " ms" + lastCloseReason()));
+    }
+
+    private void giveUp(Request call) {
+        call.fail(unavailable(noResponse()));
+        call.undoing().ifPresent(this::undo);
+    }
+
+    private void checkConnecting(long nowNanos) {
+        boolean inBackground = options.connecting().isZero();
+        Duration limit = inBackground ? WARNING_DELAY : options.connecting();
+        if (nowNanos - downNanos <= limit.toNanos() || warned) {
+            return;
+        }
+        String why = "no connection to any of " + options.addresses() + " within " + limit.toMillis() + " ms"
+                + lastCloseReason();
+        if (inBackground) {
+            warned = true;
+            LOG.log(System.Logger.Level.WARNING, "{0}; the client keeps trying", why);
+        } else {
+            finish(unavailable(why));
         }
     }
 
@@ -379,7 +432,7 @@ final class SocketLink {
      * remain. Further calls have no effect.
      */
     Future<Void> close() {
-        run(() -> finish(unavailable("this client is closed")));
+        Contexts.run(context, () -> finish(unavailable("this client is closed")), closed::tryComplete);
         return closed.future().otherwiseEmpty();
     }
 
@@ -395,9 +448,9 @@ final class SocketLink {
         connection.map(Connection::close).orElseGet(Future::succeededFuture).onComplete(done -> {
             opened.tryFail(failure);
             if (failure.code() == ErrorCode.UNAVAILABLE) {
-                closed.complete();
+                closed.tryComplete();
             } else {
-                closed.fail(failure);
+                closed.tryFail(failure);
             }
         });
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.lock.holder.lease.Outage;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -143,5 +144,21 @@ final class CallsTest {
         assertThat(sent).isEqualTo(SendWindow.ENDING_LIMIT);
         assertThat(many.add(request("lock.renew")))
                 .isEqualTo(many.takeNext().orElseThrow().getKey());
+    }
+
+    @Test
+    void outage_endsOnlyTheAcquiresThatItHasOutlasted() {
+        Calls open = new Calls(10);
+        Request tried = new Request("lock.acquire", new JsonObject(), 0, Request.UNHEARD);
+        for (Request call : List.of(
+                tried,
+                new Request("lock.acquire", JsonObject.of("wait", 5_000), 0, Request.UNHEARD),
+                new Request("lock.release", new JsonObject(), 0, Request.UNHEARD))) {
+            long unused = open.add(call);
+        }
+        Outage outage = new Outage(1_000_000_000L, "");
+
+        assertThat(open.removeAcquiresOverAt(outage, 2_999_999_999L)).isEmpty();
+        assertThat(open.removeAcquiresOverAt(outage, 3_000_000_000L)).containsExactly(tried);
     }
 }

@@ -1,6 +1,7 @@
 package dev.carabiner.internal.hazelcast;
 
 import dev.carabiner.internal.vertx.Contexts;
+import dev.carabiner.internal.vertx.LibraryVersions;
 import io.vertx.core.Vertx;
 import io.vertx.core.spi.VerticleFactory;
 import java.util.List;
@@ -25,6 +26,9 @@ public final class StockManagerWarning implements VerticleFactory {
 
     @Override
     public void init(Vertx vertx) {
+        if (LibraryVersions.vertxTooOld().isPresent()) {
+            return; // It is not ready for the calls below, and may never use Carabiner.
+        }
         vertx.unregisterVerticleFactory(this);
         Object manager = vertx.isClustered() ? Contexts.clusterManager(vertx) : null;
         if (manager != null && isStock(manager)) {

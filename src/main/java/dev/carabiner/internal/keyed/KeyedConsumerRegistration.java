@@ -36,6 +36,9 @@ final class KeyedConsumerRegistration implements KeyedMessaging.ConsumerRegistra
     @Override
     public Future<Void> unregister() {
         Contexts.forget(context, this);
+        if (Contexts.hasEnded(context)) {
+            return Future.succeededFuture();
+        }
         Promise<Void> ended = Promise.promise();
         Contexts.emit(context, subscription, here -> {
             here.close();

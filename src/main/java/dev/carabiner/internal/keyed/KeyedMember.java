@@ -1,5 +1,6 @@
 package dev.carabiner.internal.keyed;
 
+import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.ports.BulkBus;
 import dev.carabiner.internal.ports.RingView;
@@ -136,7 +137,11 @@ final class KeyedMember {
                     + " has a consumer on this member (expected: at most one, to keep messages in order)");
         }
         Promise<Void> ready = Contexts.promise(context);
-        link.ready().onComplete(ready);
+        if (Contexts.hasEnded(context)) {
+            ready.fail(new OperationFailure(ErrorCode.UNAVAILABLE, "this Vert.x is closed"));
+        } else {
+            link.ready().onComplete(ready);
+        }
         KeyedConsumerRegistration registration =
                 new KeyedConsumerRegistration(context, taken, ready.future(), () -> consumers.remove(address, taken));
         registration.followVerticle();

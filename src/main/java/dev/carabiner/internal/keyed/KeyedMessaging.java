@@ -1,6 +1,7 @@
 package dev.carabiner.internal.keyed;
 
 import dev.carabiner.ErrorCode;
+import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.ports.BulkBus;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.vertx.Contexts;
@@ -122,7 +123,9 @@ public final class KeyedMessaging {
                 promise.fail(told.apply(failure));
             }
         };
-        if (Contexts.isHere(context)) {
+        if (Contexts.hasEnded(context)) {
+            answer.fail(new OperationFailure(ErrorCode.UNAVAILABLE, "this Vert.x is closed"));
+        } else if (Contexts.isHere(context)) {
             laneOf(context).submit(request, answer);
         } else {
             Contexts.emit(context, request, queued -> laneOf(context)

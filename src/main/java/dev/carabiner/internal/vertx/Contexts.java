@@ -13,6 +13,7 @@ import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.spi.cluster.ClusterManager;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,9 +76,23 @@ public final class Contexts {
         return of(context).duplicate();
     }
 
-    /** Returns a promise that completes on this context. */
+    /** Returns a promise that completes on this context; on any thread if that {@linkplain #hasEnded has ended}. */
     public static <T> Promise<T> promise(Context context) {
-        return of(context).promise();
+        return hasEnded(context) ? Promise.promise() : of(context).promise();
+    }
+
+    /** Whether Vert.x has closed the event loop of this context. Its futures then throw at each listener. */
+    public static boolean hasEnded(Context context) {
+        return of(context).nettyEventLoop().isShuttingDown();
+    }
+
+    /** Runs a task on the context, or else {@code ended} at once, if the context takes no more tasks. */
+    public static void run(Context context, Runnable task, Runnable ended) {
+        try {
+            context.runOnContext(now -> task.run());
+        } catch (RejectedExecutionException closed) {
+            ended.run();
+        }
     }
 
     /** Returns a promise that completes on the context of the caller. */

@@ -1,6 +1,7 @@
 package app;
 
 import dev.carabiner.client.BlockingClient;
+import dev.carabiner.client.ClientOptions;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -14,6 +15,6 @@ public class Application {
 
     @Bean
     BlockingClient carabiner(@Value("${locks.members}") String[] members) {
-        return BlockingClient.connect(members);
+        return BlockingClient.connect(ClientOptions.of(members).connectingInBackground());
     }
 }

@@ -116,23 +116,28 @@ public final class LinkedLocks implements Locks, ScopedLocks {
      */
     public Future<LeaseSet> acquireAllUnless(List<String> names, LockOptions options, Future<Void> unwanted) {
         Promise<LeaseSet> promise = Promise.promise();
-        context.run(() -> {
-            SetAcquisition acquisition = beginAll(names, options, Use.UNKNOWN, Optional.empty());
-            acquisition.outcome().map(LeaseSet.class::cast).onComplete(promise);
-            unwanted.onComplete(now -> context.run(() -> {
-                Future<Void> unused = acquisition.cancel();
-            }));
-        });
+        context.run(
+                () -> {
+                    SetAcquisition acquisition = beginAll(names, options, Use.UNKNOWN, Optional.empty());
+                    acquisition.outcome().map(LeaseSet.class::cast).onComplete(promise);
+                    unwanted.onComplete(now -> context.run(() -> {
+                        Future<Void> unused = acquisition.cancel();
+                    }));
+                },
+                () -> promise.fail(ServiceErrors.closed()));
         return promise.future();
     }
 
     @Override
     public Acquisition request(String name, LockOptions options, Use use, Optional<CallingVerticle> caller) {
-        Acquisition acquisition = acquisition(name, options, context.answer());
-        context.run(() -> {
-            checkHold(name, options, acquisition::giveUp);
-            begin(acquisition, scopes.of(caller), use, isStopping(caller));
-        });
+        Promise<Lease> promise = context.answer();
+        Acquisition acquisition = acquisition(name, options, promise);
+        context.run(
+                () -> {
+                    checkHold(name, options, acquisition::giveUp);
+                    begin(acquisition, scopes.of(caller), use, isStopping(caller));
+                },
+                () -> promise.fail(ServiceErrors.closed()));
         return acquisition;
     }
 
@@ -180,16 +185,18 @@ public final class LinkedLocks implements Locks, ScopedLocks {
             Collection<String> names, LockOptions options, Use use, Optional<CallingVerticle> caller) {
         Promise<LinkedLeaseSet> promise = context.promise();
         List<String> copy = new ArrayList<>(names);
-        context.run(() -> {
-            SetAcquisition acquisition = beginAll(copy, options, use, caller);
-            acquisition.outcome().onComplete(outcome -> {
-                try {
-                    promise.handle(outcome);
-                } catch (RejectedExecutionException callerEnded) {
-                    Future<Void> unused = acquisition.cancel();
-                }
-            });
-        });
+        context.run(
+                () -> {
+                    SetAcquisition acquisition = beginAll(copy, options, use, caller);
+                    acquisition.outcome().onComplete(outcome -> {
+                        try {
+                            promise.handle(outcome);
+                        } catch (RejectedExecutionException callerEnded) {
+                            Future<Void> unused = acquisition.cancel();
+                        }
+                    });
+                },
+                () -> promise.fail(ServiceErrors.closed()));
         return promise.future();
     }
 
@@ -313,7 +320,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     /** The future has no context: the caller's may end before the step does. */
     private Future<Void> here(Supplier<Future<Void>> step) {
         Promise<Void> promise = Promise.promise();
-        context.run(() -> step.get().onComplete(promise));
+        context.run(() -> step.get().onComplete(promise), promise::complete);
         return promise.future();
     }
 
@@ -335,6 +342,11 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         @Override
         public void changed(String lock) {
             watches.changed(lock);
+        }
+
+        @Override
+        public void disconnected() {
+            context.run(() -> asking.values().forEach(Acquisition::watchOutage));
         }
 
         @Override

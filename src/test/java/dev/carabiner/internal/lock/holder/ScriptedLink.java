@@ -4,18 +4,21 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.holder.lease.JsonLink;
+import dev.carabiner.internal.lock.holder.lease.Outage;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A service that gives the answers that the test chooses, when the test says so. */
 public final class ScriptedLink {
     private final ManualHolder time;
     private final List<Asked> open = new ArrayList<>();
     private final List<Asked> all = new ArrayList<>();
-    private final JsonLink json = new JsonLink(this::call);
+    private Optional<Outage> outage = Optional.empty();
+    private final JsonLink json = new JsonLink(this::call, () -> 0, () -> outage);
     private long newestToken;
     private int holdChecks;
 
@@ -60,8 +63,15 @@ public final class ScriptedLink {
         return holdChecks;
     }
 
-    void reconnect() {
+    public void reconnect() {
+        outage = Optional.empty();
         json.reconnected();
+        time.settle();
+    }
+
+    public void disconnect() {
+        outage = Optional.of(new Outage(time.nanoTime(), "no member"));
+        json.disconnected();
         time.settle();
     }
 

@@ -4,7 +4,6 @@ import dev.carabiner.LockException;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.holder.lease.HolderContext;
 import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
-import dev.carabiner.internal.lock.holder.scope.CallerScopes;
 import dev.carabiner.internal.vertx.VerticleTurn;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -13,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
@@ -47,16 +45,14 @@ public final class BlockedThreads {
     /** Begins a step on the holder's context. It fails with {@code unavailable} when the locks have closed. */
     <T> CompletableFuture<T> begin(Supplier<Future<T>> step) {
         CompletableFuture<T> answer = new CompletableFuture<>();
-        Runnable wake = () -> answer.completeExceptionally(CallerScopes.closed());
+        Runnable wake = () -> answer.completeExceptionally(ServiceErrors.closed());
         open.add(wake);
         var unused = answer.whenComplete((result, failure) -> open.remove(wake));
-        try {
-            context.run(() -> Future.<Void>succeededFuture()
-                    .compose(now -> step.get())
-                    .onComplete(answer::complete, answer::completeExceptionally));
-        } catch (RejectedExecutionException ended) {
-            close();
-        }
+        context.run(
+                () -> Future.<Void>succeededFuture()
+                        .compose(now -> step.get())
+                        .onComplete(answer::complete, answer::completeExceptionally),
+                this::close);
         if (closed) {
             wake.run();
         }

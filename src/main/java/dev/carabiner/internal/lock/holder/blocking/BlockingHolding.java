@@ -59,16 +59,21 @@ abstract sealed class BlockingHolding {
         boolean heldToTheEnd = isHeld();
         CompletableFuture<Boolean> lasted = shared.threads()
                 .begin(() -> {
-                    held.releaseHere().onFailure(this::warnUnlessLost);
+                    held.releaseHere().onFailure(failure -> warnUnlessLost("release", failure));
                     return shared.work().release(held);
                 })
                 .exceptionally(closed -> true);
         return (Context.isOnEventLoopThread() || BlockedThreads.join(lasted)) && heldToTheEnd;
     }
 
-    private void warnUnlessLost(Throwable failure) {
+    void warnUnlessLost(String request, Throwable failure) {
         if (!ServiceErrors.is(ErrorCode.LOST, failure)) {
-            LOG.log(Level.WARNING, "release of lock {0} was not confirmed: {1}", held.lock(), failure.getMessage());
+            LOG.log(
+                    Level.WARNING,
+                    "{0} of lock {1} was not confirmed: {2}",
+                    request,
+                    held.lock(),
+                    failure.getMessage());
         }
     }
 
@@ -126,6 +131,15 @@ abstract sealed class BlockingHolding {
         @Override
         public Duration remaining() {
             return lease.remaining();
+        }
+
+        /** Downgrades, and waits as long as a release does. After a failure, readers only wait longer. */
+        void downgradeBriefly() {
+            boolean unused = BlockedThreads.join(shared.threads()
+                    .begin(() -> shared.work()
+                            .briefly(lease.downgradeHere().onFailure(failure -> warnUnlessLost("downgrade", failure)))
+                            .map(true))
+                    .exceptionally(closed -> false));
         }
 
         boolean isDowngraded() {

@@ -19,10 +19,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** The locks of one holder, for threads that block. One lock is acquired as a set of one. */
@@ -30,11 +28,12 @@ public final class LinkedBlockingLocks implements BlockingLocks {
     private final HolderContext context;
     private final ScopedLocks locks;
     private final BlockingHolding.Shared shared;
-    private final Map<ThreadLock.Key, ThreadLock.Hold> holds = new ConcurrentHashMap<>();
+    private final ThreadHolds holds;
 
     public LinkedBlockingLocks(HolderContext context, ScopedLocks locks, LeasedWork work) {
         this.context = context;
         this.locks = locks;
+        this.holds = new ThreadHolds(context);
         this.shared = new BlockingHolding.Shared(new BlockedThreads(context), work, new LossListeners());
     }
 

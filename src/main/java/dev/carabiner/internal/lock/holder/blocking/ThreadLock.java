@@ -6,27 +6,29 @@ import dev.carabiner.LeasedLock;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
+import org.jspecify.annotations.Nullable;
 
 /** A lock whose lease belongs to a thread. It has no state of its own, so all of one name are the same lock. */
 final class ThreadLock implements LeasedLock {
     private final LinkedBlockingLocks locks;
-    private final Map<Key, Hold> holds;
+    private final ThreadHolds holds;
     private final String name;
     private final LockOptions options;
 
-    record Key(Thread thread, String name) {}
-
     /**
      * @param count how often the thread has locked the lock, and not unlocked it
+     * @param writes how many of those were exclusive
      * @param leave notes that the work of the thread under this lock has ended
      */
-    record Hold(BlockingHolding.One lease, LockOptions options, long count, Runnable leave) {
-        Hold plus(int more) {
-            return new Hold(lease, options, count + more, leave);
+    record Hold(BlockingHolding.One lease, LockOptions options, long count, long writes, Runnable leave) {
+        /** Any lock of the name may unlock, so an unlock for a mode that has no count takes from the other. */
+        Hold plus(int more, LockOptions.Mode mode) {
+            long asked = mode == LockOptions.Mode.EXCLUSIVE ? writes + more : writes;
+            return new Hold(lease, options, count + more, Math.max(0, Math.min(asked, count + more)), leave);
         }
 
         LockOptions.Mode mode() {
@@ -36,8 +38,7 @@ final class ThreadLock implements LeasedLock {
         }
     }
 
-    /** @param holds what the threads of one holder hold; each touches its own entries only */
-    ThreadLock(LinkedBlockingLocks locks, Map<Key, Hold> holds, String name, LockOptions options) {
+    ThreadLock(LinkedBlockingLocks locks, ThreadHolds holds, String name, LockOptions options) {
         this.locks = locks;
         this.holds = holds;
         this.name = name;
@@ -90,11 +91,11 @@ final class ThreadLock implements LeasedLock {
     }
 
     private void enter(BlockingHolding.One lease) {
-        holds.put(key(), new Hold(lease, options, 1, lease.shared.work().enter()));
+        holds.put(name, new Hold(lease, options, 0, 0, lease.shared.work().enter()).plus(1, options.mode()));
     }
 
     private boolean reenter() {
-        Hold hold = holds.get(key());
+        Hold hold = holds.get(name);
         if (hold == null) {
             return false;
         }
@@ -106,7 +107,7 @@ final class ThreadLock implements LeasedLock {
                             + ", which does not cover this request in mode " + label(options.mode())
                             + ": it would wait for itself (expected: an unlock first)"));
         }
-        holds.put(key(), hold.plus(1));
+        holds.put(name, hold.plus(1, options.mode()));
         return true;
     }
 
@@ -130,10 +131,14 @@ final class ThreadLock implements LeasedLock {
         Hold hold = own();
         boolean lasted;
         if (hold.count() > 1) {
-            holds.put(key(), hold.plus(-1));
+            Hold rest = hold.plus(-1, options.mode());
+            holds.put(name, rest);
+            if (rest.writes() == 0 && rest.mode() == LockOptions.Mode.EXCLUSIVE) {
+                rest.lease().downgradeBriefly();
+            }
             lasted = hold.lease().isHeld();
         } else {
-            holds.remove(key());
+            holds.remove(name);
             hold.leave().run();
             lasted = hold.lease().release();
         }
@@ -149,20 +154,30 @@ final class ThreadLock implements LeasedLock {
     }
 
     private Hold own() {
-        Hold hold = holds.get(key());
+        Hold hold = holds.get(name);
         if (hold == null) {
             throw new IllegalMonitorStateException(Thread.currentThread() + " does not hold lock " + name);
         }
         return hold;
     }
 
-    private Key key() {
-        return new Key(Thread.currentThread(), name);
-    }
-
     @Override
     public Condition newCondition() {
         throw new UnsupportedOperationException("a lock of the cluster has no conditions");
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ThreadLock lock && identity().equals(lock.identity());
+    }
+
+    @Override
+    public int hashCode() {
+        return identity().hashCode();
+    }
+
+    private List<Object> identity() {
+        return List.of(locks, name, options.mode(), options.permits(), options.limit());
     }
 
     @Override

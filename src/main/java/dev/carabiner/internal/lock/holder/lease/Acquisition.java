@@ -60,6 +60,11 @@ public final class Acquisition implements LockRequest {
     private boolean over;
     private Consumer<LockException> cancelListener = why -> {};
     private Optional<Timers.Timer> timer = Optional.empty();
+    private Optional<Timers.Timer> outageTimer = Optional.empty();
+
+    /** What the caller is told once the cancel has been tried. */
+    private Optional<LockException> failure = Optional.empty();
+
     private final Backoff backoff = new Backoff(Duration.ofMillis(25), Duration.ofMillis(500));
 
     /** Begins the time of the wait. May be called from any thread. */
@@ -97,7 +102,7 @@ public final class Acquisition implements LockRequest {
     @Override
     public Future<Void> cancel() {
         Promise<Void> promise = context.promise();
-        context.run(() -> cancelHere().onComplete(promise));
+        context.run(() -> cancelHere().onComplete(promise), promise::complete);
         return promise.future();
     }
 
@@ -149,8 +154,33 @@ public final class Acquisition implements LockRequest {
             fail(ServiceErrors.forCaller(refused));
             return;
         }
-        outcome.future().onComplete(decided -> forgetLeaseId());
+        outcome.future().onComplete(decided -> {
+            forgetLeaseId();
+            outageTimer.ifPresent(Timers.Timer::cancel);
+        });
+        watchOutage();
         flow.retries().join(sinceNanos, deadlineNanos, this::ask).ifPresentOrElse(this::replaceTimer, this::ask);
+    }
+
+    /** Returns how much longer the caller may be kept waiting; empty while there is a connection. */
+    public Optional<Duration> outageLeft() {
+        return link.outage()
+                .map(outage -> Duration.ofNanos(Math.max(0, outage.giveUpNanos(deadlineNanos) - context.nanoTime())));
+    }
+
+    /** Tells the caller in time if the link has no connection, whatever step the acquire is at. */
+    public void watchOutage() {
+        outageTimer.ifPresent(Timers.Timer::cancel);
+        outageTimer = outageLeft().map(left -> context.after(left, this::endIfCutOff));
+    }
+
+    private void endIfCutOff() {
+        if (outageLeft().filter(Duration::isZero).isEmpty()) {
+            watchOutage();
+            return;
+        }
+        giveUp(ServiceErrors.unavailable(link.outage().orElseThrow().message()));
+        failure.ifPresent(outcome::tryFail); // The cancel goes on.
     }
 
     private void drawLeaseId() {
@@ -359,7 +389,8 @@ public final class Acquisition implements LockRequest {
             // The caller is told after the first try to cancel. If the service did not answer that,
             // the holder repeats the cancel for as long as a lease of this request could live.
             RetriedRelease cancelling = RetriedRelease.cancel(context, link, request);
-            cancelling.firstTry().onSuccess(tried -> outcome.fail(why));
+            failure = Optional.of(why);
+            cancelling.firstTry().onSuccess(tried -> outcome.tryFail(why));
             Future.join(cancelling.answered(), outcome.future()).onComplete(ended -> settled.complete());
             cancelListener.accept(why);
         } else {

@@ -21,8 +21,13 @@ public interface HolderContext extends Timers {
     /** Creates a lease id that has never been used. */
     LeaseId newLeaseId();
 
-    /** Runs a task on this context, after what runs there now. */
+    /** Runs a task on this context, after what runs there now. Does nothing once Vert.x has closed. */
     void run(Runnable task);
+
+    /** The same for a task that answers a caller. Once Vert.x has closed, {@code ended} answers in its place. */
+    default void run(Runnable task, Runnable ended) {
+        run(task);
+    }
 
     /** Whether the Vert.x or the verticle that the holder belongs to is closing. */
     boolean isEnding();

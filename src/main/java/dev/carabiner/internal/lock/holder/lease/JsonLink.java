@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,6 +30,7 @@ public final class JsonLink implements LockLink {
 
     private final BiFunction<String, JsonObject, Future<JsonObject>> calls;
     private final IntSupplier bulkBytes;
+    private final Supplier<Optional<Outage>> outage;
     private volatile long acceptedHoldMillis;
     private Future<Void> holdCheck = Future.succeededFuture();
     private long checkedHoldMillis;
@@ -36,12 +38,16 @@ public final class JsonLink implements LockLink {
 
     /** @param calls sends an operation with its arguments to a member */
     public JsonLink(BiFunction<String, JsonObject, Future<JsonObject>> calls) {
-        this(calls, () -> 0);
+        this(calls, () -> 0, Optional::empty);
     }
 
     /** @param bulkBytes tells what {@link #bulkBytes} returns, for the connection of that moment */
-    public JsonLink(BiFunction<String, JsonObject, Future<JsonObject>> calls, IntSupplier bulkBytes) {
+    public JsonLink(
+            BiFunction<String, JsonObject, Future<JsonObject>> calls,
+            IntSupplier bulkBytes,
+            Supplier<Optional<Outage>> outage) {
         this.calls = calls;
+        this.outage = outage;
         this.bulkBytes = bulkBytes;
     }
 
@@ -167,6 +173,16 @@ public final class JsonLink implements LockLink {
         } else if (event.equals(LockEvents.CHANGED)) {
             listener.changed(data.getString("lock"));
         }
+    }
+
+    @Override
+    public Optional<Outage> outage() {
+        return outage.get();
+    }
+
+    /** Notes, on the holder's context, that the socket has ended. */
+    public void disconnected() {
+        listener.disconnected();
     }
 
     /** Notes, on the holder's context, that calls go over another socket now. */

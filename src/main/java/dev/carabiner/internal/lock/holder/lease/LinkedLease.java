@@ -2,6 +2,7 @@ package dev.carabiner.internal.lock.holder.lease;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Lease;
+import dev.carabiner.LockException;
 import dev.carabiner.internal.base.timing.Deadlines;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.GrantId;
@@ -133,15 +134,25 @@ public final class LinkedLease implements Lease, Holding {
     @Override
     public Future<Void> renew() {
         Promise<Void> promise = context.promise();
-        context.run(() -> ifHeld(this::sendRenewal).onComplete(promise));
+        context.run(() -> ifHeld(this::sendRenewal).onComplete(promise), () -> promise.fail(afterTheEnd()));
         return promise.future();
     }
 
     @Override
     public Future<Void> downgrade() {
         Promise<Void> promise = context.promise();
-        context.run(() -> downgradeHere().onComplete(promise));
+        context.run(() -> downgradeHere().onComplete(promise), () -> promise.fail(afterTheEnd()));
         return promise.future();
+    }
+
+    /** The failure of a request once Vert.x has closed. */
+    private LockException afterTheEnd() {
+        return isHeld() ? ServiceErrors.closed() : ServiceErrors.lost(this + " is not held any more");
+    }
+
+    /** The outcome of a release once Vert.x has closed: that of an earlier one, if it has one. */
+    public Future<Void> releaseAfterTheEnd() {
+        return released.future().isComplete() ? released.future() : Future.failedFuture(afterTheEnd());
     }
 
     @Override
@@ -164,9 +175,8 @@ public final class LinkedLease implements Lease, Holding {
     @Override
     public Future<Void> release() {
         Promise<Void> promise = context.answer();
-        context.run(() -> {
-            releaseHere().onComplete(promise);
-        });
+        context.run(() -> releaseHere().onComplete(promise), () -> releaseAfterTheEnd()
+                .onComplete(promise));
         return promise.future();
     }
 

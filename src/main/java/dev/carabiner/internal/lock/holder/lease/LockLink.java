@@ -70,6 +70,11 @@ public interface LockLink {
 
     void unwatch(String lock);
 
+    /** Returns the outage of this moment; empty while there is a connection, as there always is in a member. */
+    default Optional<Outage> outage() {
+        return Optional.empty();
+    }
+
     /** Sets the only listener. Called once, before any other method. */
     void listen(Listener listener);
 
@@ -79,6 +84,9 @@ public interface LockLink {
         void lost(String leaseId, long token, Lease.Loss how, String reason);
 
         default void changed(String lock) {}
+
+        /** An {@link Outage} has begun. */
+        default void disconnected() {}
 
         /**
          * Requests go over another connection now. The service reports a lost lease only over the

@@ -23,6 +23,9 @@ import java.util.function.Supplier;
  * the verticle is undeployed, but the holder must go on renewing the leases of other verticles.
  */
 public final class OwnContext implements HolderContext {
+    /** Equal to no earlier caller, whose futures take no more listeners. */
+    private static final Caller AFTER_THE_END = Promise::promise;
+
     private final Vertx vertx;
     private final Context context;
     private final Context owner;
@@ -62,7 +65,12 @@ public final class OwnContext implements HolderContext {
 
     @Override
     public void run(Runnable task) {
-        context.runOnContext(now -> task.run());
+        run(task, () -> {});
+    }
+
+    @Override
+    public void run(Runnable task, Runnable ended) {
+        Contexts.run(context, task, ended);
     }
 
     @Override
@@ -93,6 +101,9 @@ public final class OwnContext implements HolderContext {
 
     @Override
     public Caller caller() {
+        if (Contexts.hasEnded(context)) {
+            return AFTER_THE_END;
+        }
         Context caller = Contexts.current(vertx);
         // Vert.x wraps the context of a verticle in another one for each request that it serves.
         return new CallerContext(caller == null ? outside : Contexts.root(caller));

@@ -51,6 +51,10 @@ public final class ServiceErrors {
         return new LockException(ErrorCode.UNAVAILABLE.label(), message);
     }
 
+    public static LockException closed() {
+        return unavailable("these locks were closed");
+    }
+
     public static LockException timeout(String message) {
         return new LockException(ErrorCode.TIMEOUT.label(), message);
     }

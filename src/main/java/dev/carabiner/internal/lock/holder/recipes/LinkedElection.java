@@ -60,19 +60,23 @@ public final class LinkedElection implements Election {
     @Override
     public Future<Void> withdraw() {
         Promise<Void> promise = context.promise();
-        context.run(() -> {
-            List<Acquisition> all = List.copyOf(standing);
-            all.forEach(campaign -> campaign.giveUp(ServiceErrors.timeout("the campaign was withdrawn")));
-            Future.join(all.stream().map(Acquisition::outcome).toList()).onComplete(told -> promise.complete());
-        });
+        context.run(
+                () -> {
+                    List<Acquisition> all = List.copyOf(standing);
+                    all.forEach(campaign -> campaign.giveUp(ServiceErrors.timeout("the campaign was withdrawn")));
+                    Future.join(all.stream().map(Acquisition::outcome).toList()).onComplete(told -> promise.complete());
+                },
+                promise::complete);
         return promise.future();
     }
 
     @Override
     public Future<Optional<Leader>> leader() {
         Promise<Optional<Leader>> promise = context.promise();
-        context.run(() -> link.leader(lockOf(name))
-                .onComplete(promise::complete, failure -> promise.fail(ServiceErrors.forCaller(failure))));
+        context.run(
+                () -> link.leader(lockOf(name))
+                        .onComplete(promise::complete, failure -> promise.fail(ServiceErrors.forCaller(failure))),
+                () -> promise.fail(ServiceErrors.closed()));
         return promise.future();
     }
 

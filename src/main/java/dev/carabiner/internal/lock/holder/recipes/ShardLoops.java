@@ -40,7 +40,7 @@ public final class ShardLoops implements ShardWork, Closeable {
 
     /** Starts and stops shards as the ring now requires. From any thread. */
     public void look() {
-        context.runOnContext(now -> loops.forEach(ShardLoop::look));
+        Contexts.run(context, () -> loops.forEach(ShardLoop::look), () -> {});
     }
 
     @Override
@@ -55,11 +55,14 @@ public final class ShardLoops implements ShardWork, Closeable {
     public Future<Void> close() {
         if (closing.compareAndSet(false, true)) {
             Contexts.forget(context, this);
-            context.runOnContext(now -> {
-                List<Future<Void>> ends = new ArrayList<>();
-                loops.forEach(loop -> ends.add(loop.end()));
-                Future.join(ends).<Void>mapEmpty().onComplete(closed);
-            });
+            Contexts.run(
+                    context,
+                    () -> {
+                        List<Future<Void>> ends = new ArrayList<>();
+                        loops.forEach(loop -> ends.add(loop.end()));
+                        Future.join(ends).<Void>mapEmpty().onComplete(closed);
+                    },
+                    closed::complete);
         }
         return closed.future();
     }

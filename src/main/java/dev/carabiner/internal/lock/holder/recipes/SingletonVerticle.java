@@ -86,12 +86,14 @@ public final class SingletonVerticle implements SingletonDeployment {
         Promise<Void> promise = context.promise();
         Optional<String> stopping =
                 context.verticle().filter(CallingVerticle::isStopping).map(CallingVerticle::id);
-        context.run(() -> {
-            closeHere();
-            // The verticle's own stop() cannot wait until the verticle has stopped.
-            boolean fromItsStop = stopping.isPresent() && stopping.equals(term.flatMap(now -> now.deployed));
-            (fromItsStop ? Future.<Void>succeededFuture() : closed.future()).onComplete(promise);
-        });
+        context.run(
+                () -> {
+                    closeHere();
+                    // The verticle's own stop() cannot wait until the verticle has stopped.
+                    boolean fromItsStop = stopping.isPresent() && stopping.equals(term.flatMap(now -> now.deployed));
+                    (fromItsStop ? Future.<Void>succeededFuture() : closed.future()).onComplete(promise);
+                },
+                promise::complete);
         return promise.future();
     }
 

@@ -64,7 +64,7 @@ public final class CallerScopes {
         if (hook.isPresent()) {
             verticles.put(verticle, new Entry(scope, hook.get()));
         } else {
-            Future<Void> unused = scope.close(closing ? closed() : undeployed(name));
+            Future<Void> unused = scope.close(closing ? ServiceErrors.closed() : undeployed(name));
         }
         return scope;
     }
@@ -102,24 +102,27 @@ public final class CallerScopes {
      */
     private Future<Void> gone(CallingVerticle verticle, CallerScope scope, String name) {
         Promise<Void> done = Promise.promise();
-        context.run(() -> {
-            Future<Void> withdrawn = scope.close(undeployed(name));
-            Future<Void> worked = within(WORK_TIMEOUT, scope.workEnded());
-            Future<Void> released = worked.compose(over -> {
-                warnOfLeasesThatStay(scope, name);
-                return scope.revoke(EnumSet.of(Use.VERTICLE, Use.WORK));
-            });
-            if (worked.isComplete() || verticle.endsItsThreads()) {
-                worked.compose(over -> within(RELEASE_TIMEOUT, Future.join(withdrawn, released)))
-                        .onComplete(done);
-            } else {
-                within(RELEASE_TIMEOUT, withdrawn).onComplete(done);
-            }
-            // Closing must still find the leases that stay.
-            released.onComplete(over -> scope.held(Use.UNKNOWN).forEach(lease -> outside.add(lease, Use.UNKNOWN)))
-                    .compose(over -> withdrawn)
-                    .onComplete(over -> verticles.remove(verticle));
-        });
+        context.run(
+                () -> {
+                    Future<Void> withdrawn = scope.close(undeployed(name));
+                    Future<Void> worked = within(WORK_TIMEOUT, scope.workEnded());
+                    Future<Void> released = worked.compose(over -> {
+                        warnOfLeasesThatStay(scope, name);
+                        return scope.revoke(EnumSet.of(Use.VERTICLE, Use.WORK));
+                    });
+                    if (worked.isComplete() || verticle.endsItsThreads()) {
+                        worked.compose(over -> within(RELEASE_TIMEOUT, Future.join(withdrawn, released)))
+                                .onComplete(done);
+                    } else {
+                        within(RELEASE_TIMEOUT, withdrawn).onComplete(done);
+                    }
+                    // Closing must still find the leases that stay.
+                    released.onComplete(
+                                    over -> scope.held(Use.UNKNOWN).forEach(lease -> outside.add(lease, Use.UNKNOWN)))
+                            .compose(over -> withdrawn)
+                            .onComplete(over -> verticles.remove(verticle));
+                },
+                done::complete);
         return done.future();
     }
 
@@ -145,17 +148,17 @@ public final class CallerScopes {
         ending = true;
         List<CallerScope> all = new ArrayList<>(List.of(outside));
         verticles.values().forEach(entry -> all.add(entry.scope()));
-        all.forEach(scope -> scope.withdraw(closed()));
+        all.forEach(scope -> scope.withdraw(ServiceErrors.closed()));
         List<Future<Void>> worked = all.stream()
                 .map(scope -> scope.workEnded().compose(earlierWork -> {
-                    Future<Void> unused = scope.close(closed());
+                    Future<Void> unused = scope.close(ServiceErrors.closed());
                     return scope.workEnded();
                 }))
                 .toList();
         return within(WORK_TIMEOUT, Future.join(worked)).compose(over -> {
             List<Future<Void>> settled = new ArrayList<>();
             // Waits first: otherwise the next caller here would get what the last one gives back.
-            all.forEach(scope -> settled.add(scope.close(closed())));
+            all.forEach(scope -> settled.add(scope.close(ServiceErrors.closed())));
             all.forEach(scope -> settled.add(scope.revoke(EnumSet.allOf(Use.class))));
             verticles.values().forEach(entry -> entry.removeHook().run());
             return within(RELEASE_TIMEOUT, Future.join(settled));
@@ -165,10 +168,6 @@ public final class CallerScopes {
     /** Succeeds when the step has ended, or after the time limit. */
     public Future<Void> within(Duration limit, Future<?> step) {
         return deadlines.within(limit, "step", step).transform(over -> Future.succeededFuture());
-    }
-
-    public static LockException closed() {
-        return ServiceErrors.unavailable("these locks were closed");
     }
 
     static LockException undeployed(String verticle) {

@@ -39,13 +39,15 @@ public final class LeasedWork {
         Promise<T> promise = context.promise();
         begin(held, caller, work).onComplete(worked -> {
             boolean heldToTheEnd = held.isHeld();
-            context.run(() -> release(held).onSuccess(lasted -> {
-                if (worked.succeeded() && !(heldToTheEnd && lasted)) {
-                    promise.fail(overlapped(held));
-                } else {
-                    promise.handle(worked);
-                }
-            }));
+            context.run(
+                    () -> release(held).onSuccess(lasted -> {
+                        if (worked.succeeded() && !(heldToTheEnd && lasted)) {
+                            promise.fail(overlapped(held));
+                        } else {
+                            promise.handle(worked);
+                        }
+                    }),
+                    () -> promise.fail(worked.failed() ? worked.cause() : overlapped(held)));
         });
         return promise.future();
     }
@@ -78,8 +80,12 @@ public final class LeasedWork {
      */
     public Future<Boolean> release(Holding held) {
         Future<Void> released = held.releaseHere();
-        return scopes.within(CallerScopes.RELEASE_TIMEOUT, released)
-                .map(over -> !ServiceErrors.is(ErrorCode.LOST, released.cause()));
+        return briefly(released).map(over -> !ServiceErrors.is(ErrorCode.LOST, released.cause()));
+    }
+
+    /** Succeeds when a request has ended, or has taken as long as a caller waits for a release. */
+    public Future<Void> briefly(Future<Void> request) {
+        return scopes.within(CallerScopes.RELEASE_TIMEOUT, request);
     }
 
     public static LockException overlapped(Holding held) {

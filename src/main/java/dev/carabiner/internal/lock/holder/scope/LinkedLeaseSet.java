@@ -80,14 +80,18 @@ public final class LinkedLeaseSet implements LeaseSet, Holding {
     @Override
     public Future<Void> release() {
         Promise<Void> promise = context.promise();
-        context.run(() -> releaseHere().onComplete(promise));
+        context.run(() -> releaseHere().onComplete(promise), () -> releaseEach(LinkedLease::releaseAfterTheEnd)
+                .onComplete(promise));
         return promise.future();
     }
 
     @Override
     public Future<Void> releaseHere() {
-        List<Future<Void>> releases =
-                leases.stream().map(LinkedLease::releaseHere).toList();
+        return releaseEach(LinkedLease::releaseHere);
+    }
+
+    private Future<Void> releaseEach(Function<LinkedLease, Future<Void>> how) {
+        List<Future<Void>> releases = leases.stream().map(how).toList();
         // A loss matters more to the caller than any other failure.
         return Future.join(releases).<Void>mapEmpty().recover(failure -> releases.stream()
                 .filter(release -> ServiceErrors.is(ErrorCode.LOST, release.cause()))

@@ -110,7 +110,9 @@ public final class SetAcquisition {
     }
 
     private void refused(String name, Duration wait, LockException why) {
-        if (ServiceErrors.is(ErrorCode.TIMEOUT, why) && !wait.isZero()) {
+        if (ServiceErrors.is(ErrorCode.TIMEOUT, why)
+                && !wait.isZero()
+                && current.flatMap(Acquisition::outageLeft).isEmpty()) {
             ask(Duration.ZERO); // The wait may have been shorter than a round trip, with the lock free.
         } else if (ServiceErrors.is(ErrorCode.HELD, why) && !options.waiting().isZero()) {
             giveUp(ServiceErrors.timeout(name + ": the lock was not granted in time"));
@@ -163,8 +165,11 @@ public final class SetAcquisition {
     private Future<Void> giveBack(List<? extends Future<?>> withdrawals) {
         List<Future<?>> steps = new ArrayList<>(withdrawals);
         taken.forEach(lease -> steps.add(lease.releaseHere()));
+        Duration limit = current.flatMap(Acquisition::outageLeft)
+                .filter(left -> left.compareTo(CallerScopes.RELEASE_TIMEOUT) < 0)
+                .orElse(CallerScopes.RELEASE_TIMEOUT);
         return new Deadlines(context)
-                .within(CallerScopes.RELEASE_TIMEOUT, "release", Future.join(steps))
+                .within(limit, "release", Future.join(steps))
                 .transform(ended -> Future.succeededFuture());
     }
 }

@@ -15,6 +15,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 final class RenewalScheduleTest {
     private final ManualHolder time = new ManualHolder();
     private final RenewalSchedule schedule =
-            new RenewalSchedule(time, new JsonLink((op, args) -> respond(args), () -> 64_000));
+            new RenewalSchedule(time, new JsonLink((op, args) -> respond(args), () -> 64_000, Optional::empty));
     private final List<RenewalSchedule.Entry> entries = new ArrayList<>();
     private Duration delay = Duration.ofMillis(10);
     private int inFlight;

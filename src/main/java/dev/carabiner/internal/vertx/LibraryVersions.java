@@ -1,0 +1,69 @@
+package dev.carabiner.internal.vertx;
+
+import io.netty.channel.IoHandler;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.util.Version;
+import io.vertx.core.Vertx;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+
+/**
+ * Tells whether the application's Vert.x or Netty is too old. Spring Boot forces its Netty on
+ * applications, and Vert.x then fails with the name of a class or field that says nothing to its user.
+ */
+public final class LibraryVersions {
+    /** Empty in a shaded jar that has dropped the file. */
+    private static final String VERTX = vertxVersion();
+
+    private LibraryVersions() {}
+
+    /** Returns one line that names the library and the cure; empty if both will do. */
+    public static Optional<String> tooOld() {
+        return vertxTooOld().or(LibraryVersions::nettyTooOld);
+    }
+
+    /** The same for Vert.x alone. */
+    public static Optional<String> vertxTooOld() {
+        return VERTX.matches("([0-4]|5\\.0)\\..*")
+                ? Optional.of("Vert.x: " + VERTX + " (expected: 5.1 or 5.2)")
+                : Optional.empty();
+    }
+
+    /** Throws an {@link IllegalStateException} with the line of {@link #tooOld}, if there is one. */
+    public static void require() {
+        tooOld().ifPresent(line -> {
+            throw new IllegalStateException(line);
+        });
+    }
+
+    /** Looks for what Vert.x needs, for a shaded jar may have no version numbers of Netty, or those of another copy. */
+    private static Optional<String> nettyTooOld() {
+        try {
+            Class<?> unusedClass = IoHandler.class;
+            if (!VERTX.isEmpty() && !VERTX.startsWith("5.1.")) {
+                Object unusedField = HttpHeaderNames.class.getField("ACCEPT_QUERY");
+            }
+            return Optional.empty();
+        } catch (NoClassDefFoundError missing) {
+            return netty("4.2 or later; with Spring Boot 3");
+        } catch (NoSuchFieldException missing) {
+            return netty("4.2.16 or later for Vert.x " + VERTX + "; with Spring Boot");
+        }
+    }
+
+    private static Optional<String> netty(String expected) {
+        Version found = Version.identify().get("netty-transport");
+        return Optional.of("Netty: " + (found == null ? "an older one" : found.artifactVersion()) + " (expected: "
+                + expected + ", set the property netty.version to 4.2.20.Final)");
+    }
+
+    private static String vertxVersion() {
+        try (InputStream file = Vertx.class.getResourceAsStream("/META-INF/vertx/vertx-version.txt")) {
+            return file == null ? "" : new String(file.readAllBytes(), StandardCharsets.UTF_8).strip();
+        } catch (IOException unreadable) {
+            return "";
+        }
+    }
+}
