@@ -145,6 +145,47 @@ final class OrderlyRestartTest {
     }
 
     @Test
+    void survivor_thatDiesAtAnyMomentOfANewBeginning_isAwaited() {
+        for (int millis = 0; millis <= 600; millis += 40) {
+            OrderlyRestartTest story = new OrderlyRestartTest();
+            story.startAll(story.withSurvivorKilledAfter(Duration.ofMillis(20 + millis)));
+        }
+    }
+
+    private PowerHosts withSurvivorKilledAfter(Duration delay) {
+        PowerHosts hosts = startAll(hosts(4, THREE));
+        hosts.history().keepTheState();
+        List<Incarnation> voters = hosts.running().stream()
+                .filter(one -> one.consensus().hasSeat())
+                .toList();
+        for (Incarnation lost : voters.subList(1, 3)) {
+            hosts.kill(lost.host);
+            wipe(lost.host);
+            hosts.start(lost.host);
+        }
+        scheduler.runFor(Duration.ofSeconds(5));
+        Incarnation survivor = voters.get(0);
+        survivor.context.enter(
+                () -> assertThat(survivor.consensus().beginAnew(survivor.voter)).isEmpty());
+        scheduler.runFor(delay);
+        hosts.kill(survivor.host);
+        scheduler.runFor(Duration.ofSeconds(20));
+        assertThat(hosts.history().violations()).as("after %s", delay).isEmpty();
+        return hosts;
+    }
+
+    @Test
+    void survivor_whoseDirectoryIsLostToo_isNotAwaited() {
+        PowerHosts hosts = withSurvivorKilledAfter(Duration.ZERO);
+        hosts.all().stream().filter(host -> host.process.isEmpty()).forEach(OrderlyRestartTest::wipe);
+
+        hosts.all().forEach(hosts::start);
+        scheduler.runFor(Duration.ofSeconds(20));
+
+        assertThat(hosts.running()).allMatch(one -> one.consensus().leader().isPresent());
+    }
+
+    @Test
     void journal_thatGivesWayToMembersWhoRememberNothing_isKept() {
         PowerHosts hosts = startAll(hosts(4, THREE));
         Host last = hosts.all().get(3);

@@ -35,7 +35,7 @@ final class ProofMutants {
             Mutant.of(
                     "a voter ends only at its address",
                     "A new life under its name is a proof too.",
-                    edit(OTHERS, "namesakes.look(voters, nowNanos);", "")),
+                    edit(OTHERS, "namesakes.look(watched, nowNanos);", "")),
             Mutant.of(
                     "only voters that were met have a name",
                     "News carry the names.",

@@ -47,6 +47,11 @@ final class RestartMutants {
                     failing("OrderlyRestartTest#journal_thatGivesWayToMembersWhoRememberNothing_isKept"),
                     edit("Consensus", "storage.setAside();", "")),
             Mutant.of(
+                    "a survivor that begins anew counts as gone",
+                    "No empty group forms beside the member that has gone on with the state.",
+                    failing("OrderlyRestartTest#survivor_thatDiesAtAnyMomentOfANewBeginning_isAwaited"),
+                    edit("OtherMembers", "news.generation().isCarriedBy(id)", "false")),
+            Mutant.of(
                     "surplus voters stay",
                     "A generation has as many seats as were asked for.",
                     failing("OrderlyRestartTest#fiveVoters_startedAsThree_becomeThree"),

@@ -144,9 +144,14 @@ public final class Joining {
      * another one.
      */
     private boolean hasNews() {
-        return newsNanos
-                .filter(at -> ticker.nanoTime() - at < FORMING_DELAY.toNanos())
-                .isPresent();
+        return carrier().isPresent()
+                || newsNanos
+                        .filter(at -> ticker.nanoTime() - at < FORMING_DELAY.toNanos())
+                        .isPresent();
+    }
+
+    private Optional<String> carrier() {
+        return others.carrier().filter(id -> plan.strict());
     }
 
     /** Whether this member, which has no group, may join the one that sends its registers. */
@@ -195,7 +200,7 @@ public final class Joining {
 
     /** Returns the voter of a lost group because of which this member forms no new one. */
     public Optional<String> lastVoter() {
-        return lastVoter.filter(id -> hasNews());
+        return carrier().or(() -> lastVoter.filter(id -> hasNews()));
     }
 
     /** Lets this member form a group without others, unless it joins one first. */
@@ -207,6 +212,7 @@ public final class Joining {
     public void joined() {
         formsAlone = false;
         forming.joined();
+        others.forgetCarrier();
         asked = Optional.empty();
     }
 

@@ -113,7 +113,9 @@ public final class QuorumLossPolicy {
     /** Returns the other durable voters that may still have the registers. */
     private Stream<String> awaited(Generation present) {
         return present.members()
-                .filter(id -> VoterIds.isDurable(id) && !id.equals(self) && !others.isGone(present, id));
+                .filter(id -> VoterIds.isDurable(id) && !id.equals(self))
+                .filter(id -> !others.isGone(present, id)
+                        || (plan.strict() && others.carrier().equals(Optional.of(id))));
     }
 
     /**

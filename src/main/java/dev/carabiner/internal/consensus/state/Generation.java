@@ -49,6 +49,11 @@ public record Generation(String group, long number, List<String> voters) {
         return new Generation(plain.number + CONTINUED + founder, plain.number, plain.voters);
     }
 
+    /** Whether this member has begun the group with the registers of another, and still votes alone. */
+    public boolean isCarriedBy(String member) {
+        return voters.equals(List.of(member)) && group.equals(birth() + CONTINUED + member);
+    }
+
     /** Whether this group was formed from nothing while that one existed. Before format 5, only the founder tells. */
     public boolean isEmptyBeside(Generation other) {
         return birth() > other.birth()

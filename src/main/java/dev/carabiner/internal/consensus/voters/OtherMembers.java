@@ -12,6 +12,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -34,6 +35,9 @@ public final class OtherMembers {
 
     /** What voters have said of the seats that they will never have again. */
     private final Map<String, Packet.Left> left = new HashMap<>();
+
+    /** A durable member that was heard to go on alone with the registers. It has left its group, but they are not lost. */
+    private Optional<String> carrier = Optional.empty();
 
     private final Namesakes namesakes;
     private final Survivors survivors;
@@ -68,6 +72,7 @@ public final class OtherMembers {
      */
     public void isFresh(String id, boolean partner, long nowNanos) {
         fresh.put(id, new Fresh(partner, nowNanos));
+        carrier = carrier.filter(known -> !known.equals(id));
     }
 
     /**
@@ -79,6 +84,10 @@ public final class OtherMembers {
         boolean foreign = own.isForeign(news.generation());
         fresh.remove(id);
         boolean unused = foreign ? elsewhere.add(id) : elsewhere.remove(id);
+        boolean carries = (foreign || own.present().isEmpty())
+                && VoterIds.isDurable(id)
+                && news.generation().isCarriedBy(id);
+        carrier = carries ? Optional.of(id) : carrier.filter(known -> !known.equals(id));
         // A member of another group does not vote in this one.
         Intent intent = foreign ? Intent.WATCHES : news.intent();
         liveness.heard(id, intent, !(news.unseated() && own.isPresent(news.generation())), nowNanos);
@@ -89,6 +98,16 @@ public final class OtherMembers {
         if (!news.leader().isEmpty()) {
             survivors.forget(id);
         }
+    }
+
+    /** Returns the member that has gone on alone with the registers, unless its directory is proven lost. */
+    public Optional<String> carrier() {
+        return carrier.filter(id -> !isReplaced(id));
+    }
+
+    /** This member has entered a generation, whose voters now say where the registers are. */
+    public void forgetCarrier() {
+        carrier = Optional.empty();
     }
 
     /** Whether another voter has just said that it is in the present generation. */
@@ -149,7 +168,9 @@ public final class OtherMembers {
     public long look(List<String> voters, long nowNanos) {
         long stalledNanos = liveness.look(voters, nowNanos);
         liveness.locate(contacts);
-        namesakes.look(voters, nowNanos);
+        List<String> watched =
+                Stream.concat(voters.stream(), carrier.stream()).distinct().toList();
+        namesakes.look(watched, nowNanos);
         survivors.look(nowNanos);
         left.keySet().retainAll(voters);
         long silence = MemberLiveness.SILENCE_TIMEOUT.toNanos();
