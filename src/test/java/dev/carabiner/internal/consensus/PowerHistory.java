@@ -182,6 +182,8 @@ final class PowerHistory implements ConsensusListener {
         // A call may begin in one group, and be answered by that one or by the next.
         if (group.equals(count.group())) {
             check(process, count, value, counter(group, count.counter()));
+        } else {
+            counter(group, count.counter()).open++;
         }
         reaches(Moment.ANSWER);
     }
