@@ -20,6 +20,8 @@ public final class CancelCheck implements LockCheck {
             List<?> wait = List.of(said.owner(), asked.key());
             if (said.reply() instanceof LockReply.Queued) {
                 queued.add(wait);
+            } else if (said.reply() instanceof LockReply.Granted || said.reply() instanceof LockReply.Renewed) {
+                queued.remove(wait); // What is cancelled later under that id may be a try.
             } else if (said.reply() instanceof LockReply.Cancelled cancelled
                     && queued.remove(wait)
                     && asked.command instanceof LockCommand.Cancel cancel
