@@ -325,7 +325,7 @@ enum OptionKey {
     LOG_LEVEL(
             "log.level",
             "info",
-            "`debug`, `info`, `warning`, `error`, `off`",
+            "`debug`, `info`, `warning`, `error`, `off`, or the names of SLF4J and Log4j",
             "lowest level that is logged",
             "debug: several lines per request"),
     /**
