@@ -124,6 +124,7 @@ final class CoordinatorMutants {
             Mutant.of(
                     "no coordinator hears that a connection has closed",
                     "A request that was lost with its connection is sent again at once.",
+                    failing("ClosedConnectionsTest#grantFromTheQueueLost_isPushedAgainSoon"),
                     edit("LockMember", "ports.bus().onClosed(this::connectionClosed);", "")));
 
     private CoordinatorMutants() {}

@@ -143,6 +143,7 @@ final class EndingMutants {
             Mutant.of(
                     "drop waits before reading their reclaims",
                     "The owner keeps a wait that was reclaimed in time, however slow the owner was.",
+                    failing("LockRulesWaitTest#reclaim_thatASlowOwnerReadsLate_findsItsWait"),
                     edit("LockRules", "endings.expireDue();", "endings.expireDue(); endings.forgetUnreclaimed();")));
 
     private EndingMutants() {}

@@ -1,6 +1,7 @@
 package dev.carabiner.sim.mutants;
 
 import static dev.carabiner.sim.mutants.Mutant.edit;
+import static dev.carabiner.sim.mutants.Mutant.failing;
 
 import java.util.List;
 
@@ -33,6 +34,7 @@ final class HolderMutants {
             Mutant.of(
                     "shutdown closes the locks before it stops the verticles",
                     "A verticle may use its locks until it has stopped.",
+                    failing("GracefulShutdownTest#locks_closeOnlyWhenTheVerticlesHaveStopped"),
                     edit(
                             "GracefulShutdown",
                             ".eventually(member::undeployVerticles).eventually(member::closeLocks)",
@@ -54,6 +56,7 @@ final class HolderMutants {
             Mutant.of(
                     "holder of the last member has no owner",
                     "A member that leaves stays active while no other member is.",
+                    failing("MembershipReconcilerTest#leaving_whileNoOtherMemberIsActive_staysActiveOrReturns"),
                     edit(
                             "MembershipReconciler",
                             "relieved ? MemberState.LEAVING : MemberState.ACTIVE",
@@ -61,6 +64,8 @@ final class HolderMutants {
             Mutant.of(
                     "holder closes under a stopping singleton",
                     "The lease of a singleton is renewed for as long as its stop() takes.",
+                    failing(
+                            "SingletonVerticleTest#closeOfTheLocks_withAVerticleThatIsSlowToStop_renewsItsLeaseUntilItHas"),
                     edit(
                             LOCKS,
                             "stopSingletons(SingletonVerticle::closedOrAbandoned)",

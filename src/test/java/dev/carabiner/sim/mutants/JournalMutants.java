@@ -59,6 +59,7 @@ final class JournalMutants {
             Mutant.of(
                     "a cut is not written",
                     "The entries behind it would come back at other places.",
+                    failing("JournalContentTest#seat_ofSeveralMegabytes_comesBackFromItsLog_andFromTheNextCheckpoint"),
                     edit(LOG, "storage.append(state, out -> JournalRecords.cut(out, index));", "")),
             Mutant.of(
                     "reads are not synced",

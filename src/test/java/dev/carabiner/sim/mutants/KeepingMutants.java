@@ -1,6 +1,7 @@
 package dev.carabiner.sim.mutants;
 
 import static dev.carabiner.sim.mutants.Mutant.edit;
+import static dev.carabiner.sim.mutants.Mutant.failing;
 
 import java.util.List;
 
@@ -16,11 +17,12 @@ final class KeepingMutants {
             Mutant.of(
                     "kept: a retry prolongs it",
                     "A repeated release changes nothing.",
+                    failing("LockRulesKeepTest#keep_repeatedLater_prolongsNothing"),
                     edit(
                             ENDINGS,
                             "LockReply keep(LockCommand.Keep command) {",
-                            "LockReply keep(LockCommand.Keep command) { batch.find(command.key())"
-                                    + ".filter(HeldLease::isKept).ifPresent(kept -> batch.keep(kept, kept.keptMillis()));")),
+                            "LockReply keep(LockCommand.Keep command) { Optional.ofNullable(soft.timers.get(command.key()))"
+                                    + ".map(timer -> timer.lease).filter(HeldLease::isKept).ifPresent(kept -> batch.keep(kept, kept.keptMillis()));")),
             Mutant.of(
                     "kept: still in use",
                     "A kept lease is released to every command of its holder.",

@@ -51,6 +51,14 @@ class MutantsTest {
     }
 
     @Test
+    void everyMutantWithoutAUnitTest_hasARecordedSeed() {
+        assertThat(Mutants.all())
+                .filteredOn(mutant -> mutant.test().isEmpty())
+                .extracting(Mutant::name)
+                .isSubsetOf(MutantSeeds.read().keySet());
+    }
+
+    @Test
     @Tag("simulate")
     void everyMutant_compiles() {
         Queue<Mutant> next = new ConcurrentLinkedQueue<>(Mutants.all());

@@ -39,6 +39,7 @@ final class ProofMutants {
             Mutant.of(
                     "only voters that were met have a name",
                     "News carry the names.",
+                    failing("OtherMembersTest#news_giveTheNameOfAVoterThatWasNeverMet"),
                     edit(OTHERS, "namesakes.hears(news, nowNanos);", "")),
             Mutant.of(
                     "only the survivor knows that it is one",

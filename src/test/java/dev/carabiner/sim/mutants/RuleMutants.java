@@ -100,6 +100,7 @@ final class RuleMutants {
             Mutant.of(
                     "a shorter ttl is stored",
                     "The next owner grants the longest time that was promised.",
+                    failing("LockRulesBatchTest#renew_forLess_theNextOwnerGrantsTheLongestAnew"),
                     edit(
                             RENEWALS,
                             "if (timer.ttlMillis > lease.ttlMillis())",
@@ -114,6 +115,7 @@ final class RuleMutants {
             Mutant.of(
                     "unconfirmed grants last their ttl",
                     "A waiter that is gone delays the next one by 3 s at most.",
+                    failing("DrainedCoordinatorTest#letGo_callerNeverComesBack_delaysTheNextForThreeSecondsAtMost"),
                     edit(
                             GRANTS,
                             "Math.min(request.ttlMillis(), LockLimits.CONFIRMATION_TIMEOUT.toMillis())",
@@ -125,6 +127,7 @@ final class RuleMutants {
             Mutant.of(
                     "a reclaimed wait goes to the end",
                     "A wait that moves to a new owner keeps its ticket.",
+                    failing("ShardLaneTest#claim_memberJoinsWhileItCommits_itsWaitsKeepTheirPlace"),
                     edit(
                             ADMISSION,
                             "enqueue(wait.request(), wait.ticket(),",
@@ -145,6 +148,7 @@ final class RuleMutants {
             Mutant.of(
                     "an older place is not given back",
                     "An attempt that knew of no ticket does not cost the place that another attempt had.",
+                    failing("LockRulesBatchTest#acquire_withAnOlderTicketThanItsWaitHasHere_movesUpToIt"),
                     edit(
                             ADMISSION,
                             "place.filter(older -> older.compareTo(waiter.ticket) < 0 && isFree(waiter, older))",

@@ -49,6 +49,15 @@ final class LockRulesKeepTest {
     }
 
     @Test
+    void keep_repeatedLater_prolongsNothing() {
+        kept(5_000);
+
+        assertThat(bench.run(ofSeconds(2)).say(keep("a", 5_000))).isEqualTo(bench.released(1));
+
+        assertFreedAfter(bench, 3_000);
+    }
+
+    @Test
     void keep_inTheBatchOfARenewal_doesNotGetTheTimeOfThatRenewal() {
         bench.say(tryFor(exclusive("a")));
 

@@ -87,6 +87,18 @@ final class LockRulesWaitTest {
     }
 
     @Test
+    void reclaim_thatASlowOwnerReadsLate_findsItsWait() {
+        bench.say(waitFor(exclusive("b")));
+        Ticket second = ticket(bench.say(waitFor(exclusive("c"))));
+
+        // A repeat without its ticket keeps its place only if the owner still has the wait.
+        bench.after(LockLimits.RECLAIM_TIMEOUT)
+                .step(reclaim(Commands.COORDINATOR, waiting(exclusive("c"), 1, second)), waitFor(exclusive("b")));
+
+        assertThat(bench.waiters()).containsExactly("b", "c");
+    }
+
+    @Test
     void acquire_afterALapse_isNotRefused() {
         Ticket first = ticket(bench.say(waitFor(exclusive("b"))));
         bench.step(release("a"));

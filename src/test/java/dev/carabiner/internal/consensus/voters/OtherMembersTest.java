@@ -1,0 +1,29 @@
+package dev.carabiner.internal.consensus.voters;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.internal.consensus.packets.Intent;
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.storage.GenerationTracker;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class OtherMembersTest {
+    @Test
+    void news_giveTheNameOfAVoterThatWasNeverMet() {
+        OpenContacts contacts = () -> List.of("b");
+        OtherMembers others = new OtherMembers("a", contacts, (to, packet) -> {});
+        Generation generation = new Generation("1/b", 5, List.of("b", "c", "d"));
+        Map<String, String> names = Map.of("c", "node-2");
+
+        others.hears(
+                "b",
+                new Packet.News(generation, true, "", Intent.STAYS, false, true, 1, names),
+                new GenerationTracker("a"),
+                0);
+
+        assertThat(others.namesakes().namesOf(List.of("c"))).isEqualTo(names);
+    }
+}
