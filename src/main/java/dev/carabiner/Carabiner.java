@@ -417,11 +417,11 @@ public final class Carabiner {
     public Future<Void> close() {
         if (closing.compareAndSet(false, true)) {
             if (Contexts.isClosing(vertx)) {
-                service.left().onComplete(closed::handle); // The member leaves by itself.
+                service.left().onComplete(closed::complete, closed::fail); // The member leaves by itself.
             } else {
                 // Not on the caller's context, which ends with its verticle.
                 Contexts.create(vertx).runOnContext(now -> GracefulShutdown.run(new ShutdownSteps())
-                        .onComplete(closed::handle));
+                        .onComplete(closed::complete, closed::fail));
             }
         }
         return CloseFutures.forCaller(vertx, locks, closed.future());

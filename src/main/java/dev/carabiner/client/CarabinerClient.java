@@ -125,7 +125,7 @@ public final class CarabinerClient {
         }
         CallerPromise<CarabinerClient> connected = new CallerPromise<>(owner);
         // Passed as a Completable, it would keep this class from loading beside Vert.x 4, and from saying why.
-        link.open().map(client).onComplete(connected::complete);
+        link.open().map(client).onComplete(connected::succeed, connected::fail);
         link.closed().onComplete(ended -> Contexts.forget(owner, closing));
         return connected.future();
     }
