@@ -237,6 +237,10 @@ ring:
   # With fewer active members than this, keys and locks have no owner, and nothing is granted. 1 to 1000. Default: 1.
   minMembers: 1
 
+  # Whether this member owns keys. Default: true. Set false on spares and other members that run none of your code.
+  # They may still vote, lead and own locks.
+  keys: true
+
 limits:
   # The largest WebSocket message, 1KiB to 16MiB. Default: 64KiB. Cost: up to this much memory per connection.
   frame: 64KiB

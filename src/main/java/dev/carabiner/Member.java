@@ -19,6 +19,7 @@ import java.util.Optional;
  *     for some members are of an old release
  * @param votes whether the member may vote on the registers ({@code cluster.vote}); true while the
  *     ring cannot say it
+ * @param takesKeys whether the ring gives keys to the member ({@code ring.keys}); true before format 5
  */
 public record Member(
         String name,
@@ -32,11 +33,16 @@ public record Member(
         long incarnation,
         int format,
         String release,
-        boolean votes) {
+        boolean votes, boolean takesKeys) {
+    /** A member that takes keys. */
+    public Member(String name, String id, MemberState state, Optional<String> zone, double weight, String address, Optional<String> http, long joinedSeconds, long incarnation, int format, String release, boolean votes) {
+      this(name, id, state, zone, weight, address, http, joinedSeconds, incarnation, format, release, votes, true);
+    }
+
 
     /** Returns the same member in another state. */
     public Member withState(MemberState next) {
         return new Member(
-                name, id, next, zone, weight, address, http, joinedSeconds, incarnation, format, release, votes);
+                name, id, next, zone, weight, address, http, joinedSeconds, incarnation, format, release, votes, takesKeys);
     }
 }

@@ -74,7 +74,7 @@ final class MemberHealth {
     }
 
     static List<String> obstacles(RingView view, String ownId) {
-        if (view.ring().isEmpty()) {
+        if (view.lockRing().isEmpty()) {
             return List.of("the ring has too few active members");
         }
         // Other members may have taken it out because they thought it dead. It adds itself again

@@ -320,7 +320,7 @@ public final class MemberService {
                 0,
                 Format.NEWEST,
                 version(),
-                options.cluster().vote());
+                options.cluster().vote(), options.takesKeys());
     }
 
     /** Returns the version of the program, as its jar states it. */

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.membership;
 
+import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.Member;
 import dev.carabiner.MemberState;
 import java.time.Duration;
@@ -31,6 +32,12 @@ final class LockPlacement {
      * a move at its peak would stall all callers for seconds.
      */
     static final Duration SPREAD_DELAY = Duration.ofSeconds(15);
+
+    /**
+     * The shards then leave in parts, one in this time. Callers of a shard wait until it has arrived,
+     * and all shards at once would take seconds.
+     */
+    static final Duration PART_INTERVAL = Duration.ofSeconds(2);
 
     /** They are gathered only below this one, so that they do not move back and forth. */
     static final long SMALL_BYTES = LARGE_BYTES / 4;
@@ -91,7 +98,7 @@ final class LockPlacement {
         boolean weighted = members.stream().map(Member::weight).distinct().count() > 1;
         boolean large = registerBytes.getAsLong() >= (before.isPresent() ? LARGE_BYTES : SMALL_BYTES);
         boolean stays = before.filter(id -> isAmong(id, active)).isPresent();
-        boolean lasts = lookedNanos - largeNanos.orElse(lookedNanos) >= SPREAD_DELAY.toNanos();
+        boolean lasts = partsDue() == RingView.PARTS;
         if (weighted || (leads && (spread || (large && (lasts || !stays))))) {
             return Optional.empty();
         }
@@ -101,6 +108,16 @@ final class LockPlacement {
         return stays || before.isEmpty()
                 ? before
                 : active.stream().min(SUCCESSION).map(Member::id);
+    }
+
+    /** Returns how many parts of the shards should have left the {@link #owner}. */
+    int spreadParts(int before) {
+        return sinceNanos.isPresent() ? partsDue() : before;
+    }
+
+    private int partsDue() {
+        long overNanos = lookedNanos - largeNanos.orElse(lookedNanos) - SPREAD_DELAY.toNanos();
+        return overNanos < 0 ? 0 : (int) Math.min(RingView.PARTS, overNanos / PART_INTERVAL.toNanos() + 1);
     }
 
     private static boolean isAmong(String id, List<Member> members) {

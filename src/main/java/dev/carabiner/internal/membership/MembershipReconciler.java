@@ -55,18 +55,20 @@ final class MembershipReconciler {
         Optional<Member> holder = next.stream()
                 .filter(member -> member.name().equals(self.name()) && !isSelf(member))
                 .findFirst();
-        standAs(goal, next, holder.isPresent(), nextVersion);
+        boolean hasPartsAndKeys = format >= RingDescriptor.PARTS_AND_KEYS_FORMAT;
+ long incarnation = found.life(self.id()).map(Member::incarnation).orElse(nextVersion);
+ standAs(goal, next, holder.isPresent(), own(incarnation, self.takesKeys() || !hasPartsAndKeys));
 
-        Optional<String> lockOwner = placement.owner(found.lockOwner(), next);
+        Optional<String> lockOwner = placement.owner(found.lockOwner(), next); int spreadParts = lockOwner.isPresent() && hasPartsAndKeys ? placement.spreadParts(found.spreadParts()) : 0;
 
         // After a roll-back write even unchanged members. Otherwise views with a newer version
         // would never change again.
         if (rolledBack
                 || format != found.format()
                 || !next.equals(found.members())
-                || !lockOwner.equals(found.lockOwner())) {
+                || spreadParts != found.spreadParts() || !lockOwner.equals(found.lockOwner())) {
             return new MembershipAction.Write(
-                    found.next(format, nextVersion, commitId, next).withLockOwner(lockOwner));
+                    found.next(format, nextVersion, commitId, next).withLockOwner(lockOwner, spreadParts));
         }
         if (goal == DesiredMembership.ACTIVE && holder.isPresent()) {
             return new MembershipAction.Blocked(holder.get());
@@ -74,14 +76,14 @@ final class MembershipReconciler {
         return new MembershipAction.Settled();
     }
 
-    private void standAs(DesiredMembership goal, List<Member> members, boolean nameTaken, long nextVersion) {
+    private void standAs(DesiredMembership goal, List<Member> members, boolean nameTaken, Member active) {
         switch (goal) {
             case NONE -> {}
             case ACTIVE -> {
                 if (members.stream().anyMatch(this::isSelf)) {
-                    become(MemberState.ACTIVE, members);
+                    become(active, members);
                 } else if (!nameTaken) {
-                    members.add(own(MemberState.ACTIVE, nextVersion));
+                    members.add(active);
                 }
             }
             case LEAVING -> {
@@ -89,21 +91,20 @@ final class MembershipReconciler {
                 // picks one of several that leave at once.
                 boolean relieved =
                         members.stream().anyMatch(other -> !isSelf(other) && other.state() == MemberState.ACTIVE);
-                become(relieved ? MemberState.LEAVING : MemberState.ACTIVE, members);
+                become(relieved ? active.withState(MemberState.LEAVING) : active, members);
             }
             case OUT -> members.removeIf(this::isSelf);
         }
     }
 
-    private void become(MemberState state, List<Member> members) {
-        members.replaceAll(member -> isSelf(member) ? own(state, member.incarnation()) : member);
+    private void become(Member own, List<Member> members) {
+        members.replaceAll(member -> isSelf(member) ? own : member);
     }
 
-    private Member own(MemberState state, long incarnation) {
+    private Member own(long incarnation, boolean takesKeys) {
         return new Member(
                 self.name(),
-                self.id(),
-                state,
+                self.id(), MemberState.ACTIVE,
                 self.zone(),
                 self.weight(),
                 self.address(),
@@ -112,7 +113,7 @@ final class MembershipReconciler {
                 incarnation,
                 self.format(),
                 self.release(),
-                self.votes());
+                self.votes(), takesKeys);
     }
 
     private boolean isSelf(Member member) {

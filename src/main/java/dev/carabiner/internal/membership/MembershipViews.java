@@ -63,13 +63,13 @@ final class MembershipViews {
      * @throws RingDescriptorException if its ring cannot be drawn
      */
     RingView viewOf(RingDescriptor descriptor) {
-        try {
-            return new RingView(
+        try { List<RingMember> keyMembers = descriptor.ringMembers(); List<RingMember> lockMembers = descriptor.lockMembers();
+ HashRing ring = draw(descriptor, keyMembers, view().ring()); return new RingView(
                     descriptor.version(),
                     descriptor.formatInUse(),
                     descriptor.members(),
-                    draw(descriptor, descriptor.ringMembers()),
-                    descriptor.lockOwner().flatMap(descriptor::life));
+                    ring, lockMembers.equals(keyMembers) ? ring : draw(descriptor, lockMembers, view().lockRing()),
+                    descriptor.lockOwner().flatMap(descriptor::life), descriptor.spreadParts());
         } catch (IllegalArgumentException bound) {
             throw new RingDescriptorException(String.valueOf(bound.getMessage()));
         }
@@ -85,12 +85,12 @@ final class MembershipViews {
         Snapshot now = snapshot;
         return version == now.view().version()
                 ? Optional.of(now.view().ring())
-                : now.descriptor().ringMembersAt(version).map(members -> draw(now.descriptor(), members));
+                : now.descriptor().ringMembersAt(version).map(members -> draw(now.descriptor(), members, now.view().ring()));
     }
 
-    private HashRing draw(RingDescriptor descriptor, List<RingMember> members) {
+    private HashRing draw(RingDescriptor descriptor, List<RingMember> members, HashRing present) {
         List<RingMember> owners = members.size() < settings.minMembers() ? List.of() : members;
-        HashRing present = snapshot.view().ring();
+        
         // Most versions change only a state or an incarnation, and drawing a large ring
         // takes milliseconds.
         if (present.members().equals(owners)

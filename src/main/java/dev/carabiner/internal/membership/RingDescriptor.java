@@ -1,5 +1,6 @@
 package dev.carabiner.internal.membership;
 
+import java.util.stream.Stream;
 import dev.carabiner.Member;
 import dev.carabiner.MemberState;
 import dev.carabiner.internal.base.binary.Format;
@@ -23,6 +24,7 @@ import java.util.Set;
  * @param commitId names the write that created this value; no other write has it
  * @param members in order of name
  * @param lockOwner the id of the active member that owns all shards of the lock table, if one does
+ * @param spreadParts how many {@link RingView#PARTS} of the shards have left that owner
  * @param history the rings before this one, newest first, at most {@link #MAX_HISTORY}
  */
 record RingDescriptor(
@@ -32,8 +34,10 @@ record RingDescriptor(
         int virtualNodes,
         String commitId,
         List<Member> members,
-        Optional<String> lockOwner,
-        List<Past> history) {
+        Optional<String> lockOwner, int spreadParts, List<Past> history) {
+    /** The first format that has {@code spreadParts}, and members without keys. */
+    static final int PARTS_AND_KEYS_FORMAT = 5;
+
 
     /** How many earlier rings a descriptor remembers. */
     static final int MAX_HISTORY = 32;
@@ -59,7 +63,7 @@ record RingDescriptor(
 
     /** The descriptor of a register that was never written. */
     static RingDescriptor unwritten(RingHash hash, int virtualNodes) {
-        return new RingDescriptor(Format.OLDEST, 0, hash, virtualNodes, "", List.of(), Optional.empty(), List.of());
+        return new RingDescriptor(Format.OLDEST, 0, hash, virtualNodes, "", List.of(), Optional.empty(), 0, List.of());
     }
 
     /**
@@ -90,12 +94,11 @@ record RingDescriptor(
                 virtualNodes,
                 nextCommitId,
                 nextMembers,
-                Optional.empty(),
-                nextHistory(nextVersion));
+                Optional.empty(), 0, nextHistory(nextVersion));
     }
 
-    RingDescriptor withLockOwner(Optional<String> owner) {
-        return new RingDescriptor(format, version, hash, virtualNodes, commitId, members, owner, history);
+    RingDescriptor withLockOwner(Optional<String> owner, int parts) {
+        return new RingDescriptor(format, version, hash, virtualNodes, commitId, members, owner, parts, history);
     }
 
     /** The member with this id, under any name. */
@@ -109,8 +112,12 @@ record RingDescriptor(
     }
 
     /** The members that the ring is drawn from, in order of name. */
-    List<RingMember> ringMembers() {
-        return members.stream()
+    List<RingMember> ringMembers() { return active(members.stream().filter(Member::takesKeys)); }
+
+    /** The members that may own locks, in order of name. */
+    List<RingMember> lockMembers() { return active(members.stream()); }
+
+    private static List<RingMember> active(Stream<Member> members) { return members
                 .filter(member -> member.state() == MemberState.ACTIVE)
                 .map(member -> new RingMember(member.name(), member.weight(), member.zone()))
                 .toList();

@@ -29,7 +29,9 @@ final class RingDescriptorFields {
         }
     }
 
-    String text(String field) {
+    boolean has(String field) { return json.containsKey(field); }
+
+String text(String field) {
         return optionalText(field).orElseThrow(() -> bad(field, "null", "a string"));
     }
 

@@ -53,9 +53,9 @@ final class MembershipWritesTest {
         Member self = member("a", MemberState.ACTIVE);
         RingDescriptor before = RingDescriptor.unwritten(RingHash.XXH3, 8)
                 .next(4, 1, "c1", List.of(self, member("b", MemberState.ACTIVE)))
-                .withLockOwner(Optional.of("b"));
+                .withLockOwner(Optional.of("b"), 0);
         RingDescriptor after =
-                before.next(4, 2, "c2", List.of(self, member("b", owner))).withLockOwner(Optional.of("a"));
+                before.next(4, 2, "c2", List.of(self, member("b", owner))).withLockOwner(Optional.of("a"), 0);
         return writes.write(new MembershipReads.Reading(before.toBuffer(), before), after.toBuffer(), after);
     }
 

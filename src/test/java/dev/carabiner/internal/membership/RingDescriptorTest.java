@@ -197,7 +197,7 @@ class RingDescriptorTest {
         Member active = member("a", MemberState.ACTIVE);
         Member leaving = member("b", MemberState.LEAVING);
         RingDescriptor spread = UNWRITTEN.next(Format.NEWEST, 1, "c1", List.of(active, leaving));
-        RingDescriptor gathered = spread.withLockOwner(Optional.of(active.id()));
+        RingDescriptor gathered = spread.withLockOwner(Optional.of(active.id()), 0);
 
         assertThat(RingDescriptor.from(gathered.toBuffer())).isEqualTo(gathered);
         assertThat(spread.toBuffer().toString()).doesNotContain("lockOwner");

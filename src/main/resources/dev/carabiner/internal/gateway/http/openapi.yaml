@@ -1400,6 +1400,7 @@ components:
         state: {type: string, enum: [joining, active, leaving]}
         zone: {type: string}
         weight: {type: number, exclusiveMinimum: 0}
+        keys: {type: boolean, description: 'False if the member owns no keys (`ring.keys`), and so is absent from the ring. Otherwise left out.'}
         address: {type: string, description: Its host and `cluster.meshPort`.}
         http: {type: string, description: 'The base URL of its HTTP gateway, if it has one.'}
         joined: {$ref: '#/components/schemas/Instant'}
