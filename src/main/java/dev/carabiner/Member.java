@@ -33,16 +33,40 @@ public record Member(
         long incarnation,
         int format,
         String release,
-        boolean votes, boolean takesKeys) {
+        boolean votes,
+        boolean takesKeys) {
     /** A member that takes keys. */
-    public Member(String name, String id, MemberState state, Optional<String> zone, double weight, String address, Optional<String> http, long joinedSeconds, long incarnation, int format, String release, boolean votes) {
-      this(name, id, state, zone, weight, address, http, joinedSeconds, incarnation, format, release, votes, true);
+    public Member(
+            String name,
+            String id,
+            MemberState state,
+            Optional<String> zone,
+            double weight,
+            String address,
+            Optional<String> http,
+            long joinedSeconds,
+            long incarnation,
+            int format,
+            String release,
+            boolean votes) {
+        this(name, id, state, zone, weight, address, http, joinedSeconds, incarnation, format, release, votes, true);
     }
-
 
     /** Returns the same member in another state. */
     public Member withState(MemberState next) {
         return new Member(
-                name, id, next, zone, weight, address, http, joinedSeconds, incarnation, format, release, votes, takesKeys);
+                name,
+                id,
+                next,
+                zone,
+                weight,
+                address,
+                http,
+                joinedSeconds,
+                incarnation,
+                format,
+                release,
+                votes,
+                takesKeys);
     }
 }

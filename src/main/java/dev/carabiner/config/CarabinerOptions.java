@@ -36,7 +36,8 @@ public final class CarabinerOptions {
     private final AuthOptions auth;
     private final Locks locks;
     private final boolean spreadsLocks;
-    private final Ring ring; private final boolean takesKeys;
+    private final Ring ring;
+    private final boolean takesKeys;
     private final Limits limits;
     private final OptionalInt subjectRate;
     private final Detection detection;
@@ -87,7 +88,8 @@ public final class CarabinerOptions {
                 settings.integer(OptionKey.RING_VIRTUAL_NODES, 1, HashRing.MAX_VIRTUAL_NODES),
                 settings.oneOf(OptionKey.RING_HASH, List.of("xxh3", "md5")),
                 settings.integer(OptionKey.RING_MIN_MEMBERS, 1, 1_000));
-        this.takesKeys = settings.flag(OptionKey.RING_KEYS); this.limits = new Limits(
+        this.takesKeys = settings.flag(OptionKey.RING_KEYS);
+        this.limits = new Limits(
                 settings.bytes(OptionKey.LIMITS_FRAME, 1 << 10, 16 << 20),
                 settings.bytes(OptionKey.LIMITS_BODY, 1 << 10, 64 << 20),
                 settings.integer(OptionKey.LIMITS_CONNECTIONS, 1, 1_000_000),
@@ -289,9 +291,11 @@ public final class CarabinerOptions {
     }
 
     /** Whether {@code ring.keys} lets the ring give keys to this member. */
-public boolean takesKeys() { return takesKeys; }
+    public boolean takesKeys() {
+        return takesKeys;
+    }
 
-public Ring ring() {
+    public Ring ring() {
         return ring;
     }
 
@@ -377,7 +381,8 @@ public Ring ring() {
                 auth,
                 locks,
                 spreadsLocks,
-                ring, takesKeys,
+                ring,
+                takesKeys,
                 limits,
                 subjectRate,
                 detection,

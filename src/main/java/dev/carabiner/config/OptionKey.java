@@ -274,10 +274,15 @@ enum OptionKey {
             "ring.minMembers",
             "1",
             "1 to 1000",
-            "with fewer active members, keys and locks have no owner; for keys, only members that take keys count",
+            "with fewer active members, keys and locks have no owner",
             "higher: nothing is granted until that many members are active"),
-    RING_KEYS("ring.keys", "true", "true, false", "false: from format 5 on, the member owns no keys. It may still vote, lead and own locks. Set it on spares and other members that run none of your code", "if all members have false, keyed messages fail and shards run nowhere"),
-LIMITS_FRAME(
+    RING_KEYS(
+            "ring.keys",
+            "true",
+            "true, false",
+            "false: from format 5 on, the member owns no keys. It may still vote, lead and own locks. Set it on spares and other members that run none of your code",
+            "if all members have false, keyed messages fail and shards run nowhere"),
+    LIMITS_FRAME(
             "limits.frame", "64KiB", "1KiB to 16MiB", "largest WebSocket message", "up to this much memory per socket"),
     LIMITS_BODY(
             "limits.body",

@@ -37,7 +37,11 @@ public final class Shards {
 
     /** The member that a ring makes the owner of a shard; empty while the ring is empty. */
     public static Optional<Member> owner(RingView view, int shard) {
-        if (view.lockRing().isEmpty()) { return Optional.empty(); }
- return view.lockOwner().isPresent() && shard % RingView.PARTS >= view.spreadParts() ? view.lockOwner() : view.member(view.lockRing().owner(key(shard)).name());
+        if (view.lockRing().isEmpty()) {
+            return Optional.empty();
+        }
+        return view.lockOwner().isPresent() && shard % RingView.PARTS >= view.spreadParts()
+                ? view.lockOwner()
+                : view.member(view.lockRing().owner(key(shard)).name());
     }
 }

@@ -1,8 +1,8 @@
 package dev.carabiner.internal.membership;
 
-import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.Member;
 import dev.carabiner.MemberState;
+import dev.carabiner.internal.ports.RingView;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -67,7 +67,7 @@ final class LockPlacement {
     void look(boolean leads, Optional<String> owner, long nowNanos) {
         long since = owner.equals(seenOwner) ? sinceNanos.orElse(nowNanos) : nowNanos;
         sinceNanos = leads ? OptionalLong.of(since) : OptionalLong.empty();
-        largeNanos = registerBytes.getAsLong() >= LARGE_BYTES
+        largeNanos = registerBytes.getAsLong() >= (partsDue() > 0 ? SMALL_BYTES : LARGE_BYTES)
                 ? OptionalLong.of(largeNanos.orElse(nowNanos))
                 : OptionalLong.empty();
         seenOwner = owner;
@@ -96,7 +96,8 @@ final class LockPlacement {
         boolean leads = sinceNanos.isPresent();
         // Whoever sets weights wants the work to follow them.
         boolean weighted = members.stream().map(Member::weight).distinct().count() > 1;
-        boolean large = registerBytes.getAsLong() >= (before.isPresent() ? LARGE_BYTES : SMALL_BYTES);
+        boolean large =
+                registerBytes.getAsLong() >= (before.isPresent() && partsDue() == 0 ? LARGE_BYTES : SMALL_BYTES);
         boolean stays = before.filter(id -> isAmong(id, active)).isPresent();
         boolean lasts = partsDue() == RingView.PARTS;
         if (weighted || (leads && (spread || (large && (lasts || !stays))))) {

@@ -56,17 +56,19 @@ final class MembershipReconciler {
                 .filter(member -> member.name().equals(self.name()) && !isSelf(member))
                 .findFirst();
         boolean hasPartsAndKeys = format >= RingDescriptor.PARTS_AND_KEYS_FORMAT;
- long incarnation = found.life(self.id()).map(Member::incarnation).orElse(nextVersion);
- standAs(goal, next, holder.isPresent(), own(incarnation, self.takesKeys() || !hasPartsAndKeys));
+        long incarnation = found.life(self.id()).map(Member::incarnation).orElse(nextVersion);
+        standAs(goal, next, holder.isPresent(), own(incarnation, self.takesKeys() || !hasPartsAndKeys));
 
-        Optional<String> lockOwner = placement.owner(found.lockOwner(), next); int spreadParts = lockOwner.isPresent() && hasPartsAndKeys ? placement.spreadParts(found.spreadParts()) : 0;
+        Optional<String> lockOwner = placement.owner(found.lockOwner(), next);
+        int spreadParts = lockOwner.isPresent() && hasPartsAndKeys ? placement.spreadParts(found.spreadParts()) : 0;
 
         // After a roll-back write even unchanged members. Otherwise views with a newer version
         // would never change again.
         if (rolledBack
                 || format != found.format()
                 || !next.equals(found.members())
-                || spreadParts != found.spreadParts() || !lockOwner.equals(found.lockOwner())) {
+                || spreadParts != found.spreadParts()
+                || !lockOwner.equals(found.lockOwner())) {
             return new MembershipAction.Write(
                     found.next(format, nextVersion, commitId, next).withLockOwner(lockOwner, spreadParts));
         }
@@ -104,7 +106,8 @@ final class MembershipReconciler {
     private Member own(long incarnation, boolean takesKeys) {
         return new Member(
                 self.name(),
-                self.id(), MemberState.ACTIVE,
+                self.id(),
+                MemberState.ACTIVE,
                 self.zone(),
                 self.weight(),
                 self.address(),
@@ -113,7 +116,8 @@ final class MembershipReconciler {
                 incarnation,
                 self.format(),
                 self.release(),
-                self.votes(), takesKeys);
+                self.votes(),
+                takesKeys);
     }
 
     private boolean isSelf(Member member) {

@@ -63,13 +63,18 @@ final class MembershipViews {
      * @throws RingDescriptorException if its ring cannot be drawn
      */
     RingView viewOf(RingDescriptor descriptor) {
-        try { List<RingMember> keyMembers = descriptor.ringMembers(); List<RingMember> lockMembers = descriptor.lockMembers();
- HashRing ring = draw(descriptor, keyMembers, view().ring()); return new RingView(
+        try {
+            List<RingMember> keyMembers = keyOwners(descriptor, descriptor.ringMembers());
+            List<RingMember> lockMembers = ifEnough(descriptor.lockMembers(), 0);
+            HashRing ring = draw(descriptor, keyMembers, view().ring());
+            return new RingView(
                     descriptor.version(),
                     descriptor.formatInUse(),
                     descriptor.members(),
-                    ring, lockMembers.equals(keyMembers) ? ring : draw(descriptor, lockMembers, view().lockRing()),
-                    descriptor.lockOwner().flatMap(descriptor::life), descriptor.spreadParts());
+                    ring,
+                    lockMembers.equals(keyMembers) ? ring : draw(descriptor, lockMembers, view().lockRing()),
+                    descriptor.lockOwner().flatMap(descriptor::life),
+                    descriptor.spreadParts());
         } catch (IllegalArgumentException bound) {
             throw new RingDescriptorException(String.valueOf(bound.getMessage()));
         }
@@ -85,12 +90,27 @@ final class MembershipViews {
         Snapshot now = snapshot;
         return version == now.view().version()
                 ? Optional.of(now.view().ring())
-                : now.descriptor().ringMembersAt(version).map(members -> draw(now.descriptor(), members, now.view().ring()));
+                : now.descriptor()
+                        .ringMembersAt(version)
+                        .map(members -> draw(
+                                now.descriptor(),
+                                keyOwners(now.descriptor(), members),
+                                now.view().ring()));
     }
 
-    private HashRing draw(RingDescriptor descriptor, List<RingMember> members, HashRing present) {
-        List<RingMember> owners = members.size() < settings.minMembers() ? List.of() : members;
-        
+    /** Members without keys count as active too. The history lacks them, so the present ones stand in. */
+    private List<RingMember> keyOwners(RingDescriptor descriptor, List<RingMember> members) {
+        return ifEnough(
+                members,
+                descriptor.lockMembers().size() - descriptor.ringMembers().size());
+    }
+
+    private List<RingMember> ifEnough(List<RingMember> members, int others) {
+        return members.size() + others < settings.minMembers() ? List.of() : members;
+    }
+
+    private HashRing draw(RingDescriptor descriptor, List<RingMember> owners, HashRing present) {
+
         // Most versions change only a state or an incarnation, and drawing a large ring
         // takes milliseconds.
         if (present.members().equals(owners)

@@ -1,6 +1,5 @@
 package dev.carabiner.internal.membership;
 
-import java.util.stream.Stream;
 import dev.carabiner.Member;
 import dev.carabiner.MemberState;
 import dev.carabiner.internal.base.binary.Format;
@@ -14,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The value of the ring register: the members, and how the ring is drawn. Immutable.
@@ -34,10 +34,11 @@ record RingDescriptor(
         int virtualNodes,
         String commitId,
         List<Member> members,
-        Optional<String> lockOwner, int spreadParts, List<Past> history) {
+        Optional<String> lockOwner,
+        int spreadParts,
+        List<Past> history) {
     /** The first format that has {@code spreadParts}, and members without keys. */
     static final int PARTS_AND_KEYS_FORMAT = 5;
-
 
     /** How many earlier rings a descriptor remembers. */
     static final int MAX_HISTORY = 32;
@@ -94,7 +95,9 @@ record RingDescriptor(
                 virtualNodes,
                 nextCommitId,
                 nextMembers,
-                Optional.empty(), 0, nextHistory(nextVersion));
+                Optional.empty(),
+                0,
+                nextHistory(nextVersion));
     }
 
     RingDescriptor withLockOwner(Optional<String> owner, int parts) {
@@ -112,13 +115,17 @@ record RingDescriptor(
     }
 
     /** The members that the ring is drawn from, in order of name. */
-    List<RingMember> ringMembers() { return active(members.stream().filter(Member::takesKeys)); }
+    List<RingMember> ringMembers() {
+        return active(members.stream().filter(Member::takesKeys));
+    }
 
     /** The members that may own locks, in order of name. */
-    List<RingMember> lockMembers() { return active(members.stream()); }
+    List<RingMember> lockMembers() {
+        return active(members.stream());
+    }
 
-    private static List<RingMember> active(Stream<Member> members) { return members
-                .filter(member -> member.state() == MemberState.ACTIVE)
+    private static List<RingMember> active(Stream<Member> members) {
+        return members.filter(member -> member.state() == MemberState.ACTIVE)
                 .map(member -> new RingMember(member.name(), member.weight(), member.zone()))
                 .toList();
     }

@@ -1,9 +1,9 @@
 package dev.carabiner.internal.membership;
 
-import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.Member;
 import dev.carabiner.MemberState;
 import dev.carabiner.internal.base.binary.Format;
+import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.ring.HashRing;
 import dev.carabiner.ring.RingHash;
 import dev.carabiner.ring.RingMember;
@@ -26,8 +26,8 @@ import java.util.TreeMap;
  * the register does not grow with the product of members and history.
  */
 final class RingDescriptorCodec {
-    private static final Set<String> DESCRIPTOR =
-            Set.of("format", "version", "hash", "virtualNodes", "commitId", "members", "lockOwner", "spreadParts", "history");
+    private static final Set<String> DESCRIPTOR = Set.of(
+            "format", "version", "hash", "virtualNodes", "commitId", "members", "lockOwner", "spreadParts", "history");
     private static final Set<String> MEMBER = Set.of(
             "name",
             "id",
@@ -39,7 +39,9 @@ final class RingDescriptorCodec {
             "joined",
             "incarnation",
             "format",
-            "release", "votes", "keys");
+            "release",
+            "votes",
+            "keys");
     private static final Set<String> PAST = Set.of("version", "commitId", "out", "in");
     private static final Set<String> RING_MEMBER = Set.of("name", "weight", "zone");
 
@@ -61,8 +63,10 @@ final class RingDescriptorCodec {
                 .put("members", encodeMembers(descriptor))
                 .put("history", history);
         descriptor.lockOwner().ifPresent(id -> json.put("lockOwner", id));
-        if (descriptor.spreadParts() > 0) { json.put("spreadParts", descriptor.spreadParts()); }
-return json.toBuffer();
+        if (descriptor.spreadParts() > 0) {
+            json.put("spreadParts", descriptor.spreadParts());
+        }
+        return json.toBuffer();
     }
 
     static RingDescriptor decode(Buffer bytes) {
@@ -89,7 +93,8 @@ return json.toBuffer();
         return array;
     }
 
-    private static JsonObject encodeMember(Member member) { JsonObject json = new JsonObject()
+    private static JsonObject encodeMember(Member member) {
+        JsonObject json = new JsonObject()
                 .put("name", member.name())
                 .put("id", member.id())
                 .put("state", member.state().label())
@@ -101,7 +106,8 @@ return json.toBuffer();
                 .put("incarnation", member.incarnation())
                 .put("format", member.format())
                 .put("release", member.release().isEmpty() ? null : member.release())
-                .put("votes", member.votes()); return member.takesKeys() ? json : json.put("keys", false);
+                .put("votes", member.votes());
+        return member.takesKeys() ? json : json.put("keys", false);
     }
 
     private static JsonObject parse(Buffer bytes) {
@@ -122,7 +128,8 @@ return json.toBuffer();
                 fields.objects("members", MEMBER).stream()
                         .map(RingDescriptorCodec::decodeMember)
                         .toList(),
-                fields.optionalText("lockOwner"), fields.has("spreadParts") ? (int) fields.whole("spreadParts", 1, RingView.PARTS) : 0,
+                fields.optionalText("lockOwner"),
+                fields.has("spreadParts") ? (int) fields.whole("spreadParts", 1, RingView.PARTS) : 0,
                 List.of());
         List<RingDescriptor.Past> history = new ArrayList<>();
         List<RingMember> newer = now.ringMembers();
@@ -137,7 +144,8 @@ return json.toBuffer();
                 now.virtualNodes(),
                 now.commitId(),
                 now.members(),
-                now.lockOwner(), now.spreadParts(),
+                now.lockOwner(),
+                now.spreadParts(),
                 history);
     }
 
@@ -155,7 +163,8 @@ return json.toBuffer();
                 fields.whole("incarnation", 1, Long.MAX_VALUE),
                 (int) fields.whole("format", 1, Integer.MAX_VALUE),
                 fields.optionalText("release").orElse(""),
-                fields.flag("votes", true), fields.flag("keys", true));
+                fields.flag("votes", true),
+                fields.flag("keys", true));
     }
 
     private static MemberState decodeState(String label) {

@@ -29,9 +29,11 @@ final class RingDescriptorFields {
         }
     }
 
-    boolean has(String field) { return json.containsKey(field); }
+    boolean has(String field) {
+        return json.containsKey(field);
+    }
 
-String text(String field) {
+    String text(String field) {
         return optionalText(field).orElseThrow(() -> bad(field, "null", "a string"));
     }
 

@@ -11,13 +11,20 @@ import java.util.Optional;
  * @param version the version of the ring register; 0 if it was never read
  * @param format in which members write messages and registers now
  * @param members all members in order of name, including those that are joining or leaving
- * @param ring drawn from the active members that take keys; empty while there are fewer of them than
+ * @param ring drawn from the active members that take keys; empty while there are fewer active ones than
  *     {@code ring.minMembers}
-  * @param lockRing the same for the shards of the lock table, drawn from all active members
+ * @param lockRing the same for the shards of the lock table, drawn from all active members
  * @param lockOwner the active member that owns all shards of the lock table, if one does
  * @param spreadParts how many {@link #PARTS} of the shards follow the ring in spite of that owner
  */
-public record RingView(long version, int format, List<Member> members, HashRing ring, HashRing lockRing, Optional<Member> lockOwner, int spreadParts) {
+public record RingView(
+        long version,
+        int format,
+        List<Member> members,
+        HashRing ring,
+        HashRing lockRing,
+        Optional<Member> lockOwner,
+        int spreadParts) {
     /** Shard i belongs to part i modulo this. */
     public static final int PARTS = 8;
 

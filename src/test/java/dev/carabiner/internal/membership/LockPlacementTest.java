@@ -1,10 +1,10 @@
 package dev.carabiner.internal.membership;
 
-import dev.carabiner.internal.ports.RingView;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.Member;
 import dev.carabiner.MemberState;
+import dev.carabiner.internal.ports.RingView;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -117,20 +117,22 @@ final class LockPlacementTest {
         assertThat(ownerAt(1, 0)).contains("a");
         assertThat(ownerAt(2, LockPlacement.LARGE_BYTES)).contains("a");
         assertThat(ownerAt(delay + 1, LockPlacement.LARGE_BYTES)).contains("a");
-        assertThat(placement.spreadParts(0)).isZero(); }
+        assertThat(placement.spreadParts(0)).isZero();
+    }
 
-@Test void table_thatStaysLarge_leavesItsOwnerPartByPart() {
- assertThat(ownerAt(0, LockPlacement.LARGE_BYTES)).contains("a");
- long nanos = LockPlacement.SPREAD_DELAY.toNanos();
- for (int parts = 1; parts < RingView.PARTS; parts++) {
-   assertThat(ownerAt(nanos, LockPlacement.LARGE_BYTES)).contains("a");
-   assertThat(placement.spreadParts(parts - 1)).isEqualTo(parts);
-   nanos += LockPlacement.PART_INTERVAL.toNanos();
- }
- assertThat(ownerAt(nanos, LockPlacement.LARGE_BYTES)).isEmpty();
- placement.look(false, AT_B, nanos);
- assertThat(placement.spreadParts(3)).as("a follower").isEqualTo(3);
-}
+    @Test
+    void table_thatStaysLarge_leavesItsOwnerPartByPart() {
+        assertThat(ownerAt(0, LockPlacement.LARGE_BYTES)).contains("a");
+        long nanos = LockPlacement.SPREAD_DELAY.toNanos();
+        for (int parts = 1; parts < RingView.PARTS; parts++) {
+            assertThat(ownerAt(nanos, LockPlacement.LARGE_BYTES)).contains("a");
+            assertThat(placement.spreadParts(parts - 1)).isEqualTo(parts);
+            nanos += LockPlacement.PART_INTERVAL.toNanos();
+        }
+        assertThat(ownerAt(nanos, LockPlacement.SMALL_BYTES)).as("once begun").isEmpty();
+        placement.look(false, AT_B, nanos);
+        assertThat(placement.spreadParts(3)).as("a follower").isEqualTo(3);
+    }
 
     private Optional<String> ownerAt(long nanos, long bytes) {
         registerBytes = bytes;

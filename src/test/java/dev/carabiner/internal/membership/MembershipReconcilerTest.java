@@ -155,6 +155,40 @@ class MembershipReconcilerTest {
         });
     }
 
+    @Test
+    void memberWithoutKeys_andPartsOfShards_areWrittenFromFormat5On() {
+        Member keyless = new Member(
+                "self",
+                "s1",
+                MemberState.JOINING,
+                Optional.empty(),
+                1,
+                "h:1",
+                Optional.empty(),
+                0,
+                0,
+                Format.NEWEST,
+                "",
+                true,
+                false);
+        LockPlacement placement = new LockPlacement("s1", false, () -> LockPlacement.LARGE_BYTES);
+        placement.look(true, Optional.of("s1"), 0);
+        placement.look(true, Optional.of("s1"), LockPlacement.SPREAD_DELAY.toNanos());
+        MembershipReconciler rules =
+                new MembershipReconciler(keyless, SETTINGS, new NextVersion(Set::of, clock), placement);
+        RingDescriptor found = UNWRITTEN
+                .next(4, 1, "c1", List.of(life("self", "s1", MemberState.ACTIVE, 1)))
+                .withLockOwner(Optional.of("s1"), 0);
+
+        assertSettled(rules.plan(found, found, DesiredMembership.ACTIVE, liveness, 4, "commit"));
+        assertWrites(rules.plan(found, found, DesiredMembership.ACTIVE, liveness, 5, "commit"), next -> {
+            assertThat(RingDescriptor.from(next.toBuffer())).isEqualTo(next);
+            assertThat(next.spreadParts()).isEqualTo(1);
+            assertThat(next.ringMembers()).isEmpty();
+            assertThat(next.lockMembers()).hasSize(1);
+        });
+    }
+
     private MembershipReconciler reconciler() {
         LiveMembers engine = new LiveMembers() {
             @Override

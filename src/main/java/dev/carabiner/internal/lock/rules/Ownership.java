@@ -72,7 +72,7 @@ public final class Ownership {
                     termMillis = graceLeft.toMillis() + lease.termMillis();
                 }
                 LeaseTimer timer = soft.addTimer(lease);
-                soft.arm(timer, termMillis, now.nanos());
+                soft.arm(timer, termMillis, now.nanos(), Checkpoints.AFTER_CLAIM_NANOS);
                 // If its coordinator never delivered the lease, only this lets it end
                 // before its time.
                 timer.claimed(lease.grantedTo());

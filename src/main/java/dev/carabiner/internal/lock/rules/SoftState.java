@@ -104,6 +104,11 @@ public final class SoftState {
      * of a renewal that asked for less must not cut short what its holder has been promised since.
      */
     void arm(LeaseTimer timer, long termMillis, long nowNanos) {
+        arm(timer, termMillis, nowNanos, Long.MAX_VALUE);
+    }
+
+    /** The same, and the owner looks at the lease within so long. */
+    void arm(LeaseTimer timer, long termMillis, long nowNanos, long withinNanos) {
         long endNanos = nowNanos + termMillis * 1_000_000;
         if (timer.armed) {
             if (endNanos - timer.deadlineNanos <= 0) {
@@ -113,6 +118,7 @@ public final class SoftState {
         }
         timer.deadlineNanos = endNanos;
         timer.dueNanos = timer.unconfirmed ? endNanos : Checkpoints.dueNanos(timer.lease, endNanos);
+        timer.dueNanos = nowNanos + Math.min(timer.dueNanos - nowNanos, withinNanos);
         timer.armed = true;
         deadlines.add(timer);
     }
