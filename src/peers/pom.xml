@@ -11,6 +11,7 @@
     <module>fenced-lock</module>
     <module>etcd</module>
     <module>curator</module>
+    <module>pekko</module>
   </modules>
   <properties>
     <maven.compiler.release>17</maven.compiler.release>

@@ -171,6 +171,12 @@ export interface Locks {
   acquire(name: string, options?: LockOptions): Promise<Lease>;
   /** A lock that as many clients can hold at once as it has permits. */
   semaphore(name: string, limit: number): Semaphore;
+  /**
+   * Shares work among all callers of this name, in any language. Each of the 1 to 4096 partitions runs on one of them,
+   * under a lease of its own, and their shares differ by at most one.
+   */
+  partitions(name: string, count: number, handler: PartitionHandler): Partitions;
+  partitions(name: string, count: number, options: PartitionOptions, handler: PartitionHandler): Partitions;
   /** The state of a lock: its holders and waiters. */
   get(name: string): Promise<Record<string, any>>;
   /**
@@ -178,6 +184,41 @@ export interface Locks {
    * are more than 10,000 such locks.
    */
   query(options?: { prefix?: string }): Promise<LockSnapshot>;
+}
+
+/** The default `ttl` is 10 s. */
+export type PartitionOptions = Pick<LockOptions, 'ttl' | 'holder' | 'onClose'>;
+
+/** Both may return a promise. One that fails is logged with `console.warn`, and called again: six times in all. */
+export interface PartitionHandler {
+  /** Starts the work, and ends while that goes on. If this keeps failing, the partition is left to the others. */
+  start(partition: number, lease: Lease): unknown;
+  /**
+   * Ends when nothing of the work continues. If this keeps failing, the lease is left to expire. If the lease is lost
+   * during `start`, this is called at once, and again afterwards.
+   */
+  stop(partition: number): unknown;
+}
+
+export interface Participant {
+  holder: string;
+  /** Of its place in the group: unique there, and higher for those who joined later. */
+  token: number;
+}
+
+/** One participant's part in work that is divided into partitions. Ends with its client, too. */
+export interface Partitions {
+  /** Resolves when this participant is in the group. Rejects with `conflict` if the name is in use with another count. */
+  ready(): Promise<void>;
+  /** The partitions that run here now. */
+  running(): Set<number>;
+  /** All participants as this one last saw them, oldest first. */
+  participants(): Participant[];
+  /** Tells the listener of the participants once they are known, and after each change. Returns a function that ends this. */
+  onChange(listener: (participants: Participant[]) => void): () => void;
+  /** Leaves the group. Resolves when the partitions here have stopped. */
+  close(): Promise<void>;
+  [Symbol.asyncDispose](): Promise<void>;
 }
 
 export interface Semaphore {

@@ -53,6 +53,9 @@ export class Client {
       lastSerial: 0,
       retries: new RetryQueue(this.#alarms),
       endings: new Set(),
+      groups: new Set(),
+      features: [],
+      hasAbandonedWork: false,
       longestWait: 3_600_000,
       longestHold: Infinity,
       defaults: { holder: options.holder === undefined ? defaultHolder() : options.holder },
@@ -60,6 +63,7 @@ export class Client {
       closed: false,
     };
     this.#watches = new Watches(this.#context);
+    this.#context.watches = this.#watches;
     /** `connecting`, `unauthenticated`, `connected` or `closed`. */
     this.state = 'connecting';
     /** What the member has told at the beginning: its name, the cluster, the bounds of times. */
@@ -141,6 +145,7 @@ export class Client {
   async #close() {
     const { acquisitions, leases, works, endings } = this.#context;
     this.#context.closing = true;
+    this.#context.groups.forEach(group => group.close());
     const waits = [...acquisitions].map(acquisition => {
       acquisition.giveUp(unavailable('this client is closed'));
       return acquisition.outcome.catch(() => {});
@@ -162,7 +167,7 @@ export class Client {
     }
     this.#listenToPage('removeEventListener');
     // After any other code, the member would release the leases under the work that still runs.
-    this.#link.close(works.size > 0 ? MOVED : 1000);
+    this.#link.close(works.size > 0 || this.#context.hasAbandonedWork ? MOVED : 1000);
     this.#alarms.finish();
   }
 
@@ -184,6 +189,7 @@ export class Client {
 
   #up(welcome) {
     this.welcome = welcome;
+    this.#context.features = welcome.features ?? [];
     this.#context.longestWait = welcome.wait?.max ?? this.#context.longestWait;
     this.#context.longestHold = welcome.ttl?.max ?? Infinity;
     this.#context.renewals.reconnected(welcome);

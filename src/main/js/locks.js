@@ -2,6 +2,7 @@
 
 import { badRequest, CarabinerError, unavailable, wrongType } from './base.js';
 import { Acquisition, lostUnderWork, refusalOfHold, releaseBriefly } from './lease.js';
+import { Partitions } from './partitions.js';
 
 /** How many locks a caller may acquire together, and how many bytes of UTF-8 a name may have. */
 const SET_LIMIT = 100;
@@ -288,6 +289,21 @@ export class Locks {
         : this.request(name, settings(options), callback),
       acquire: async options => this.acquire(name, settings(options)),
     };
+  }
+
+  /**
+   * Shares work among all callers of this name, in any language.
+   *
+   * @param {string} name
+   * @param {number} count
+   * @param {import('./client.js').PartitionOptions | import('./client.js').PartitionHandler} options may be left out
+   * @param {import('./client.js').PartitionHandler} [handler]
+   * @returns {Partitions}
+   */
+  partitions(name, count, options, handler) {
+    const given = { ttl: 10_000, ...optionsOf(pick(handler ? options : {}, ['ttl', 'holder', 'onClose'])), wait: 0 };
+    const acquire = (lock, more) => this.#take(lock, { ...given, ...more });
+    return new Partitions(this.#context, acquire, { name, count, handler: handler ?? options });
   }
 
   /** The state of a lock: its holders and waiters. */

@@ -77,6 +77,23 @@ public interface BlockingLocks {
         return asLock(name, LockOptions.defaults());
     }
 
+    /**
+     * As {@link Locks#partitions(String, int, LockOptions, PartitionHandler)}, with a handler that may
+     * block. Returns when the caller is in the group.
+     *
+     * @throws LockException as {@link Partitions#ready} fails
+     */
+    default Partitions partitions(String name, int count, LockOptions options, BlockingPartitionHandler handler)
+            throws InterruptedException {
+        throw new UnsupportedOperationException("these locks have no partitions");
+    }
+
+    /** The same, with a time to live of 10 s. */
+    default Partitions partitions(String name, int count, BlockingPartitionHandler handler)
+            throws InterruptedException {
+        return partitions(name, count, LockOptions.FOR_PARTITIONS, handler);
+    }
+
     /** Work under a lease or a set of them, which may throw a checked exception. */
     @FunctionalInterface
     interface Work<L, T extends @Nullable Object, E extends Exception> {

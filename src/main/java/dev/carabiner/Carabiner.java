@@ -74,7 +74,7 @@ public final class Carabiner {
         this.http = http;
         this.locks = service.locks(ObservedOperations.behind(Gateway.JAVA, service.operations(), observer)::told);
         this.stopped = service.stopped().map(Stopped::of); // Mapped once: this future lives as long as the member.
-        this.keyed = new Keyed(service::keyed, locks::acquireForWork);
+        this.keyed = new Keyed(service::keyed, locks);
         this.ring = new Ring(vertx, service.name(), service::ring);
     }
 
@@ -157,7 +157,8 @@ public final class Carabiner {
                             observation.gateways());
                     // If the application closes Vert.x directly, callers of these locks would
                     // otherwise wait for ever.
-                    service.whenLeaving(() -> opened.keyed.close().eventually(opened.locks::close));
+                    service.whenLeaving(() ->
+                            opened.keyed.close().eventually(opened.locks::close).andThen(closed -> service.endKeyed()));
                     service.whenDrained(() -> opened.close().onFailure(Carabiner::noteFailure));
                     return opened;
                 });

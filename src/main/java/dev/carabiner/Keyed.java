@@ -1,21 +1,31 @@
 package dev.carabiner;
 
+import dev.carabiner.internal.keyed.EntityMessaging;
+import dev.carabiner.internal.keyed.KeyedDelivery;
 import dev.carabiner.internal.keyed.KeyedMessaging;
+import dev.carabiner.internal.lock.holder.LinkedLocks;
+import dev.carabiner.internal.lock.holder.recipes.ShardAlarm;
 import dev.carabiner.internal.lock.holder.recipes.ShardLoop;
 import dev.carabiner.internal.lock.holder.recipes.ShardLoops;
 import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.protocol.PartitionLocks;
+import dev.carabiner.internal.vertx.ContextTimers;
+import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
+import io.vertx.core.MultiMap;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Not guaranteed:</b> that only one member believes it owns a key. A member that is cut off
  * from the others handles the messages that reach it until it learns of the new ring. Protect work
  * that needs a single owner with a lease and its token: see
- * {@link #shards(String, int, ShardHandler)} and {@link Locks}.
+ * {@link #entities(String, EntityOptions, BiFunction)} and {@link Locks#partitions}.
  */
 public final class Keyed {
     /** Shared, so never modified and never handed out. */
@@ -64,15 +74,15 @@ public final class Keyed {
     private static final String SHARD_LOCKS = "carabiner.shards/";
 
     private final Supplier<KeyedMessaging> messaging;
-    private final BiFunction<String, LockOptions, Future<Lease>> acquire;
+    private final LinkedLocks locks;
     private final Set<ShardLoops> works = ConcurrentHashMap.newKeySet();
 
     /**
      * @param messaging supplies the messaging of this member; throws until the member has joined
      */
-    Keyed(Supplier<KeyedMessaging> messaging, BiFunction<String, LockOptions, Future<Lease>> acquire) {
+    Keyed(Supplier<KeyedMessaging> messaging, LinkedLocks locks) {
         this.messaging = messaging;
-        this.acquire = acquire;
+        this.locks = locks;
     }
 
     /**
@@ -85,8 +95,9 @@ public final class Keyed {
      *     several cores, distribute the messages inside the handler.
      */
     public <T> KeyedRegistration consumer(String address, Handler<KeyedMessage<T>> handler) {
-        KeyedMessaging.ConsumerRegistration registration =
-                messaging.get().consumer(address, delivery -> handler.handle(new KeyedMessage<>(delivery)));
+        KeyedMessaging.ConsumerRegistration registration = messaging
+                .get()
+                .consumer(address, delivery -> handler.handle(new KeyedMessage<>(new Delivered(delivery))));
         return new KeyedRegistration() {
             @Override
             public Future<Void> ready() {
@@ -144,6 +155,40 @@ public final class Keyed {
     }
 
     /**
+     * Hosts entities, and sends to them. Each key has at most one live instance in the cluster, which
+     * is made at its first message, on the host that holds the lease of its partition. The hosts share
+     * the partitions evenly, whatever the ring says.
+     *
+     * @param name 1 to 450 bytes of UTF-8
+     * @param factory loads the state of a key, on the context of the caller. It should raise the key's
+     *     token in your store to that of the lease, and each write should check it. If it fails, the
+     *     messages that wait for this key fail with {@code UNAVAILABLE}
+     * @throws IllegalArgumentException if the name is out of range
+     * @throws IllegalStateException if this member hosts entities of this name already
+     */
+    public Entities entities(
+            String name, EntityOptions options, BiFunction<String, Lease, Future<? extends Entity>> factory) {
+        PartitionLocks names = PartitionLocks.ofEntities(name, options.partitions());
+        Objects.requireNonNull(factory, "factory: null (expected: a function that loads an entity)");
+        LockOptions leases = LockOptions.defaults().withTtl(options.ttl());
+        EntityMessaging entities = new EntityMessaging(messaging.get(), name, options, Keyed::explained);
+        entities.host(factory, delivery -> new KeyedMessage<>(new Delivered(delivery)), host -> locks.groups()
+                .join(names, leases, host));
+        return entities;
+    }
+
+    /** The same, with the {@link EntityOptions#defaults}. */
+    public Entities entities(String name, BiFunction<String, Lease, Future<? extends Entity>> factory) {
+        return entities(name, EntityOptions.defaults(), factory);
+    }
+
+    /** Sends to the entities of this name, and hosts none. */
+    public Entities entities(String name) {
+        PartitionLocks unused = PartitionLocks.ofEntities(name, 1); // Checks the name.
+        return new EntityMessaging(messaging.get(), name, EntityOptions.defaults(), Keyed::explained);
+    }
+
+    /**
      * Spreads work over the members. Shard i has the key {@code name/i} and runs on the member that
      * owns this key. Every member must call this method with the same count: a shard whose owner
      * has not called it runs nowhere. If several callers on one member take part, such as the
@@ -182,12 +227,19 @@ public final class Keyed {
         LockOptions options = LockOptions.defaults().withTtl(ttl).waitingFor(HANDOVER_WAIT_LIMIT);
         ShardLoops work = new ShardLoops(here.context(), count, (shard, timers) -> {
             String key = name + "/" + shard;
-            ShardLoop.Ports ports = new ShardLoop.Ports(acquire, () -> here.owns(key), timers);
+            ShardLoop.Ports ports = new ShardLoop.Ports(locks::acquireForWork, () -> here.owns(key), timers);
             return new ShardLoop(lockOf(name, shard), shard, options, handler, ports);
         });
         works.add(work);
         Runnable forget = here.onRingChange(work::look);
+        ShardAlarm alarm = new ShardAlarm(
+                IntStream.range(0, count).mapToObj(shard -> lockOf(name, shard)).toList(),
+                () -> locks.groups().heldNames(SHARD_LOCKS + name + "/"),
+                shard -> here.ownerName(name + "/" + shard).orElse("nobody"),
+                new ContextTimers(here.context()));
+        Contexts.run(here.context(), alarm::begin, () -> {});
         work.onClosed(() -> {
+            alarm.end();
             forget.run();
             works.remove(work);
         });
@@ -223,5 +275,32 @@ public final class Keyed {
             return new KeyedException(KeyedException.Reason.HANDLER, handlers.failureCode(), text, 0);
         }
         return failure;
+    }
+
+    private record Delivered(KeyedDelivery delivery) implements KeyedMessage.Source {
+        @Override
+        public String key() {
+            return delivery.key();
+        }
+
+        @Override
+        public @Nullable Object body() {
+            return delivery.body();
+        }
+
+        @Override
+        public MultiMap headers() {
+            return delivery.headers();
+        }
+
+        @Override
+        public void reply(@Nullable Object body, DeliveryOptions options) {
+            delivery.reply(body, options);
+        }
+
+        @Override
+        public void fail(int code, String text) {
+            delivery.fail(code, text);
+        }
     }
 }

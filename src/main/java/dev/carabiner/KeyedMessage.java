@@ -1,6 +1,5 @@
 package dev.carabiner;
 
-import dev.carabiner.internal.keyed.KeyedDelivery;
 import io.vertx.core.MultiMap;
 import io.vertx.core.eventbus.DeliveryOptions;
 import org.jspecify.annotations.Nullable;
@@ -16,9 +15,23 @@ public final class KeyedMessage<T> {
     /** Shared, so never modified and never handed out. */
     private static final DeliveryOptions DEFAULTS = new DeliveryOptions();
 
-    private final KeyedDelivery delivery;
+    private final Source delivery;
 
-    KeyedMessage(KeyedDelivery delivery) {
+    /** What carries the message. */
+    interface Source {
+        String key();
+
+        @Nullable
+        Object body();
+
+        MultiMap headers();
+
+        void reply(@Nullable Object body, DeliveryOptions options);
+
+        void fail(int code, String text);
+    }
+
+    KeyedMessage(Source delivery) {
         this.delivery = delivery;
     }
 

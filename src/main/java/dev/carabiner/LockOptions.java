@@ -31,6 +31,8 @@ public record LockOptions(
     private static final LockOptions DEFAULTS =
             new LockOptions(Mode.EXCLUSIVE, 1, 1, Duration.ofSeconds(30), Duration.ZERO, true, "");
 
+    static final LockOptions FOR_PARTITIONS = DEFAULTS.withTtl(Duration.ofSeconds(10));
+
     /** What a lease shares with other leases of the same lock. */
     public enum Mode {
         /** Nothing: there is one holder at a time. */
@@ -71,7 +73,7 @@ public record LockOptions(
         this(mode, permits, limit, ttl, waiting, renewing, holder, false);
     }
 
-    private static void require(boolean condition, String field, Object value, String expected) {
+    static void require(boolean condition, String field, Object value, String expected) {
         if (!condition) {
             throw refusal(field, value, expected);
         }

@@ -94,6 +94,25 @@ public interface Locks {
         return Future.failedFuture(new LockException(ErrorCode.UNSUPPORTED.label(), "these locks have no withLocks"));
     }
 
+    /**
+     * Shares work among all callers of this name, be they members or clients. Each partition runs on one
+     * of them, under a lease of its own. Their shares differ by at most one, and a join or a leave moves
+     * no more partitions than that needs.
+     *
+     * @param name 1 to 450 bytes of UTF-8
+     * @param count 1 to 4096; the same for all callers
+     * @param options give the time to live and the holder; nothing else of them counts
+     * @throws IllegalArgumentException if the name or the count is out of range
+     */
+    default Partitions partitions(String name, int count, LockOptions options, PartitionHandler handler) {
+        throw new UnsupportedOperationException("these locks have no partitions");
+    }
+
+    /** The same, with a time to live of 10 s. */
+    default Partitions partitions(String name, int count, PartitionHandler handler) {
+        return partitions(name, count, LockOptions.FOR_PARTITIONS, handler);
+    }
+
     /** The same locks, for code that blocks its thread. Each call returns the same object. */
     default BlockingLocks blocking() {
         throw new UnsupportedOperationException("these locks have no blocking form");

@@ -39,7 +39,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 final class AfterCloseIT {
     /** What a caller implements, or what only carries a value. */
-    private static final Set<String> PASSIVE = Set.of("ShardHandler", "KeyedMessage", "BlockingLocks.Work");
+    private static final Set<String> PASSIVE =
+            Set.of("ShardHandler", "PartitionHandler", "Entity", "KeyedMessage", "BlockingLocks.Work");
 
     private static final Pattern NEVER_FAILS = Pattern.compile(".*\\.(close|closed|cancel|withdraw|unregister)");
     private static final Pattern MAY_SUCCEED = Pattern.compile(".*\\.lost");
@@ -78,6 +79,7 @@ final class AfterCloseIT {
                     blocking,
                     member,
                     member.keyed(),
+                    member.keyed().entities(name(), (key, lease) -> Future.failedFuture(key)),
                     member.ring(),
                     member.ring().onChange(change -> {}),
                     member.keyed().consumer(name(), message -> {}),
@@ -108,6 +110,7 @@ final class AfterCloseIT {
                 TestCluster.await(locks.acquireAll(List.of("name"), patient.shared())),
                 locks.semaphore(name(), 2),
                 locks.readWrite(name()),
+                locks.partitions(name(), 2, stub(PartitionHandler.class)),
                 election,
                 election.observe(leader -> {}),
                 TestCluster.await(election.campaign("me")),
@@ -217,6 +220,7 @@ final class AfterCloseIT {
                         LockOptions.defaults().waitingForEver(),
                         SingletonOptions.defaults(),
                         SoleOptions.defaults(),
+                        EntityOptions.defaults(),
                         new DeliveryOptions(),
                         new JsonObject())
                 .filter(type::isInstance)

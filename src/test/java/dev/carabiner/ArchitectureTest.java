@@ -359,6 +359,7 @@ final class ArchitectureTest {
     /** Simulations run these production classes. Verticles connect them to a real Vert.x. */
     private static final DescribedPredicate<JavaClass> SIMULATED = resideInAnyPackage(
                     CONSENSUS + "..",
+                    ROOT + ".internal.entities",
                     ROOT + ".internal.membership",
                     ROOT + ".internal.lock",
                     OWNERS_SIDE,

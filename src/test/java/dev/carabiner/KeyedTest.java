@@ -2,7 +2,10 @@ package dev.carabiner;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.carabiner.internal.lock.holder.recipes.FakeLocks;
+import dev.carabiner.internal.lock.holder.LinkedLocks;
+import dev.carabiner.internal.lock.holder.ManualHolder;
+import dev.carabiner.internal.lock.holder.lease.JsonLink;
+import io.vertx.core.Future;
 import org.junit.jupiter.api.Test;
 
 /** Tests which arguments are refused before the member is asked. */
@@ -13,7 +16,7 @@ final class KeyedTest {
             () -> {
                 throw new IllegalStateException("asked the member");
             },
-            new FakeLocks()::acquire);
+            new LinkedLocks(new ManualHolder(), new JsonLink((op, args) -> Future.failedFuture(op)), "test"));
 
     @Test
     void shards_withANameThatNoLockCanHave_throwsBeforeAnythingRuns() {

@@ -54,7 +54,7 @@ final class Connection implements MemberSocket.Listener {
 
     // What the member of the current socket has announced.
     private int frame;
-    private boolean renewsInBulk;
+    private JsonArray features = JsonArray.of();
     /**
      * The socket that the client has abandoned. When it is cut, its member withdraws the client's
      * waits. If the owner heard of that before the waits arrived through the next member, they
@@ -155,8 +155,12 @@ final class Connection implements MemberSocket.Listener {
         return up;
     }
 
+    boolean offers(String feature) {
+        return up && features.contains(feature);
+    }
+
     int bulkBytes() {
-        return up && renewsInBulk ? Math.max(0, Math.min(frame, options.frame()) - ENVELOPE_BYTES) : 0;
+        return offers(Op.LOCK_RENEW_ALL.label()) ? Math.max(0, Math.min(frame, options.frame()) - ENVELOPE_BYTES) : 0;
     }
 
     /** The member at the other end; empty while no socket is open. */
@@ -227,8 +231,7 @@ final class Connection implements MemberSocket.Listener {
     }
 
     private void welcomed(MemberSocket from, JsonObject welcome) {
-        renewsInBulk = welcome.getValue("features") instanceof JsonArray features
-                && features.contains(Op.LOCK_RENEW_ALL.label());
+        features = welcome.getValue("features") instanceof JsonArray announced ? announced : JsonArray.of();
         if (!options.discovering()) {
             return;
         }
@@ -256,7 +259,7 @@ final class Connection implements MemberSocket.Listener {
     private void moveOn(MemberSocket gone, CloseReason closeReason) {
         boolean wasUp = up;
         up = false;
-        renewsInBulk = false;
+        features = JsonArray.of();
         offersSubprotocol &= options.discovering() || !closeReason.toString().contains("Invalid subprotocol");
         current = Optional.empty();
         lastCloseReason = Optional.of(closeReason);

@@ -125,6 +125,11 @@ final class SocketLink {
         return connection.map(Connection::bulkBytes).orElse(0);
     }
 
+    /** Whether the member of the current socket has announced a feature. */
+    boolean offers(String feature) {
+        return connection.filter(current -> current.offers(feature)).isPresent();
+    }
+
     /** Completes when the link is closed; fails if it cannot continue. */
     Future<Void> closed() {
         return closed.future();

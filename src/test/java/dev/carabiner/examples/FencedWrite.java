@@ -20,7 +20,7 @@ public final class FencedWrite {
     }
 
     private static Future<Void> write(Lease lease, Table table, String row, UnaryOperator<String> change) {
-        return table.read(row).compose(text -> table.write(row, change.apply(text), lease.token()));
+        return table.claim(row, lease.token()).compose(text -> table.write(row, change.apply(text), lease.token()));
     }
 
     /**
@@ -30,6 +30,12 @@ public final class FencedWrite {
     public static final class Table {
         private final Map<String, String> texts = new HashMap<>();
         private final Map<String, Long> tokens = new HashMap<>();
+
+        /** Reads a row and raises its token, so that no earlier holder can write behind this read. */
+        public synchronized Future<String> claim(String row, long token) {
+            String text = texts.getOrDefault(row, "");
+            return write(row, text, token).map(text);
+        }
 
         public synchronized Future<String> read(String row) {
             return Future.succeededFuture(texts.getOrDefault(row, ""));

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 class SnippetsTest {
     private static final Pattern IMPORT = Pattern.compile("(?m)^import .*;\\n");
-    private static final Pattern TYPE = Pattern.compile("(?m)^(?:public )?(?:final )?class (\\w+)");
+    private static final Pattern TYPE = Pattern.compile("(?m)^(?:public )?(?:final )?(?:class|record) (\\w+)");
 
     @Test
     void javaSamples_compile(@TempDir Path classes) {
@@ -56,7 +56,13 @@ class SnippetsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"testing, NightlyReportIT", "java, CronOnOneMember", "keyed, ShardedCounter", "run-once, HourlyReport"})
+    @CsvSource({
+        "testing, NightlyReportIT",
+        "java, CronOnOneMember",
+        "keyed, ShardedCounter",
+        "keyed, Bank",
+        "run-once, HourlyReport"
+    })
     void example_thatTheBuildRuns_isShownUnchanged(String page, String type) throws IOException {
         String source = Files.readString(Path.of("src/test/java/dev/carabiner/examples", type + ".java"));
 

@@ -51,7 +51,7 @@ public final class Access {
                 List.of(onLock(Right.LOCK_WRITE, args));
             case LOCK_RENEW_ALL -> List.of(); // Each lease is checked by itself.
             case LOCK_GET, LOCK_CHECK -> List.of(onLock(Right.LOCK_READ, args));
-            case LOCK_LIST ->
+            case LOCK_LIST, LOCK_NAMES ->
                 List.of(new Need(Right.LOCK_READ, ListArgs.parse(args).prefix()));
             case LOCK_BREAK, MEMBERS_DRAIN, CLUSTER_BEGIN_ANEW -> List.of(new Need(Right.ADMIN, ""));
             // Clients of the ring need to know the members and their addresses. This reveals

@@ -106,6 +106,7 @@ final class CommandTree implements Callable<Integer> {
         commands.put("locks", LocksCommand::new);
         commands.put("lock-info", LockInfoCommand::new);
         commands.put("break", BreakCommand::new);
+        commands.put("partitions", PartitionsCommand::new);
         commands.put("members", MembersCommand::new);
         commands.put("drain", DrainCommand::new);
         commands.put("cluster", ClusterCommand::new);

@@ -72,6 +72,7 @@ final class DemoCommand implements Callable<Integer> {
             demo.playRing();
             result("three members in the ring", demo.start(), START_TIMEOUT);
             Tally tally = result("five workers done", demo.playLocks(), SCENE_TIMEOUT);
+            result("a key moved", demo.playEntity(), SCENE_TIMEOUT);
             if (!exit) {
                 demo.invite();
             }

@@ -39,6 +39,12 @@ final class LocksCommand implements Callable<Integer> {
     }
 
     private int list(CarabinerClient client) throws InterruptedException, ExecutionException {
+        flags.show(terminal, read(client, prefix), this::show);
+        return ExitStatus.OK;
+    }
+
+    /** Reads all pages of the locks with this prefix. */
+    static JsonObject read(CarabinerClient client, String prefix) throws InterruptedException, ExecutionException {
         JsonArray all = new JsonArray();
         JsonObject args = new JsonObject().put("count", PAGE);
         if (!prefix.isEmpty()) {
@@ -49,8 +55,7 @@ final class LocksCommand implements Callable<Integer> {
             all.addAll(page.getJsonArray("locks"));
             args.put("after", page.getString("next"));
         } while (args.getString("after") != null);
-        flags.show(terminal, new JsonObject().put("locks", all), this::show);
-        return ExitStatus.OK;
+        return new JsonObject().put("locks", all);
     }
 
     private void show(JsonObject answer) {

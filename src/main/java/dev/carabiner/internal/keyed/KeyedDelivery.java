@@ -36,6 +36,10 @@ public final class KeyedDelivery {
         return sender;
     }
 
+    KeyedDelivery answeredThrough(ReturnPath other) {
+        return new KeyedDelivery(envelope, content, other, codecs);
+    }
+
     public String key() {
         return envelope.key();
     }

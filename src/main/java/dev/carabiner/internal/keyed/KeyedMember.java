@@ -6,6 +6,7 @@ import dev.carabiner.internal.ports.BulkBus;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.ports.Ticker;
+import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.SystemTicker;
 import dev.carabiner.internal.vertx.VertxTimers;
@@ -20,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * What all senders and handlers of keyed messages on one member share: its ring, its clock, its
@@ -45,12 +47,15 @@ final class KeyedMember {
     private final HotKeyed hotKeys = new HotKeyed(ticker);
     private final BusCodecs codecs;
     private final MemberLink link;
-    private final Map<String, KeyedSubscription> consumers = new ConcurrentHashMap<>();
+    private final Map<String, Consumer<KeyedDelivery>> consumers = new ConcurrentHashMap<>();
     /**
      * The lanes with messages under way, each with its context. Only these lanes are told of
      * a new ring.
      */
     private final Set<BusyLane> busy = ConcurrentHashMap.newKeySet();
+
+    private final Set<Runnable> leaving = ConcurrentHashMap.newKeySet();
+    private volatile boolean left;
 
     /** Two threads may compute the same routes at the same time; either result will do. */
     private volatile KeyedRoutes routes;
@@ -132,10 +137,7 @@ final class KeyedMember {
      */
     KeyedMessaging.ConsumerRegistration consumer(String address, Context context, Handler<KeyedDelivery> handler) {
         KeyedSubscription taken = new KeyedSubscription(address, this, context, handler);
-        if (consumers.putIfAbsent(address, taken) != null) {
-            throw new IllegalStateException("address: " + address
-                    + " has a consumer on this member (expected: at most one, to keep messages in order)");
-        }
+        Runnable freeAddress = listen(address, taken::offer);
         Promise<Void> ready = Contexts.promise(context);
         if (Contexts.hasEnded(context)) {
             ready.fail(new OperationFailure(ErrorCode.UNAVAILABLE, "this Vert.x is closed"));
@@ -143,15 +145,46 @@ final class KeyedMember {
             link.ready().onComplete(ready);
         }
         KeyedConsumerRegistration registration =
-                new KeyedConsumerRegistration(context, taken, ready.future(), () -> consumers.remove(address, taken));
+                new KeyedConsumerRegistration(context, taken, ready.future(), freeAddress);
         registration.followVerticle();
         return registration;
     }
 
+    /** Gives all messages for an address to one consumer, on any thread. Returns what ends that. */
+    Runnable listen(String address, Consumer<KeyedDelivery> consumer) {
+        if (consumers.putIfAbsent(address, consumer) != null) {
+            throw new IllegalStateException("address: " + address
+                    + " has a consumer on this member (expected: at most one, to keep messages in order)");
+        }
+        return () -> consumers.remove(address, consumer);
+    }
+
+    /** Runs a task, on any thread, once this member has left. */
+    Timers.Timer whenLeft(Runnable task) {
+        leaving.add(task);
+        if (left) {
+            left();
+        }
+        return () -> leaving.remove(task);
+    }
+
+    void left() {
+        left = true;
+        leaving.stream().filter(leaving::remove).forEach(Runnable::run);
+    }
+
+    RingView view() {
+        return ring.view();
+    }
+
+    OrderedSender.Transport<KeyedContent> transport(Context context) {
+        return new Transport(context);
+    }
+
     private void deliver(String address, KeyedDelivery delivery) {
-        KeyedSubscription consumer = consumers.get(address);
+        Consumer<KeyedDelivery> consumer = consumers.get(address);
         if (consumer != null) {
-            consumer.offer(delivery);
+            consumer.accept(delivery);
         } else {
             KeyedRefusals.tell(delivery.sender(), KeyedRefusals.unavailable(noConsumer(address), routes().version()));
         }

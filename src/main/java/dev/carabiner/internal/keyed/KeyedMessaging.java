@@ -1,6 +1,7 @@
 package dev.carabiner.internal.keyed;
 
 import dev.carabiner.ErrorCode;
+import dev.carabiner.Member;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.ports.BulkBus;
 import dev.carabiner.internal.ports.SharedRing;
@@ -14,8 +15,10 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -102,7 +105,7 @@ public final class KeyedMessaging {
         return submit(newRequest(address, key, body, options, true), told).mapEmpty();
     }
 
-    private static KeyedRequest newRequest(
+    static KeyedRequest newRequest(
             String address, String key, @Nullable Object body, DeliveryOptions options, boolean send) {
         requireAddress(address);
         KeyedHeaders.requireUser(options);
@@ -114,6 +117,12 @@ public final class KeyedMessaging {
     }
 
     private Future<Message<Object>> submit(KeyedRequest request, UnaryOperator<Throwable> told) {
+        return submit(request, told, (context, answer) -> laneOf(context).submit(request, answer));
+    }
+
+    /** @param send runs on the context of the caller, and gets its root */
+    Future<Message<Object>> submit(
+            KeyedRequest request, UnaryOperator<Throwable> told, BiConsumer<Context, Completable<KeyedContent>> send) {
         Context context = sender();
         Promise<Message<Object>> promise = Contexts.promise(context);
         Completable<KeyedContent> answer = (reply, failure) -> {
@@ -126,10 +135,12 @@ public final class KeyedMessaging {
         if (Contexts.hasEnded(context)) {
             answer.fail(new OperationFailure(ErrorCode.UNAVAILABLE, "this Vert.x is closed"));
         } else if (Contexts.isHere(context)) {
-            laneOf(context).submit(request, answer);
+            send.accept(Contexts.root(context), answer);
         } else {
-            Contexts.emit(context, request, queued -> laneOf(context)
-                    .submit(queued, answer)); // Keeps the order of the calls.
+            Contexts.emit(
+                    context,
+                    answer,
+                    queued -> send.accept(Contexts.root(context), queued)); // Keeps the order of the calls.
         }
         return promise.future();
     }
@@ -152,8 +163,7 @@ public final class KeyedMessaging {
      * the context.
      */
     @SuppressWarnings("unchecked") // Only this method puts a value under this key.
-    private OrderedSender<KeyedContent> laneOf(Context context) {
-        Context root = Contexts.root(context);
+    private OrderedSender<KeyedContent> laneOf(Context root) {
         ConcurrentMap<Object, Object> ofContext = Contexts.data(root);
         Object lane = ofContext.get(this); // Takes no lock, and the lane is nearly always there.
         if (lane == null) {
@@ -172,6 +182,20 @@ public final class KeyedMessaging {
     /** Returns the context of the caller. */
     public Context context() {
         return Contexts.root(vertx.getOrCreateContext());
+    }
+
+    /** Fails the messages that wait for a host, now and later. */
+    public void left() {
+        member.left();
+    }
+
+    KeyedMember member() {
+        return member;
+    }
+
+    /** Returns the name of the member that owns the key now. */
+    public Optional<String> ownerName(String key) {
+        return member.view().owner(key).map(Member::name);
     }
 
     /** Whether this member owns the key now, by its own ring. */

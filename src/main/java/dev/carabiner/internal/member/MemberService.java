@@ -302,6 +302,11 @@ public final class MemberService {
         return !options.cluster().isStrict();
     }
 
+    /** Fails the keyed messages that still wait here, because this member leaves. */
+    public void endKeyed() {
+        keyed.ifPresent(KeyedMessaging::left);
+    }
+
     /** Returns the locks behind {@code getLock}, once this member has joined. */
     Future<SharedDataLocks> sharedDataLocks() {
         return sharedDataLocks.future();
@@ -320,7 +325,8 @@ public final class MemberService {
                 0,
                 Format.NEWEST,
                 version(),
-                options.cluster().vote(), options.takesKeys());
+                options.cluster().vote(),
+                options.takesKeys());
     }
 
     /** Returns the version of the program, as its jar states it. */

@@ -18,8 +18,10 @@ import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.LeaseArgs;
+import dev.carabiner.internal.protocol.ListArgs;
 import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockFailures;
+import dev.carabiner.internal.protocol.NamesPage;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.ReleaseArgs;
 import dev.carabiner.internal.protocol.RenewAllArgs;
@@ -154,16 +156,24 @@ public final class CoordinatorLink implements LockLink {
     }
 
     @Override
-    public Future<Optional<Leader>> leader(String lock) {
-        return call(Op.LOCK_GET, here -> leader(here, lock));
+    public Future<List<Leader>> holders(String lock) {
+        return call(Op.LOCK_GET, here -> holders(here, lock));
     }
 
     @Override
-    public Future<Optional<Leader>> watch(String lock) {
+    public Future<List<Leader>> watch(String lock) {
         return call(Op.WATCH_START, here -> {
             here.member().watches().start(watcher, new Topic.Lock(AcquireArgs.lock(lock)));
-            return leader(here, lock);
+            return holders(here, lock);
         });
+    }
+
+    @Override
+    public Future<NamesPage> names(String prefix, String after) {
+        ListArgs args = new ListArgs(prefix, "", Optional.of(after), ListArgs.MAX_COUNT);
+        return call(Op.LOCK_NAMES, here -> new LockListing(
+                        here.operations(), here.member().shards(), here.member().ticker())
+                .names(args));
     }
 
     @Override
@@ -179,11 +189,11 @@ public final class CoordinatorLink implements LockLink {
         listener = only;
     }
 
-    private Future<Optional<Leader>> leader(Joined here, String lock) {
+    private Future<List<Leader>> holders(Joined here, String lock) {
         return here.operations().get(AcquireArgs.lock(lock), principal).map(document -> document.holders().stream()
                 .filter(holder -> !holder.kept())
-                .findFirst()
-                .map(holder -> new Leader(holder.holder(), holder.token())));
+                .map(holder -> new Leader(holder.holder(), holder.token()))
+                .toList());
     }
 
     private <T> Future<T> call(Op op, Function<Joined, Future<T>> work) {

@@ -10,6 +10,7 @@ import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.protocol.ListArgs;
 import dev.carabiner.internal.protocol.LockDocument;
 import dev.carabiner.internal.protocol.LockPage;
+import dev.carabiner.internal.protocol.NamesPage;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -53,6 +54,17 @@ final class LockListing {
      */
     Future<LockPage> page(ListArgs args, int entries, Principal reader) {
         long deadlineNanos = ticker.nanoTime() + LockCoordinator.ANSWER_TIMEOUT.toNanos();
+        return select(args).compose(names -> new Reading(names, entries, deadlineNanos, reader).readFrom(0));
+    }
+
+    Future<NamesPage> names(ListArgs args) {
+        return select(args)
+                .map(page -> new NamesPage(
+                        page.names().stream().map(LockName::value).toList(),
+                        page.next().map(LockName::value)));
+    }
+
+    private Future<NameSelection> select(ListArgs args) {
         int count = NameSelection.countPerShard(args, shards.count());
         List<Future<LockReply.Names>> asked = new ArrayList<>();
         for (int shard = 0; shard < shards.count(); shard++) {
@@ -64,10 +76,7 @@ final class LockListing {
                     LockReply.Names.class,
                     Function.identity()));
         }
-        return Future.all(asked).compose(all -> {
-            Reading reading = new Reading(NameSelection.of(args, all.list()), entries, deadlineNanos, reader);
-            return reading.readFrom(0);
-        });
+        return Future.all(asked).map(all -> NameSelection.of(args, all.list()));
     }
 
     /** One page while it is being read. */

@@ -33,6 +33,7 @@ import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockDocument;
 import dev.carabiner.internal.protocol.LockPage;
 import dev.carabiner.internal.protocol.MemberDocuments;
+import dev.carabiner.internal.protocol.NamesPage;
 import dev.carabiner.internal.protocol.NoArgs;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.OwnerArgs;
@@ -195,7 +196,7 @@ public final class MemberOperations implements Operations {
             return new WelcomeDocument(
                             here.cluster(), here.member(), here.raft().voters(), bounds, others)
                     .toJson()
-                    .put("features", JsonArray.of(Op.LOCK_RENEW_ALL.label()));
+                    .put("features", new JsonArray(WelcomeDocument.FEATURES));
         }));
     }
 
@@ -223,6 +224,7 @@ public final class MemberOperations implements Operations {
             case LOCK_CANCEL ->
                 session.leases().cancel(LeaseArgs.parse(args), principal).map(Cancelled::toJson);
             case LOCK_LIST -> listing.page(ListArgs.parse(args), principal).map(LockPage::toJson);
+            case LOCK_NAMES -> listing.names(ListArgs.parse(args)).map(NamesPage::toJson);
             case LOCK_GET ->
                 lockOperations.get(LockArgs.parse(args).lock(), principal).map(LockDocument::toJson);
             case LOCK_CHECK -> lockOperations.check(CheckArgs.parse(args)).map(Checked::toJson);

@@ -40,7 +40,9 @@ public final class MemberDocuments {
                 .put("incarnation", member.incarnation())
                 .put("format", member.format())
                 .put("votes", member.votes());
-        if (!member.takesKeys()) { json.put("keys", false); }
-return member.release().isEmpty() ? json : json.put("release", member.release());
+        if (!member.takesKeys()) {
+            json.put("keys", false);
+        }
+        return member.release().isEmpty() ? json : json.put("release", member.release());
     }
 }

@@ -17,6 +17,7 @@ public enum Op {
     LOCK_CANCEL("lock.cancel"),
     LOCK_GET("lock.get"),
     LOCK_LIST("lock.list"),
+    LOCK_NAMES("lock.names"),
     LOCK_CHECK("lock.check"),
     LOCK_BREAK("lock.break"),
     RING_GET("ring.get"),

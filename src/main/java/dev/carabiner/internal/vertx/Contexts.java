@@ -14,6 +14,7 @@ import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.spi.cluster.ClusterManager;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,6 +146,16 @@ public final class Contexts {
     /** Calls the handler at once, as the work of this context. The caller must be on its thread. */
     public static <T> void dispatch(Context context, T event, Handler<T> handler) {
         of(context).dispatch(event, handler);
+    }
+
+    /** The same, for work that has a result and does not throw. */
+    public static <T> T call(Context context, Supplier<T> work) {
+        ContextInternal before = of(context).beginDispatch();
+        try {
+            return work.get();
+        } finally {
+            of(context).endDispatch(before);
+        }
     }
 
     /** Gives an exception to the handler that the application has set for those. */

@@ -25,6 +25,7 @@ class AccessTest {
                 "lock.cancel   | {'lock':'a/1','leaseId':'x'}      | lock:write",
                 "lock.get      | {'lock':'a/1'}                    | lock:read",
                 "lock.check    | {'lock':'a/1','token':1}          | lock:read",
+                "lock.names    | {'prefix':'a/'}                   | lock:read",
                 "lock.list     | {'prefix':'a/'}                   | lock:read",
                 "watch.start   | {'topics':['lock:a/1']}           | lock:read",
                 "watch.start   | {'topics':['locks:a/']}           | lock:read",
@@ -70,7 +71,7 @@ class AccessTest {
         JsonObject args = new JsonObject().put("lock", "a");
         if (op == Op.WATCH_START) {
             args = new JsonObject("{\"topics\":[\"lock:a\"]}");
-        } else if (op == Op.LOCK_LIST) {
+        } else if (op == Op.LOCK_LIST || op == Op.LOCK_NAMES) {
             args = new JsonObject();
         }
         Caller nobody = caller("lock:read:nothing-of-that-name");

@@ -57,6 +57,7 @@ class CommandTreeTest {
                         "locks",
                         "lock-info",
                         "break",
+                        "partitions",
                         "members",
                         "drain",
                         "cluster",

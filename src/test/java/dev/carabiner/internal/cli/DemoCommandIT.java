@@ -32,6 +32,9 @@ class DemoCommandIT {
             assertThat(workers(out, "has the lock, reads "))
                     .as("granted in the order of asking")
                     .isEqualTo(workers(out, "asks for the lock"));
+            assertThat(out)
+                    .containsSubsequence(
+                            "   member-1 takes a deposit of 10: 20", "   member-2 takes a deposit of 10: 30");
             assertThat(demo.complaints()).as("nothing to complain of").isEmpty();
         }
     }

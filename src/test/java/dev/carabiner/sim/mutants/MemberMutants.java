@@ -23,7 +23,7 @@ final class MemberMutants {
                     "a stop that overtakes its start is the last",
                     "Work that began during a stop is stopped too.",
                     failing("ShardLoopTest#loss_whileStarting_withAStartThatEndsBeforeTheStop_stopsAgain"),
-                    edit("ShardLoop", "boolean overtaking = starting;", "boolean overtaking = false;")),
+                    edit("LeasedRun", "boolean overtaking = starting;", "boolean overtaking = false;")),
             Mutant.of(
                     "more virtual nodes than a ring takes",
                     "A member refuses at its start what it could not use later.",

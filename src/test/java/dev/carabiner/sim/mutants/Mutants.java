@@ -23,6 +23,7 @@ final class Mutants {
                         LoadMutants.ALL,
                         RestartMutants.ALL,
                         MemberMutants.ALL,
+                        SpreadMutants.ALL,
                         ConsensusMutants.ALL,
                         GroupMutants.ALL,
                         ProofMutants.ALL,

@@ -88,7 +88,7 @@ final class SimulationCluster {
     /** Reports a large table during the faults, so that the shards are spread and gathered. */
     private long swellingBytes() {
         long seconds = scheduler().elapsed().toSeconds();
-        return seconds >= 2 && seconds < 30 ? Long.MAX_VALUE : 0;
+        return seconds >= 2 && seconds < 36 ? Long.MAX_VALUE : 0;
     }
 
     /** Draws the token floor of another group, whose clock was up to an hour ahead. */

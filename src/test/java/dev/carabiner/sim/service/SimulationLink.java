@@ -10,6 +10,7 @@ import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.protocol.NamesPage;
 import dev.carabiner.internal.protocol.RenewedAll;
 import dev.carabiner.sim.locks.Call;
 import dev.carabiner.sim.locks.Demand;
@@ -236,12 +237,17 @@ final class SimulationLink implements LockLink {
     }
 
     @Override
-    public Future<Optional<Leader>> leader(String lock) {
+    public Future<List<Leader>> holders(String lock) {
         throw noObservers();
     }
 
     @Override
-    public Future<Optional<Leader>> watch(String lock) {
+    public Future<List<Leader>> watch(String lock) {
+        throw noObservers();
+    }
+
+    @Override
+    public Future<NamesPage> names(String prefix, String after) {
         throw noObservers();
     }
 

@@ -8,6 +8,8 @@ import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
 import dev.carabiner.LockRequest;
 import dev.carabiner.Locks;
+import dev.carabiner.PartitionHandler;
+import dev.carabiner.Partitions;
 import dev.carabiner.SingletonDeployment;
 import dev.carabiner.SingletonOptions;
 import dev.carabiner.internal.lock.holder.blocking.LinkedBlockingLocks;
@@ -21,6 +23,7 @@ import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
 import dev.carabiner.internal.lock.holder.recipes.Deployer;
 import dev.carabiner.internal.lock.holder.recipes.LeaderWatches;
 import dev.carabiner.internal.lock.holder.recipes.LinkedElection;
+import dev.carabiner.internal.lock.holder.recipes.PartitionGroups;
 import dev.carabiner.internal.lock.holder.recipes.SingletonVerticle;
 import dev.carabiner.internal.lock.holder.scope.CallerScope;
 import dev.carabiner.internal.lock.holder.scope.CallerScope.Use;
@@ -31,6 +34,7 @@ import dev.carabiner.internal.lock.holder.scope.ScopedLocks;
 import dev.carabiner.internal.lock.holder.scope.SetAcquisition;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.protocol.AcquireArgs;
+import dev.carabiner.internal.protocol.PartitionLocks;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
@@ -54,6 +58,9 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     /** How long {@link #beginToClose} waits for singletons. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
+    /** How long {@link #close} waits at last for participants to tell their callers. */
+    private static final Duration LEAVE_TIMEOUT = Duration.ofMillis(200);
+
     private final HolderContext context;
     private final LockLink link;
     private final String holder;
@@ -61,6 +68,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     private final LeasedWork work;
     private final LinkedBlockingLocks blocking;
     private final LeaderWatches watches;
+    private final PartitionGroups groups;
 
     // Owned by the holder's context.
     private final CallerScopes scopes;
@@ -83,6 +91,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         this.work = new LeasedWork(context, scopes);
         this.blocking = new LinkedBlockingLocks(context, this, work);
         this.watches = new LeaderWatches(context, link, scopes);
+        this.groups = new PartitionGroups(context, link, this, watches, scopes);
         link.listen(new Events());
     }
 
@@ -238,6 +247,15 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         return blocking;
     }
 
+    @Override
+    public Partitions partitions(String name, int count, LockOptions options, PartitionHandler handler) {
+        return groups.join(PartitionLocks.ofWork(name, count), options, handler);
+    }
+
+    public PartitionGroups groups() {
+        return groups;
+    }
+
     /** The election with this name. Sends no request yet. */
     public Election election(String name) {
         return new LinkedElection(context, link, this, watches, name);
@@ -269,16 +287,20 @@ public final class LinkedLocks implements Locks, ScopedLocks {
 
     /** Notes that Vert.x has begun to close, and is about to stop all verticles. */
     public void vertxCloses() {
-        context.run(scopes::beginToEnd);
+        context.run(() -> {
+            scopes.beginToEnd();
+            Future<Void> unused = groups.close(); // Vert.x closes the clients and pools of their work now.
+        });
     }
 
     /**
-     * Stops the singletons, because the member has begun to shut down. The locks stay usable.
+     * Stops the singletons and partitions, because the member has begun to shut down. The locks stay usable.
      *
-     * @return completes when the singletons have stopped, or after 5 s
+     * @return completes when they have stopped, or after 5 s
      */
     public Future<Void> beginToClose() {
-        return here(() -> scopes.within(STOP_TIMEOUT, stopSingletons(SingletonVerticle::closed)));
+        return here(() ->
+                scopes.within(STOP_TIMEOUT, Future.join(groups.close(), stopSingletons(SingletonVerticle::closed))));
     }
 
     /**
@@ -291,8 +313,10 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     public Future<Void> close() {
         return here(() -> {
             if (closed.isEmpty()) {
+                Future<Void> left = groups.close(); // Their leases count as work, for which the scopes wait.
                 closed = Optional.of(stopSingletons(SingletonVerticle::closedOrAbandoned)
                         .compose(stopped -> scopes.close())
+                        .compose(over -> scopes.within(LEAVE_TIMEOUT, left))
                         .onComplete(over -> blocking.close()));
             }
             return closed.get();

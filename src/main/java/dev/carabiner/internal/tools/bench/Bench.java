@@ -104,6 +104,7 @@ public final class Bench implements AutoCloseable {
             case GATEWAYS -> new GatewayBench(stage).run();
             case TLS -> new LockBench(stage).beside(Setup.TLS);
             case MESSAGING -> MessageBench.run(stage);
+            case ENTITIES -> new EntityBench(stage).run();
             case PEERS -> new LockBench(stage).beside(Setup.FENCED_LOCK, Setup.ETCD, Setup.CURATOR);
             case DISK -> new LockBench(stage).disk();
             case GROWTH ->

@@ -27,17 +27,18 @@ public enum Load {
     RENEWALS,
     WAITS,
     NAMES,
+    ENTITIES,
     TABLE,
     REGISTERS;
 
     /** Returns the loads of a run without flags: among them are all with an aim. */
     public static Set<Load> usual() {
-        return EnumSet.complementOf(EnumSet.of(RING, TLS, PEERS, DISK, GROWTH, REGISTERS));
+        return EnumSet.complementOf(EnumSet.of(RING, TLS, PEERS, DISK, GROWTH, ENTITIES, REGISTERS));
     }
 
     /** Whether this load measures the lock service. */
     public boolean isOfLocks() {
-        return this != RING && this != MESSAGING && this != REGISTERS;
+        return this != RING && this != MESSAGING && this != ENTITIES && this != REGISTERS;
     }
 
     /** Returns the name of this load on the command line. */

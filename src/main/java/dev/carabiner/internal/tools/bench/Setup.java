@@ -33,6 +33,7 @@ enum Setup {
     FENCED_LOCK("Hazelcast `FencedLock`"),
     ETCD("etcd"),
     ETCD_ON_DISK("etcd on the same disk"),
+    PEKKO("Pekko Cluster Sharding"),
     CURATOR("Curator");
 
     private final String label;
@@ -61,6 +62,7 @@ enum Setup {
             case REDISSON -> launcher.ofPeer("redisson", "redis-server");
             case FENCED_LOCK -> launcher.ofPeer("fenced-lock");
             case ETCD, ETCD_ON_DISK -> launcher.ofPeer("etcd", "etcd");
+            case PEKKO -> launcher.ofPeer("pekko");
             case CURATOR -> launcher.ofPeer("curator");
             default -> launcher.ofThisBuild();
         };
@@ -87,7 +89,7 @@ enum Setup {
                         Software.REGISTERS, 3, 3, certificate.call().settings());
             case PLAIN -> BenchSettings.ofCluster(Software.PLAIN, 3, 3, Map.of());
             case CLIENT, BASELINE_CLIENT -> List.of(Software.CLIENT.order(Map.of(), 0));
-            case FENCED_LOCK -> BenchSettings.ofPeer(3);
+            case FENCED_LOCK, PEKKO -> BenchSettings.ofPeer(3);
             case REDISSON, ETCD, CURATOR -> BenchSettings.ofPeer(1);
             case ETCD_ON_DISK -> BenchSettings.ofDurablePeer(disk.call());
         };

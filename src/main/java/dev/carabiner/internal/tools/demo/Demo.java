@@ -47,6 +47,11 @@ public final class Demo {
         return cluster.compose(started -> new LockScene(out, palette).play(started.members(), clients));
     }
 
+    /** Plays the last part: a key that moves. */
+    public Future<Void> playEntity() {
+        return cluster.compose(started -> new EntityScene(out, palette).play(started.members()));
+    }
+
     /** Prints what the user can try with the members while they are up. */
     public void invite() {
         Carabiner first = cluster.result().members().get(0);

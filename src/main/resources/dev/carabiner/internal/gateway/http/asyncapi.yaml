@@ -186,7 +186,7 @@ channels:
                 features:
                   type: array
                   description: |
-                    The optional operations that this member serves: `lock.renewAll`. Read it anew on each socket, and
+                    The optional operations that this member serves: `lock.renewAll`, `lock.names`. Read it anew on each socket, and
                     ignore unknown entries. Members of older releases omit the field.
                   items: {type: string}
       ping.event:

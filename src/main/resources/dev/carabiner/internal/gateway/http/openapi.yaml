@@ -96,6 +96,52 @@ paths:
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /v1/lock-names:
+    get:
+      operationId: lock.names
+      tags: [locks]
+      summary: Lists the names of the locks that are held or waited for
+      description: Works as `lock.list` does, but reads no lock, and so costs far less.
+      security: [{}, {token: ['lock:read']}]
+      parameters:
+        - name: prefix
+          in: query
+          description: The prefix of the names to list. The default is empty and lists all names.
+          schema: {$ref: '#/components/schemas/Prefix'}
+          example: orders/
+        - name: contains
+          in: query
+          description: |
+            A part that the names must have, in any letter case. May be combined with `prefix`. One request looks at up
+            to 8,192 names, so a page may be empty and yet have `next`.
+          schema: {$ref: '#/components/schemas/Prefix'}
+          example: RDERS/4
+        - name: after
+          in: query
+          description: The list begins after this name. Use `next` of the previous page.
+          schema: {$ref: '#/components/schemas/Prefix'}
+          example: orders/41
+        - name: count
+          in: query
+          description: The maximum number of locks in the response.
+          schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}
+          example: 2
+      responses:
+        '200':
+          description: One page of the list.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/NamesPage'}
+              examples:
+                page: {value: {names: [orders/42, orders/43], next: orders/43}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /v1/locks/{lock}:
     parameters:
       - {$ref: '#/components/parameters/Lock'}
@@ -1321,6 +1367,18 @@ components:
           type: array
           maxItems: 1000
           items: {$ref: '#/components/schemas/LockDocument'}
+        next:
+          $ref: '#/components/schemas/LockName'
+          description: The value of `after` for the next page. Absent on the last page.
+    NamesPage:
+      type: object
+      additionalProperties: true
+      required: [names]
+      properties:
+        names:
+          type: array
+          maxItems: 1000
+          items: {$ref: '#/components/schemas/LockName'}
         next:
           $ref: '#/components/schemas/LockName'
           description: The value of `after` for the next page. Absent on the last page.

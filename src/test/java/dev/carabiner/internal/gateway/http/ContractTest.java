@@ -82,7 +82,7 @@ class ContractTest {
                         case LOCK_RELEASE -> ReleaseArgs.parse(args, WIDEST);
                         case LOCK_DOWNGRADE, LOCK_CANCEL -> LeaseArgs.parse(args);
                         case LOCK_GET -> LockArgs.parse(args);
-                        case LOCK_LIST -> ListArgs.parse(args);
+                        case LOCK_LIST, LOCK_NAMES -> ListArgs.parse(args);
                         case LOCK_CHECK -> CheckArgs.parse(args);
                         case LOCK_BREAK -> BreakArgs.parse(args);
                         case RING_OWNER -> OwnerArgs.parse(args);

@@ -29,6 +29,7 @@ import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockDocument;
 import dev.carabiner.internal.protocol.LockPage;
 import dev.carabiner.internal.protocol.MemberDocuments;
+import dev.carabiner.internal.protocol.NamesPage;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.OwnerArgs;
 import dev.carabiner.internal.protocol.Released;
@@ -93,7 +94,7 @@ public final class WireOperations implements Operations {
                                 new LockBounds(TTL, Duration.ofMillis(100), TTL, TTL),
                                 List.of("http://10.0.0.5:8080"))
                         .toJson()
-                        .put("features", JsonArray.of(Op.LOCK_RENEW_ALL.label())));
+                        .put("features", new JsonArray(WelcomeDocument.FEATURES)));
             }
 
             @Override
@@ -141,6 +142,7 @@ public final class WireOperations implements Operations {
             case LOCK_DOWNGRADE -> new Downgraded(LOCK, LEASE, TOKEN).toJson();
             case LOCK_CANCEL -> new Cancelled(LOCK, LEASE, true, Optional.of(TOKEN)).toJson();
             case LOCK_GET -> lock().toJson();
+            case LOCK_NAMES -> new NamesPage(List.of("orders/42"), Optional.of("orders/42")).toJson();
             case LOCK_LIST -> new LockPage(List.of(lock(), free()), Optional.of("orders/43")).toJson();
             case LOCK_CHECK -> new Checked(LOCK, TOKEN, true, TOKEN).toJson();
             case LOCK_BREAK -> new Broken(LOCK, List.of(new Broken.Lease(TOKEN, "billing-7"))).toJson();

@@ -206,7 +206,7 @@ class DecoderFuzzTest {
                     case LOCK_RENEW_ALL -> RenewAllArgs.parse(args);
                     case LOCK_DOWNGRADE, LOCK_CANCEL -> LeaseArgs.parse(args);
                     case LOCK_GET -> LockArgs.parse(args);
-                    case LOCK_LIST -> ListArgs.parse(args);
+                    case LOCK_LIST, LOCK_NAMES -> ListArgs.parse(args);
                     case LOCK_CHECK -> CheckArgs.parse(args);
                     case LOCK_BREAK -> BreakArgs.parse(args);
                     case RING_OWNER -> OwnerArgs.parse(args);

@@ -3,10 +3,12 @@ package dev.carabiner.internal.lock.holder.blocking;
 import dev.carabiner.BlockingLease;
 import dev.carabiner.BlockingLeaseSet;
 import dev.carabiner.BlockingLocks;
+import dev.carabiner.BlockingPartitionHandler;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.LeasedLock;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
+import dev.carabiner.Partitions;
 import dev.carabiner.internal.lock.holder.lease.HolderContext;
 import dev.carabiner.internal.lock.holder.lease.HolderContext.CallingVerticle;
 import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
@@ -15,6 +17,7 @@ import dev.carabiner.internal.lock.holder.scope.LeasedWork;
 import dev.carabiner.internal.lock.holder.scope.LinkedLeaseSet;
 import dev.carabiner.internal.lock.holder.scope.ScopedLocks;
 import dev.carabiner.internal.lock.holder.scope.SetAcquisition;
+import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -98,6 +101,20 @@ public final class LinkedBlockingLocks implements BlockingLocks {
     @Override
     public LeasedLock asLock(String name, LockOptions options) {
         return new ThreadLock(this, holds, name, options);
+    }
+
+    @Override
+    public Partitions partitions(String name, int count, LockOptions options, BlockingPartitionHandler handler)
+            throws InterruptedException {
+        BlockedThreads.requireMayBlock("Locks.partitions");
+        Partitions joined = locks.partitions(name, count, options, new ThreadedPartitions(shared, handler));
+        try {
+            return BlockedThreads.await(
+                    shared.threads().begin(() -> joined.ready().map(joined)));
+        } catch (InterruptedException interrupt) {
+            Future<Void> unused = joined.close();
+            throw interrupt;
+        }
     }
 
     private LinkedLeaseSet await(List<String> names, LockOptions options) throws InterruptedException {

@@ -4,9 +4,7 @@ import dev.carabiner.Lease;
 import dev.carabiner.internal.lock.holder.lease.Holding;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -16,27 +14,11 @@ import java.util.function.Consumer;
  */
 final class LossListeners {
     private static final Logger LOG = System.getLogger(LossListeners.class.getName());
-    private static final int THREAD_LIMIT = 16;
-
-    /** Whoever has made the holder finds its threads here. */
-    private final ThreadGroup group = Thread.currentThread().getThreadGroup();
-
-    private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
-            THREAD_LIMIT,
-            THREAD_LIMIT,
-            1,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(),
-            task -> {
-                Thread thread = new Thread(group, task, "carabiner-lost", 0, false);
-                thread.setDaemon(true);
-                return thread;
-            },
-            // All leases have ended before the close, so this is the thread that adds a listener.
-            (late, closed) -> late.run());
+    private final ThreadPoolExecutor threads = SpareThreads.named("carabiner-lost");
 
     LossListeners() {
-        threads.allowCoreThreadTimeOut(true);
+        // All leases have ended before the close, so this is the thread that adds a listener.
+        threads.setRejectedExecutionHandler((late, closed) -> late.run());
     }
 
     void add(Holding held, Consumer<Lease.Loss> listener) {

@@ -9,8 +9,10 @@ import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockMode;
+import dev.carabiner.internal.protocol.ListArgs;
 import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockEvents;
+import dev.carabiner.internal.protocol.NamesPage;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RenewedAll;
 import io.vertx.core.Future;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -30,6 +33,7 @@ public final class JsonLink implements LockLink {
 
     private final BiFunction<String, JsonObject, Future<JsonObject>> calls;
     private final IntSupplier bulkBytes;
+    private final Predicate<String> offers;
     private final Supplier<Optional<Outage>> outage;
     private volatile long acceptedHoldMillis;
     private Future<Void> holdCheck = Future.succeededFuture();
@@ -38,15 +42,17 @@ public final class JsonLink implements LockLink {
 
     /** @param calls sends an operation with its arguments to a member */
     public JsonLink(BiFunction<String, JsonObject, Future<JsonObject>> calls) {
-        this(calls, () -> 0, Optional::empty);
+        this(calls, () -> 0, feature -> false, Optional::empty);
     }
 
     /** @param bulkBytes tells what {@link #bulkBytes} returns, for the connection of that moment */
     public JsonLink(
             BiFunction<String, JsonObject, Future<JsonObject>> calls,
             IntSupplier bulkBytes,
+            Predicate<String> offers,
             Supplier<Optional<Outage>> outage) {
         this.calls = calls;
+        this.offers = offers;
         this.outage = outage;
         this.bulkBytes = bulkBytes;
     }
@@ -146,14 +152,21 @@ public final class JsonLink implements LockLink {
     }
 
     @Override
-    public Future<Optional<Leader>> leader(String lock) {
-        return call(Op.LOCK_GET, JsonObject.of("lock", lock)).map(JsonLink::leaderIn);
+    public Future<List<Leader>> holders(String lock) {
+        return call(Op.LOCK_GET, JsonObject.of("lock", lock)).map(JsonLink::holdersIn);
     }
 
     @Override
-    public Future<Optional<Leader>> watch(String lock) {
+    public Future<List<Leader>> watch(String lock) {
         return call(Op.WATCH_START, topic(lock))
-                .map(json -> leaderIn(json.getJsonObject("state").getJsonObject("lock:" + lock)));
+                .map(json -> holdersIn(json.getJsonObject("state").getJsonObject("lock:" + lock)));
+    }
+
+    @Override
+    public Future<NamesPage> names(String prefix, String after) {
+        Op op = offers.test(Op.LOCK_NAMES.label()) ? Op.LOCK_NAMES : Op.LOCK_LIST;
+        return call(op, JsonObject.of("prefix", prefix, "after", after, "count", ListArgs.MAX_COUNT))
+                .map(NamesPage::parse);
     }
 
     @Override
@@ -203,12 +216,12 @@ public final class JsonLink implements LockLink {
         return JsonObject.of("topics", JsonArray.of("lock:" + lock));
     }
 
-    private static Optional<Leader> leaderIn(JsonObject document) {
+    private static List<Leader> holdersIn(JsonObject document) {
         return document.getJsonArray("holders").stream()
                 .map(JsonObject.class::cast)
                 .filter(holder -> !holder.getBoolean("kept", false))
-                .findFirst()
-                .map(holder -> new Leader(holder.getString("holder"), holder.getLong("token")));
+                .map(holder -> new Leader(holder.getString("holder"), holder.getLong("token")))
+                .toList();
     }
 
     private static Lease.Loss loss(String reason) {

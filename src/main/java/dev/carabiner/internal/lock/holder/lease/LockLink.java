@@ -7,6 +7,7 @@ import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.protocol.NamesPage;
 import dev.carabiner.internal.protocol.RenewedAll;
 import io.vertx.core.Future;
 import java.util.List;
@@ -62,13 +63,16 @@ public interface LockLink {
     /** Ends the wait or the lease with this key, whichever there is. */
     Future<Void> cancel(LeaseKey key);
 
-    /** Reads the first holder of a lock. */
-    Future<Optional<Leader>> leader(String lock);
+    /** Reads the holders of a lock, in the order of their tokens. */
+    Future<List<Leader>> holders(String lock);
 
     /** The same, and subscribes to the changes of the lock. */
-    Future<Optional<Leader>> watch(String lock);
+    Future<List<Leader>> watch(String lock);
 
     void unwatch(String lock);
+
+    /** Reads one page of the names of the locks that are held or waited for. */
+    Future<NamesPage> names(String prefix, String after);
 
     /** Returns the outage of this moment; empty while there is a connection, as there always is in a member. */
     default Optional<Outage> outage() {

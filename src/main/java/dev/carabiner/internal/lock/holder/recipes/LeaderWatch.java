@@ -7,37 +7,54 @@ import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Reads who leads an election, and tells its observer about changes. Events only tell it when to
+ * Reads who holds a lock, and tells its observer about changes. Events only tell it when to
  * read: they may be lost, doubled or late, and a new connection does not know what the old one
  * watched. So whenever it reads without having received an event, it also subscribes anew. It reads
  * once at a time, so that an older answer never follows a newer one.
  */
 final class LeaderWatch {
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+
     private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
 
     private final HolderContext context;
     private final LockLink link;
     private final String lock;
-    private final Consumer<Optional<Leader>> observer;
+    private final Kind kind;
+    private final Consumer<List<Leader>> observer;
     private final Promise<Void> ended = Promise.promise();
 
     // Owned by the holder's context.
     private Optional<Timers.Timer> timer = Optional.empty();
-    private Optional<Optional<Leader>> told = Optional.empty();
+    private Optional<List<Leader>> told = Optional.empty();
     private boolean looking;
     private boolean hinted;
     private boolean over;
 
-    LeaderWatch(HolderContext context, LockLink link, String lock, Consumer<Optional<Leader>> observer) {
+    /** How many of the first holders are of interest, and how long a lost event may hide a change. */
+    enum Kind {
+        ELECTION(1, Duration.ofSeconds(5)),
+        GROUP(Integer.MAX_VALUE, Duration.ofSeconds(2));
+
+        private final int holders;
+        private final Duration pollInterval;
+
+        Kind(int holders, Duration pollInterval) {
+            this.holders = holders;
+            this.pollInterval = pollInterval;
+        }
+    }
+
+    LeaderWatch(HolderContext context, LockLink link, String lock, Kind kind, Consumer<List<Leader>> observer) {
         this.context = context;
         this.link = link;
         this.lock = lock;
+        this.kind = kind;
         this.observer = observer;
     }
 
@@ -66,11 +83,11 @@ final class LeaderWatch {
         }
     }
 
-    private Future<Optional<Leader>> get() {
-        return link.leader(lock);
+    private Future<List<Leader>> get() {
+        return link.holders(lock);
     }
 
-    private void look(Supplier<Future<Optional<Leader>>> read) {
+    private void look(Supplier<Future<List<Leader>>> read) {
         timer.ifPresent(Timers.Timer::cancel);
         looking = true;
         hinted = false;
@@ -83,18 +100,18 @@ final class LeaderWatch {
                         return;
                     }
                     if (leader.succeeded()) {
-                        tell(leader.result());
+                        tell(leader.result().stream().limit(kind.holders).toList());
                     }
                     if (hinted) {
                         look(this::get);
                     } else {
                         timer = Optional.of(
-                                context.after(leader.succeeded() ? POLL_INTERVAL : RETRY_DELAY, this::subscribe));
+                                context.after(leader.succeeded() ? kind.pollInterval : RETRY_DELAY, this::subscribe));
                     }
                 }));
     }
 
-    private void tell(Optional<Leader> leader) {
+    private void tell(List<Leader> leader) {
         if (!told.equals(Optional.of(leader))) {
             told = Optional.of(leader);
             observer.accept(leader);

@@ -74,7 +74,8 @@ public final class LinkedElection implements Election {
     public Future<Optional<Leader>> leader() {
         Promise<Optional<Leader>> promise = context.promise();
         context.run(
-                () -> link.leader(lockOf(name))
+                () -> link.holders(lockOf(name))
+                        .map(holders -> holders.stream().findFirst())
                         .onComplete(promise::complete, failure -> promise.fail(ServiceErrors.forCaller(failure))),
                 () -> promise.fail(ServiceErrors.closed()));
         return promise.future();
@@ -82,7 +83,12 @@ public final class LinkedElection implements Election {
 
     @Override
     public Observation observe(Handler<Optional<Leader>> observer) {
-        LeaderWatch watch = new LeaderWatch(context, link, lockOf(name), context.here(observer));
+        LeaderWatch watch = new LeaderWatch(
+                context,
+                link,
+                lockOf(name),
+                LeaderWatch.Kind.ELECTION,
+                context.here(holders -> observer.handle(holders.stream().findFirst())));
         watches.observe(watch);
         return () -> context.run(watch::end);
     }

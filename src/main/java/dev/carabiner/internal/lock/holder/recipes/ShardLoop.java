@@ -3,25 +3,23 @@ package dev.carabiner.internal.lock.holder.recipes;
 import dev.carabiner.Lease;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
+import dev.carabiner.PartitionHandler;
 import dev.carabiner.ShardHandler;
 import dev.carabiner.internal.base.timing.Backoff;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one shard on one member: while the ring assigns the shard to this member, it acquires the
- * lease and runs the work. It takes one step at a time, and looks at changes when the step has
- * ended. Only the loss of the lease stops the work at once.
+ * lease and runs the work.
  */
 public final class ShardLoop {
     private static final System.Logger LOG = System.getLogger(ShardLoop.class.getName());
-    private static final Duration FIRST_DELAY = Duration.ofMillis(100);
 
     private final String name;
     private final int shard;
@@ -30,14 +28,14 @@ public final class ShardLoop {
     private final Ports ports;
     private final Promise<Void> ended = Promise.promise();
 
-    // Owned by the context of the handler, except that any thread may read the phase.
-    private volatile Phase phase = Phase.RESTING;
-    private @Nullable Lease lease;
-    private boolean lost;
-    private boolean starting;
+    // Owned by the context of the handler, except that any thread may read the run.
+    private volatile Optional<LeasedRun> run = Optional.empty();
+    /** From the request for the lease to the end of its release. */
+    private boolean busy;
+
     private boolean pausing;
     private boolean ending;
-    private final Backoff backoff = new Backoff(FIRST_DELAY, Duration.ofSeconds(10));
+    private final Backoff backoff = LeasedRun.backoff();
 
     /**
      * What a shard depends on.
@@ -46,17 +44,6 @@ public final class ShardLoop {
      * @param timers run tasks on the context of the shard, from whichever thread they are set
      */
     public record Ports(BiFunction<String, LockOptions, Future<Lease>> acquire, BooleanSupplier owned, Timers timers) {}
-
-    private enum Phase {
-        /** There is no lease, and nothing runs. */
-        RESTING,
-        ACQUIRING,
-        /** The lease is held, and the handler is starting or about to try again. */
-        STARTING,
-        RUNNING,
-        STOPPING,
-        RELEASING
-    }
 
     /** @param name the name of the shard's lock */
     public ShardLoop(String name, int shard, LockOptions options, ShardHandler handler, Ports ports) {
@@ -68,16 +55,16 @@ public final class ShardLoop {
     }
 
     boolean isRunning() {
-        return phase == Phase.RUNNING;
+        return run.filter(LeasedRun::isRunning).isPresent();
     }
 
     /** Checks whether the shard should run here, and takes the next step. */
     void look() {
-        if (phase == Phase.RUNNING && !isWanted()) {
-            stop();
-        } else if (phase == Phase.RESTING && ending) {
+        if (busy) {
+            run.ifPresent(LeasedRun::look);
+        } else if (ending) {
             ended.tryComplete();
-        } else if (phase == Phase.RESTING && !pausing && isWanted()) {
+        } else if (!pausing && isWanted()) {
             acquire();
         }
     }
@@ -94,7 +81,7 @@ public final class ShardLoop {
     }
 
     private void acquire() {
-        phase = Phase.ACQUIRING;
+        busy = true;
         ports.acquire()
                 .apply(name, options)
                 .onSuccess(granted -> soon(() -> granted(granted)))
@@ -102,7 +89,7 @@ public final class ShardLoop {
     }
 
     private void refused(Throwable reason) {
-        phase = Phase.RESTING;
+        busy = false;
         if (reason instanceof LockException answer && answer.code().equals("timeout")) {
             look(); // The previous owner is still stopping the shard.
             return;
@@ -117,93 +104,20 @@ public final class ShardLoop {
     }
 
     private void granted(Lease granted) {
-        lease = granted;
-        lost = false;
-        granted.lost().onComplete(loss -> soon(() -> leaseLost(granted)));
-        phase = Phase.STARTING;
-        startOrRelease();
+        backoff.reset();
+        LeasedRun.Ports work = new LeasedRun.Ports("shard", new Work(), Integer.MAX_VALUE, this::soon, ports.timers());
+        LeasedRun begun = new LeasedRun(work, shard, granted, this::isWanted);
+        run = Optional.of(begun);
+        begun.begin(granted.lost()).onComplete(ended -> {
+            if (begun.isLost()) {
+                rest();
+            } else {
+                release(granted);
+            }
+        });
     }
 
-    private void startOrRelease() {
-        if (lost || !isWanted()) {
-            release();
-            return;
-        }
-        Lease held = held();
-        starting = true;
-        attempt(() -> handler.started(shard, held.token()))
-                .onComplete(outcome -> soon(() -> {
-                    starting = false;
-                    if (phase == Phase.STOPPING) {
-                        return; // The lease was lost, and stopOnceStarted() waits for this.
-                    }
-                    if (outcome.succeeded()) {
-                        backoff.reset();
-                        phase = Phase.RUNNING;
-                        look();
-                        return;
-                    }
-                    LOG.log(System.Logger.Level.WARNING, "shard " + name + " did not start", outcome.cause());
-                    later(backoff.next(), () -> {
-                        if (lease == held && phase == Phase.STARTING) {
-                            startOrRelease();
-                        }
-                    });
-                }));
-    }
-
-    private void leaseLost(Lease which) {
-        if (lease != which) {
-            return;
-        }
-        lost = true;
-        if (phase == Phase.RUNNING || (phase == Phase.STARTING && starting)) {
-            LOG.log(System.Logger.Level.WARNING, "shard {0}: the lease is lost; stopping at once", name);
-            stop();
-        } else if (phase == Phase.STARTING) {
-            release();
-        }
-    }
-
-    private void stop() {
-        phase = Phase.STOPPING;
-        boolean overtaking = starting;
-        attempt(() -> handler.stopped(shard))
-                .onComplete(outcome -> soon(() -> {
-                    if (outcome.failed()) {
-                        // Keep the lease meanwhile: while the work may continue here, no other
-                        // member may start it.
-                        LOG.log(System.Logger.Level.WARNING, "shard " + name + " did not stop", outcome.cause());
-                        later(backoff.next(), this::stop);
-                    } else if (overtaking) {
-                        stopOnceStarted();
-                    } else {
-                        backoff.reset();
-                        release();
-                    }
-                }));
-    }
-
-    /**
-     * Stops the work once more after a start that was still under way during the first stop: it may
-     * have begun the work again.
-     */
-    private void stopOnceStarted() {
-        if (starting) {
-            later(FIRST_DELAY, this::stopOnceStarted);
-        } else {
-            stop();
-        }
-    }
-
-    private void release() {
-        Lease held = held();
-        lease = null;
-        if (lost) {
-            rest();
-            return;
-        }
-        phase = Phase.RELEASING;
+    private void release(Lease held) {
         held.release()
                 .onComplete(outcome -> soon(() -> {
                     if (outcome.failed()) {
@@ -214,7 +128,7 @@ public final class ShardLoop {
     }
 
     private void rest() {
-        phase = Phase.RESTING;
+        busy = false;
         look();
     }
 
@@ -227,19 +141,15 @@ public final class ShardLoop {
         Timers.Timer unused = ports.timers().after(delay, task);
     }
 
-    private Lease held() {
-        Lease held = lease;
-        if (held == null) {
-            throw new IllegalStateException("shard " + name + " has no lease in phase " + phase);
+    private final class Work implements PartitionHandler {
+        @Override
+        public Future<Void> start(int number, Lease lease) {
+            return handler.started(number, lease.token());
         }
-        return held;
-    }
 
-    private static Future<Void> attempt(Supplier<Future<Void>> call) {
-        try {
-            return call.get();
-        } catch (RuntimeException thrown) {
-            return Future.failedFuture(thrown);
+        @Override
+        public Future<Void> stop(int number) {
+            return handler.stopped(number);
         }
     }
 }

@@ -2,9 +2,9 @@
  * What is built on leases: elections, singletons, and work that is spread over the ring.
  *
  * <p>May use {@code dev.carabiner}, {@code lock.holder.scope}, {@code lock.holder.lease},
- * {@code base.timing}, {@code vertx}, {@code ports} and Vert.x.
+ * {@code base.timing}, {@code protocol}, {@code vertx}, {@code ports} and Vert.x.
  *
- * <p>Entry classes: {@link LinkedElection}, {@link SingletonVerticle}, and {@link ShardLoops},
+ * <p>Entry classes: {@link LinkedElection}, {@link SingletonVerticle}, {@link PartitionGroups}, and {@link ShardLoops},
  * which runs the shards of one work on one member, each under a lease.
  */
 @NullMarked

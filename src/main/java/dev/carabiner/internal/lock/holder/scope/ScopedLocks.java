@@ -1,6 +1,8 @@
 package dev.carabiner.internal.lock.holder.scope;
 
 import dev.carabiner.LockOptions;
+import dev.carabiner.PartitionHandler;
+import dev.carabiner.Partitions;
 import dev.carabiner.internal.lock.holder.lease.Acquisition;
 import dev.carabiner.internal.lock.holder.lease.HolderContext.CallingVerticle;
 import dev.carabiner.internal.lock.holder.scope.CallerScope.Use;
@@ -14,6 +16,9 @@ public interface ScopedLocks {
 
     /** Begins to acquire several locks, all or none. Used on the holder's context. */
     SetAcquisition beginAll(List<String> names, LockOptions options, Use use, Optional<CallingVerticle> caller);
+
+    /** As {@link dev.carabiner.Locks#partitions}. */
+    Partitions partitions(String name, int count, LockOptions options, PartitionHandler handler);
 
     /** Whether these locks are about to close. Used on the holder's context. */
     boolean isEnding();

@@ -21,6 +21,12 @@ public enum Order {
     REQUEST,
     /** Registers the consumers of those requests. */
     CONSUME,
+    /** Hosts entities that echo, and registers a keyed consumer that does the same. */
+    HOST,
+    /** Sends to all keys, {@code keyed} or as entities: see {@link KeyCallers}. */
+    ECHO,
+    /** Sends one message to each of {@code count} new entities. */
+    LOAD_ENTITIES,
     /**
      * Answers whether the member {@code leads}, and with its {@code name} and {@code url} if it
      * serves locks.

@@ -30,6 +30,7 @@ final class MeasuredMember implements Driver {
     private final KeptLeases leases;
     private final LongQueue queue;
     private final MessageLoad messages;
+    private final EntityLoad entities;
 
     private MeasuredMember(Carabiner member) {
         this.member = member;
@@ -38,6 +39,7 @@ final class MeasuredMember implements Driver {
         this.leases = new KeptLeases(member);
         this.queue = new LongQueue(member);
         this.messages = new MessageLoad(member, context, Contexts.create(member.vertx()));
+        this.entities = new EntityLoad(member, context, messages.serving());
     }
 
     /** Completes when so many members are in the ring, for the owners depend on them. */
@@ -58,6 +60,9 @@ final class MeasuredMember implements Driver {
             case CYCLE -> LockCallers.run(context, order, caller -> locker(Api.of(order)));
             case CONSUME -> done(messages::consume);
             case REQUEST -> messages.request(order);
+            case HOST -> done(entities::host);
+            case ECHO -> entities.echo(order);
+            case LOAD_ENTITIES -> done(() -> entities.load(count));
             case DESCRIBE ->
                 Future.succeededFuture(new JsonObject()
                         .put("leads", cluster.registers().leads())

@@ -23,6 +23,7 @@ public enum Figure {
     HEAP_ADDED("heap above the start, MB of all members"),
     HEAP_AT_OWNER("bytes of heap for a wait, at the owner"),
     HEAP_OF_WAIT("bytes of heap for a wait, at owner and coordinator"),
+    HEAP_OF_ENTITY("bytes of heap for an instance, with its key"),
     THREADS("more threads, at owner and coordinator"),
     SECONDS("seconds to grant all");
 

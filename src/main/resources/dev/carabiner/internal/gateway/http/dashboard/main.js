@@ -10,6 +10,7 @@ import { lockSource } from './listing.js';
 import { Lock } from './lock.js';
 import { Locks } from './locks.js';
 import { Members } from './members.js';
+import { Partitions } from './partitions.js';
 import { Ring, ringSource } from './ring.js';
 import { Roster } from './roster.js';
 import { Session } from './session.js';
@@ -51,11 +52,12 @@ const members = new Members(page);
 const ring = new Ring(page);
 const locks = new Locks(page);
 const lock = new Lock(page);
+const partitions = new Partitions(page);
 const events = new Events();
 
 function showAll() {
   if (!document.hidden) {
-    [health, glance, load, members, ring, locks, lock].forEach(part => part.show());
+    [health, glance, load, members, ring, locks, lock, partitions].forEach(part => part.show());
     write(at('cluster-events-note'), gapIn('members', 'ring'));
     write(at('lock-events-note'), gapIn('locks:'));
   }

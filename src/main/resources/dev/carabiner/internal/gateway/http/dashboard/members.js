@@ -91,7 +91,8 @@ export class Members {
       row.detail,
       [
         member.durable ? 'data directory' : '',
-        member.weight === 1 ? '' : `weight ${member.weight}`,
+        member.keys === false ? 'takes no keys' : '',
+      member.weight === 1 ? '' : `weight ${member.weight}`,
         member.zone ? `zone ${member.zone}` : '',
       ]
         .filter(Boolean)

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 /** Tests that a holder of 10,000 leases does not flood members that are in trouble. */
 final class RenewalScheduleTest {
     private final ManualHolder time = new ManualHolder();
-    private final RenewalSchedule schedule =
-            new RenewalSchedule(time, new JsonLink((op, args) -> respond(args), () -> 64_000, Optional::empty));
+    private final RenewalSchedule schedule = new RenewalSchedule(
+            time, new JsonLink((op, args) -> respond(args), () -> 64_000, feature -> true, Optional::empty));
     private final List<RenewalSchedule.Entry> entries = new ArrayList<>();
     private Duration delay = Duration.ofMillis(10);
     private int inFlight;

@@ -1,0 +1,27 @@
+package dev.carabiner;
+
+import io.vertx.core.Future;
+
+/**
+ * The live instance of one key. Its methods run on the context on which {@link Keyed#entities} was
+ * called, one at a time: each begins when the future of the one before has completed.
+ */
+@FunctionalInterface
+public interface Entity {
+    /**
+     * Handles a message. Two entities that wait for each other's replies wait until their time-outs.
+     *
+     * @return the reply. A failure reaches the sender with the reason {@code HANDLER}, and the instance
+     *     stays. To set headers, a codec or a failure code, call {@link KeyedMessage#reply} or
+     *     {@link KeyedMessage#fail} before the future completes; that then takes its place.
+     */
+    Future<?> handle(KeyedMessage<Object> message);
+
+    /**
+     * Ends this instance: it was idle, room is needed, its partition moves, or its lease is lost. A
+     * crash skips this, so store all that matters before you reply. A failure is logged.
+     */
+    default Future<?> close() {
+        return Future.succeededFuture();
+    }
+}

@@ -1,0 +1,60 @@
+package dev.carabiner;
+
+import java.time.Duration;
+
+/**
+ * How a member hosts entities.
+ *
+ * @param partitions into how many parts the keys are cut, 1 to 4096; the same on all hosts. A key's
+ *     tokens rise only for as long as this number and the name stay the same
+ * @param ttl of the partitions' leases: about so long the keys of a killed host are not served
+ * @param idleTime an instance is closed after so long without a message
+ * @param maxInstances on this member; beyond it, the one that has been idle for longest is closed
+ * @param maxWaiting how many messages may wait at this host, and at each context that sends here
+ */
+public record EntityOptions(int partitions, Duration ttl, Duration idleTime, int maxInstances, int maxWaiting) {
+    private static final int PARTITION_LIMIT = 4_096;
+    private static final int WAITING_LIMIT = 100_000;
+    private static final EntityOptions DEFAULTS =
+            new EntityOptions(128, LockOptions.FOR_PARTITIONS.ttl(), Duration.ofMinutes(2), 100_000, WAITING_LIMIT);
+
+    public EntityOptions {
+        LockOptions.require(
+                partitions >= 1 && partitions <= PARTITION_LIMIT, "partitions", partitions, "1 to " + PARTITION_LIMIT);
+        LockOptions.require(ttl.compareTo(Duration.ofMillis(1)) >= 0, "ttl", ttl, "at least 1 ms");
+        LockOptions.require(idleTime.compareTo(Duration.ofMillis(1)) >= 0, "idleTime", idleTime, "at least 1 ms");
+        LockOptions.require(maxInstances >= 1, "maxInstances", maxInstances, "at least 1");
+        LockOptions.require(
+                maxWaiting >= 1 && maxWaiting <= WAITING_LIMIT, "maxWaiting", maxWaiting, "1 to " + WAITING_LIMIT);
+    }
+
+    /** The defaults: 128 partitions, leases of 10 s, 2 min of idle time, 100,000 instances, and as many messages. */
+    public static EntityOptions defaults() {
+        return DEFAULTS;
+    }
+
+    /** The same options, with another number of partitions. */
+    public EntityOptions withPartitions(int other) {
+        return new EntityOptions(other, ttl, idleTime, maxInstances, maxWaiting);
+    }
+
+    /** The same options, with another time to live. */
+    public EntityOptions withTtl(Duration other) {
+        return new EntityOptions(partitions, other, idleTime, maxInstances, maxWaiting);
+    }
+
+    /** The same options, with another idle time. */
+    public EntityOptions withIdleTime(Duration other) {
+        return new EntityOptions(partitions, ttl, other, maxInstances, maxWaiting);
+    }
+
+    /** The same options, with another bound on instances. */
+    public EntityOptions withMaxInstances(int other) {
+        return new EntityOptions(partitions, ttl, idleTime, other, maxWaiting);
+    }
+
+    /** The same options, with another bound on waiting messages. */
+    public EntityOptions withMaxWaiting(int other) {
+        return new EntityOptions(partitions, ttl, idleTime, maxInstances, other);
+    }
+}

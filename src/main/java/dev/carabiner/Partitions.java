@@ -1,0 +1,35 @@
+package dev.carabiner;
+
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * One participant's part in work that is divided into partitions. Ends with {@link #close}, with the
+ * verticle that began it, or with its member or client. May be used from any context.
+ */
+public interface Partitions {
+    /**
+     * Completes when this participant is in the group; its partitions start soon after. Waits while the
+     * service is unavailable. Fails with {@code conflict} if the name is in use with another count, and
+     * with {@code forbidden} or {@code bad_request} if the members refuse it. Nothing is held then.
+     */
+    Future<Void> ready();
+
+    /** The partitions that run here now. */
+    Set<Integer> running();
+
+    /** All participants as this one last saw them, oldest first. One that died stays until its lease expires. */
+    List<Participant> participants();
+
+    /** Tells the handler of the participants once they are known, and after each change, on the caller's context. */
+    Registration onChange(Handler<List<Participant>> handler);
+
+    /**
+     * Leaves the group, and stops the partitions that run here. Safe to repeat.
+     *
+     * @return completes when all have stopped and their leases are released; it does not wait for those whose lease is lost
+     */
+    Future<Void> close();
+}

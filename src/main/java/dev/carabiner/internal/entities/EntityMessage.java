@@ -1,0 +1,32 @@
+package dev.carabiner.internal.entities;
+
+import dev.carabiner.Entity;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+
+/** A message at its host, which answers or refuses it once. A port. */
+public interface EntityMessage {
+    /** Why the sender gets no answer of the entity. */
+    enum Failure {
+        /** Not delivered. The sender looks for the key's host, and sends the message there. */
+        MOVED,
+        /** Not delivered, and the caller is told so. */
+        REFUSED,
+        /** Delivered, but the lease has ended since. */
+        UNKNOWN
+    }
+
+    String key();
+
+    long opening();
+
+    /** When the sender stops waiting, by the host's clock. */
+    long deadlineNanos();
+
+    /** Calls the entity. Never throws. */
+    Future<?> deliverTo(Entity entity);
+
+    void answer(AsyncResult<?> outcome);
+
+    void fail(Failure how, String why);
+}

@@ -1,0 +1,138 @@
+package dev.carabiner.internal.keyed;
+
+import dev.carabiner.Entity;
+import dev.carabiner.ErrorCode;
+import dev.carabiner.KeyedMessage;
+import dev.carabiner.internal.base.timing.UserCode;
+import dev.carabiner.internal.entities.EntityHost;
+import dev.carabiner.internal.entities.EntityMessage;
+import dev.carabiner.internal.vertx.Contexts;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.eventbus.DeliveryOptions;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Brings the messages for the entities of one name to the context of their host, and the answers back. */
+final class EntityInbox {
+    /** The failure code of a message that was not delivered, and that its sender must not send again. */
+    static final int REFUSED = -ErrorCode.TOO_MANY.status();
+
+    private static final DeliveryOptions DEFAULTS = new DeliveryOptions();
+
+    private final KeyedMember member;
+    private final Context context;
+    private final EntityHost host;
+    private final Function<KeyedDelivery, KeyedMessage<Object>> forUsers;
+    /** Bounds all messages that are not answered. */
+    private final ByteBudget unanswered = new ByteBudget();
+
+    EntityInbox(
+            KeyedMember member,
+            Context context,
+            EntityHost host,
+            Function<KeyedDelivery, KeyedMessage<Object>> forUsers) {
+        this.member = member;
+        this.context = context;
+        this.host = host;
+        this.forUsers = forUsers;
+    }
+
+    /** Accepts a message on any thread, and keeps the order of those from one thread. */
+    void offer(KeyedDelivery delivery) {
+        if (!unanswered.take(delivery.content().bytes())) {
+            delivery.sender().fail(REFUSED, "too many bytes of messages wait at the host (expected: fewer in flight)");
+            return;
+        }
+        Arrived message = new Arrived(delivery);
+        Contexts.run(
+                context,
+                () -> {
+                    if (delivery.envelope().asksForOpenings()) {
+                        message.answer(Future.succeededFuture(host.openings().toBuffer()));
+                    } else {
+                        host.offer(message);
+                    }
+                },
+                () -> message.fail(EntityMessage.Failure.MOVED, "its host has ended"));
+    }
+
+    /** Holds back what the entity answers through its message, until the host has checked the lease. */
+    private final class Arrived implements EntityMessage, ReturnPath {
+        private final KeyedDelivery delivery;
+        private final long deadlineNanos;
+        private final AtomicReference<@Nullable Runnable> answered = new AtomicReference<>();
+
+        Arrived(KeyedDelivery delivery) {
+            this.delivery = delivery;
+            this.deadlineNanos = member.nanoTime()
+                    + TimeUnit.MILLISECONDS.toNanos(delivery.envelope().timeoutMillis());
+        }
+
+        @Override
+        public String key() {
+            return delivery.key();
+        }
+
+        @Override
+        public long opening() {
+            return delivery.envelope().version();
+        }
+
+        @Override
+        public long deadlineNanos() {
+            return deadlineNanos;
+        }
+
+        @Override
+        public Future<?> deliverTo(Entity entity) {
+            KeyedMessage<Object> message = forUsers.apply(delivery.answeredThrough(this));
+            return Contexts.call(
+                    Contexts.duplicate(context), () -> UserCode.call("handle", () -> entity.handle(message)));
+        }
+
+        @Override
+        public void reply(KeyedContent content) {
+            answered.compareAndSet(null, () -> delivery.sender().reply(content));
+        }
+
+        @Override
+        public void fail(int code, @Nullable String text) {
+            answered.compareAndSet(
+                    null, () -> delivery.sender().fail(code == REFUSED ? KeyedMessaging.HANDLER_THREW : code, text));
+        }
+
+        @Override
+        public void answer(AsyncResult<?> outcome) {
+            unanswered.free(delivery.content().bytes());
+            Runnable explicit = answered.get();
+            try {
+                if (explicit != null) {
+                    explicit.run();
+                } else if (outcome.failed()) {
+                    delivery.fail(KeyedMessaging.HANDLER_THREW, "the entity failed with " + outcome.cause());
+                } else if (delivery.envelope().send()) {
+                    delivery.confirm();
+                } else {
+                    delivery.reply(outcome.result(), DEFAULTS);
+                }
+            } catch (RuntimeException unsendable) {
+                delivery.fail(KeyedMessaging.HANDLER_THREW, "the reply cannot be sent: " + unsendable);
+            }
+        }
+
+        @Override
+        public void fail(EntityMessage.Failure how, String why) {
+            unanswered.free(delivery.content().bytes());
+            long version = member.routes().version();
+            switch (how) {
+                case MOVED -> KeyedRefusals.tell(delivery.sender(), KeyedRefusals.unavailable(why, version));
+                case UNKNOWN -> KeyedRefusals.tell(delivery.sender(), KeyedRefusals.unknown(why, version));
+                case REFUSED -> delivery.sender().fail(REFUSED, why);
+            }
+        }
+    }
+}

@@ -1,0 +1,242 @@
+package dev.carabiner.internal.keyed;
+
+import dev.carabiner.Entities;
+import dev.carabiner.Entity;
+import dev.carabiner.EntityOptions;
+import dev.carabiner.ErrorCode;
+import dev.carabiner.KeyedMessage;
+import dev.carabiner.Lease;
+import dev.carabiner.OperationFailure;
+import dev.carabiner.PartitionHandler;
+import dev.carabiner.Partitions;
+import dev.carabiner.internal.entities.EntityHost;
+import dev.carabiner.internal.entities.EntitySender;
+import dev.carabiner.internal.entities.Openings;
+import dev.carabiner.internal.vertx.ContextTimers;
+import dev.carabiner.internal.vertx.Contexts;
+import dev.carabiner.internal.vertx.SystemTicker;
+import io.vertx.core.Closeable;
+import io.vertx.core.Completable;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.Message;
+import io.vertx.core.eventbus.ReplyException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Connects the entities of one name to this member's keyed messages. May be used from any context. */
+public final class EntityMessaging implements Entities {
+    private static final int KEY_LIMIT = 1_024;
+    private static final DeliveryOptions QUESTION = new DeliveryOptions().setSendTimeout(5_000);
+
+    private final KeyedMessaging messaging;
+    private final KeyedMember member;
+    private final String address;
+    private final SenderKey senderKey;
+    private final EntityOptions options;
+    private final UnaryOperator<Throwable> told;
+    private volatile Optional<Hosting> hosting = Optional.empty();
+
+    /** Finds the sender of a context. All objects of one name share it, and so keep one order. */
+    private record SenderKey(KeyedMember member, String address) {}
+
+    /** @param told translates a failure for the users */
+    public EntityMessaging(
+            KeyedMessaging messaging, String name, EntityOptions options, UnaryOperator<Throwable> told) {
+        this.messaging = messaging;
+        this.member = messaging.member();
+        this.address = "carabiner.entities/" + name;
+        this.senderKey = new SenderKey(member, address);
+        this.options = options;
+        this.told = told;
+    }
+
+    /**
+     * Hosts entities on the context of the caller.
+     *
+     * @param join takes part in their partitions
+     * @throws IllegalStateException if this member hosts them already
+     */
+    public void host(
+            BiFunction<String, Lease, Future<? extends Entity>> factory,
+            Function<KeyedDelivery, KeyedMessage<Object>> forUsers,
+            Function<PartitionHandler, Partitions> join) {
+        Context context = messaging.context();
+        EntityHost host = new EntityHost(
+                options,
+                new EntityHost.Ports(
+                        factory,
+                        task -> Contexts.run(context, task, () -> {}),
+                        new ContextTimers(context),
+                        new SystemTicker()));
+        Runnable freeAddress = member.listen(address, new EntityInbox(member, context, host, forUsers)::offer);
+        // A thread outside Vert.x may get another context at each call.
+        Hosting begun = new Hosting(context, Contexts.call(context, () -> join.apply(host)), freeAddress);
+        hosting = Optional.of(begun);
+        Contexts.onUndeploy(context, begun);
+        Future<Void> unused = ready();
+    }
+
+    private record Hosting(Context context, Partitions partitions, Runnable freeAddress) implements Closeable {
+        Future<Void> ready() {
+            return partitions.ready().onFailure(refused -> ended());
+        }
+
+        Future<Void> close() {
+            return partitions.close().onComplete(closed -> ended());
+        }
+
+        private void ended() {
+            freeAddress.run();
+            Contexts.forget(context, this);
+        }
+
+        @Override
+        public void close(Completable<Void> completion) {
+            close().onComplete(completion);
+        }
+    }
+
+    @Override
+    public Future<Void> ready() {
+        return hosting.map(Hosting::ready).orElseGet(Future::succeededFuture);
+    }
+
+    @Override
+    public Future<Void> close() {
+        return hosting.map(here -> here.close()).orElseGet(Future::succeededFuture);
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // As on the event bus: sender and handler agree on what the reply is.
+    public <R> Future<Message<R>> request(String key, @Nullable Object body, DeliveryOptions delivery) {
+        return (Future<Message<R>>) (Future<?>)
+                submit(KeyedMessaging.newRequest(address, checked(key), body, new DeliveryOptions(delivery), false));
+    }
+
+    @Override
+    public Future<Void> send(String key, @Nullable Object body, DeliveryOptions delivery) {
+        return submit(KeyedMessaging.newRequest(address, checked(key), body, new DeliveryOptions(delivery), true))
+                .mapEmpty();
+    }
+
+    private static String checked(@Nullable String key) {
+        if (key == null || key.length() > KEY_LIMIT) {
+            throw new IllegalArgumentException("key: " + (key == null ? "null" : key.length() + " characters")
+                    + " (expected: a text of at most " + KEY_LIMIT + " characters)");
+        }
+        // Another member would read such a key as another one.
+        if (!isUnicode(key)) {
+            throw new IllegalArgumentException("key: an unpaired surrogate (expected: valid Unicode)");
+        }
+        return key;
+    }
+
+    private static boolean isUnicode(String text) {
+        for (int at = 0; at < text.length(); at++) {
+            if (Character.isSurrogate(text.charAt(at))) {
+                return StandardCharsets.UTF_8.newEncoder().canEncode(text);
+            }
+        }
+        return true;
+    }
+
+    private Future<Message<Object>> submit(KeyedRequest request) {
+        return messaging.submit(request, told, (context, answer) -> senderOf(context)
+                .submit(new Outgoing(context, request, answer), options.maxWaiting()));
+    }
+
+    private EntitySender senderOf(Context context) {
+        Map<Object, Object> data = Contexts.data(context);
+        Object sender = data.get(senderKey);
+        if (sender == null) {
+            KeyedRequest question = new KeyedRequest(address, "", null, QUESTION, false, true);
+            sender = new EntitySender(new EntitySender.Ports(
+                    member::view,
+                    to -> member.transport(context)
+                            .send(to, question, 0, question.timeoutMillis())
+                            .map(reply -> Openings.from((Buffer) Objects.requireNonNull(reply.body()))),
+                    task -> member.whenLeft(() -> Contexts.run(context, task, () -> {})),
+                    new ContextTimers(context),
+                    new SystemTicker()));
+            data.put(senderKey, sender);
+        }
+        return (EntitySender) sender;
+    }
+
+    private final class Outgoing implements EntitySender.Outgoing {
+        private final Context context;
+        private final KeyedRequest request;
+        private final Completable<KeyedContent> answer;
+
+        Outgoing(Context context, KeyedRequest request, Completable<KeyedContent> answer) {
+            this.context = context;
+            this.request = request;
+            this.answer = answer;
+        }
+
+        @Override
+        public String key() {
+            return request.key();
+        }
+
+        @Override
+        public long timeoutMillis() {
+            return request.timeoutMillis();
+        }
+
+        @Override
+        public Future<EntitySender.Fate> sendTo(String memberId, long opening, long timeoutMillis) {
+            Promise<EntitySender.Fate> settled = Promise.promise();
+            OrderedSender.Transport<KeyedContent> transport = member.transport(context);
+            try {
+                transport.send(memberId, request, opening, timeoutMillis).onComplete((reply, failure) -> {
+                    if (failure == null) {
+                        settled.complete(EntitySender.Fate.DELIVERED);
+                        answer.succeed(reply);
+                    } else {
+                        failed(transport.meaning(failure, request, memberId), settled);
+                    }
+                });
+            } catch (RuntimeException unsendable) { // The body has no codec, or is too large.
+                Contexts.run(
+                        context,
+                        () -> {
+                            settled.complete(EntitySender.Fate.REFUSED);
+                            answer.fail(unsendable);
+                        },
+                        () -> {});
+            }
+            return settled.future();
+        }
+
+        private void failed(Throwable failure, Promise<EntitySender.Fate> settled) {
+            if (failure instanceof OperationFailure ours && ours.code() == ErrorCode.UNAVAILABLE) {
+                settled.complete(EntitySender.Fate.RETURNED);
+            } else if (failure instanceof ReplyException host && host.failureCode() == EntityInbox.REFUSED) {
+                settled.complete(EntitySender.Fate.REFUSED);
+                refuse(String.valueOf(host.getMessage()));
+            } else {
+                settled.complete(
+                        failure instanceof OperationFailure ? EntitySender.Fate.UNKNOWN : EntitySender.Fate.DELIVERED);
+                answer.fail(failure);
+            }
+        }
+
+        @Override
+        public void refuse(String why) {
+            answer.fail(KeyedRefusals.unavailable(
+                    address + ", key " + request.key() + ": " + why,
+                    member.routes().version()));
+        }
+    }
+}

@@ -1,0 +1,32 @@
+package dev.carabiner.internal.protocol;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The result of {@code lock.names}.
+ *
+ * @param next the value of {@code after} for the next page; empty on the last page
+ */
+public record NamesPage(List<String> names, Optional<String> next) {
+    public NamesPage {
+        names = List.copyOf(names);
+    }
+
+    /** Reads the result of {@code lock.names} or of {@code lock.list}. */
+    public static NamesPage parse(JsonObject json) {
+        Stream<String> names = json.containsKey("names")
+                ? json.getJsonArray("names").stream().map(String.class::cast)
+                : json.getJsonArray("locks").stream().map(lock -> ((JsonObject) lock).getString("lock"));
+        return new NamesPage(names.toList(), Optional.ofNullable(json.getString("next")));
+    }
+
+    public JsonObject toJson() {
+        JsonObject json = JsonObject.of("names", new JsonArray(names));
+        next.ifPresent(name -> json.put("next", name));
+        return json;
+    }
+}

@@ -1,0 +1,104 @@
+package dev.carabiner.internal.protocol;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Names the locks of one group of partitions. Clients in all languages use the same names.
+ *
+ * <p>The group is a semaphore, whose limit tells the count. So the lock rules refuse a caller with
+ * another count. The count is also in the name of each partition's lock, for that may outlast the group.
+ */
+public record PartitionLocks(String name, int count) {
+    public static final String PREFIX = "carabiner.partitions/";
+
+    /** The limit of the group is this plus the count. */
+    public static final int LIMIT_BASE = 10_000;
+
+    private static final int COUNT_LIMIT = 4_096;
+    private static final String GROUP = "/group";
+
+    private static final String ENTITIES = "entities/";
+    private static final int NAME_LIMIT = 450;
+    private static final Pattern PARTITION =
+            Pattern.compile(Pattern.quote(PREFIX) + "(.+)/(\\d{1,4})-of-(\\d{1,4})", Pattern.DOTALL);
+
+    /** One partition of a group. */
+    public record Partition(PartitionLocks group, int number) {}
+
+    public PartitionLocks {
+        if (!isCount(count)) {
+            throw new IllegalArgumentException("count: " + count + " (expected: 1 to " + COUNT_LIMIT + ")");
+        }
+    }
+
+    /** Checks the arguments of a caller of {@code partitions}. */
+    public static PartitionLocks ofWork(String name, int count) {
+        if (checked(name).startsWith(ENTITIES)) {
+            throw new IllegalArgumentException(
+                    "name: " + name + " (expected: one that does not begin with " + ENTITIES + ")");
+        }
+        return new PartitionLocks(name, count);
+    }
+
+    /** Checks the arguments of a caller of {@code entities}. */
+    public static PartitionLocks ofEntities(String name, int count) {
+        return new PartitionLocks(ENTITIES + checked(name), count);
+    }
+
+    private static String checked(@Nullable String name) {
+        if (name == null
+                || name.isEmpty()
+                || name.length() > NAME_LIMIT
+                || name.getBytes(StandardCharsets.UTF_8).length > NAME_LIMIT
+                || name.codePoints()
+                        .anyMatch(point ->
+                                Character.isISOControl(point) || Character.getType(point) == Character.SURROGATE)) {
+            throw new IllegalArgumentException(
+                    BadRequests.of("name", name, "1 to " + NAME_LIMIT + " bytes of UTF-8 without control characters")
+                            .getMessage());
+        }
+        return name;
+    }
+
+    /** Returns the group that a semaphore stands for, if any. */
+    public static Optional<PartitionLocks> ofGroup(String lock, int limit) {
+        int end = lock.length() - GROUP.length();
+        return lock.startsWith(PREFIX) && lock.endsWith(GROUP) && end > PREFIX.length() && isCount(limit - LIMIT_BASE)
+                ? Optional.of(new PartitionLocks(lock.substring(PREFIX.length(), end), limit - LIMIT_BASE))
+                : Optional.empty();
+    }
+
+    private static boolean isCount(int count) {
+        return count >= 1 && count <= COUNT_LIMIT;
+    }
+
+    /** Returns the partition that a lock stands for, if any. */
+    public static Optional<Partition> parse(String lock) {
+        Matcher parts = PARTITION.matcher(lock);
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        int number = Integer.parseInt(parts.group(2));
+        int count = Integer.parseInt(parts.group(3));
+        return isCount(count) && number < count
+                ? Optional.of(new Partition(new PartitionLocks(parts.group(1), count), number))
+                : Optional.empty();
+    }
+
+    /** Returns the beginning of all names. Groups with longer names may share it. */
+    public String prefix() {
+        return PREFIX + name + "/";
+    }
+
+    public String group() {
+        return PREFIX + name + GROUP;
+    }
+
+    public String partition(int number) {
+        return prefix() + number + "-of-" + count;
+    }
+}

@@ -1,0 +1,53 @@
+package dev.carabiner.internal.tools.bench;
+
+import dev.carabiner.internal.tools.bench.driver.Order;
+import dev.carabiner.internal.tools.bench.report.Figure;
+import dev.carabiner.internal.tools.bench.report.Sample;
+import dev.carabiner.internal.tools.bench.report.Series;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeoutException;
+
+/** Measures requests to entities on three hosts, beside keyed requests and a peer, and then their heap. */
+record EntityBench(Stage stage) {
+    private static final int INSTANCES_A_MEMBER = 100_000;
+
+    void run() throws Exception {
+        MeasuredCluster cluster = stage.clusters().started(Setup.CARABINER);
+        cluster.askAll(Order.HOST.json());
+        stage.play(
+                "requests to 3,000 keys on three members, 64 in flight",
+                stage.rounds().warmUp().multipliedBy(2),
+                side("entities", Setup.CARABINER, false),
+                side("keyed", Setup.CARABINER, true),
+                side(Setup.PEKKO.label(), Setup.PEKKO, false));
+
+        int each = stage.rounds().sized(INSTANCES_A_MEMBER);
+        int all = each * cluster.members().size();
+        double before = heapOf(cluster);
+        cluster.members().get(0).ask(Order.LOAD_ENTITIES.json().put("count", all));
+        Sample weight = Sample.of(Map.of(Figure.HEAP_OF_ENTITY, (heapOf(cluster) - before) / all));
+        stage.figures()
+                .table(
+                        "entities without state",
+                        List.of(Series.of(Stage.counted(each, "instances a member"))
+                                .plus(weight)));
+    }
+
+    private Side side(String name, Setup setup, boolean keyed) {
+        JsonObject order = Order.ECHO.json().put("callers", 64).put("keyed", keyed);
+        return new Side(name, turn -> {
+            List<BenchProcess> members = stage.clusters().started(setup).members();
+            return Cost.ofWork(members, members.get(0), order, turn);
+        });
+    }
+
+    private static double heapOf(MeasuredCluster cluster) throws TimeoutException {
+        double bytes = 0;
+        for (BenchProcess member : cluster.members()) {
+            bytes += member.ask(Order.WEIGH.json()).getDouble("heap");
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,348 @@
+/** One participant in a group of partitions. It follows the section "Partitions" on the page "WebSocket". */
+
+import { Backoff, badRequest, CarabinerError, DISPOSE, tell, unavailable, wrongType } from './base.js';
+import { isPassing, releaseBriefly } from './lease.js';
+import { PartitionRun } from './run.js';
+import { Share } from './share.js';
+
+/** @typedef {import('./lease.js').Lease & import('./client.js').Lease} OwnLease */
+/** @typedef {import('./client.js').Participant} Participant */
+/**
+ * @typedef {object} PartitionContext what the parts of a client share
+ * @property {import('./base.js').Clock} clock
+ * @property {import('./base.js').Alarms} alarms
+ * @property {{call(op: string, args: object): Promise<any>}} link
+ * @property {import('./watch.js').Watches} watches
+ * @property {Map<OwnLease, Promise<void>>} works
+ * @property {Set<Partitions>} groups
+ * @property {string[]} features of the member
+ * @property {boolean} hasAbandonedWork
+ * @property {boolean} closing
+ * @property {boolean} closed
+ */
+
+const PARTITION_LIMIT = 4_096;
+const GROUP_NAME_LIMIT = 450;
+/** The limit of the group's semaphore is this plus the count. */
+const LIMIT_BASE = 10_000;
+/** How often a participant that has its share looks for partitions that run nowhere. */
+const ROUND_INTERVAL = 5_000;
+/** How long a lost event may hide a change of the group. */
+const GROUP_INTERVAL = 2_000;
+
+/**
+ * @param {string} name
+ * @param {number} count
+ * @param {import('./client.js').PartitionHandler} handler
+ */
+function checkPartitions(name, count, handler) {
+  if (typeof name !== 'string') {
+    throw wrongType('name', name, 'a string');
+  }
+  if (new TextEncoder().encode(name).length > GROUP_NAME_LIMIT || /^$|^entities\/|[\p{Cc}\p{Cs}]/u.test(name)) {
+    const expected = `1 to ${GROUP_NAME_LIMIT} bytes of UTF-8 without control characters, not beginning with entities/`;
+    throw badRequest(`name: ${JSON.stringify(name.slice(0, 60))} (expected: ${expected})`);
+  }
+  if (!Number.isInteger(count) || count < 1 || count > PARTITION_LIMIT) {
+    throw badRequest(`count: ${count} (expected: an integer, 1 to ${PARTITION_LIMIT})`);
+  }
+  if (typeof handler?.start !== 'function' || typeof handler.stop !== 'function') {
+    throw wrongType('handler', handler, 'an object with the functions start and stop');
+  }
+}
+
+export class Partitions {
+  #context;
+  #acquire;
+  #name;
+  #count;
+  #prefix;
+  #handler;
+  #share;
+  #backoff = new Backoff(50, 1_000);
+  /** @type {Map<number, {run: PartitionRun, ended: Promise<void>}>} oldest first */
+  #runs = new Map();
+  /** @type {Participant[]} */
+  #participants = [];
+  /** @type {Set<(participants: Participant[]) => void>} */
+  #listeners = new Set();
+  /** @type {OwnLease | null} */
+  #place = null;
+  /** @type {OwnLease | null} The last place after whose grant no partition of another count was held. */
+  #admitted = null;
+  /** @type {Promise<unknown> | null} */
+  #placeReleased = null;
+  /** @type {Error | null} */
+  #end = null;
+  #isRefused = false;
+  #restsUntil = 0;
+  /** @type {(value?: unknown) => void} Ends the pause after the present round. */
+  #wake = () => {};
+  /** @type {(outcome?: Promise<void>) => void} */
+  #settleReady = () => {};
+  /** @type {Promise<void>} */
+  #ready = new Promise(resolve => (this.#settleReady = resolve));
+  #closed;
+
+  /**
+   * @param {PartitionContext} context
+   * @param {(lock: string, options?: object) => Promise<OwnLease>} acquire does not wait
+   * @param {{name: string, count: number, handler: import('./client.js').PartitionHandler}} work
+   */
+  constructor(context, acquire, { name, count, handler }) {
+    checkPartitions(name, count, handler);
+    this.#context = context;
+    this.#acquire = acquire;
+    this.#name = name;
+    this.#count = count;
+    this.#prefix = `carabiner.partitions/${name}/`;
+    this.#handler = handler;
+    this.#share = new Share(count);
+    this.#ready.catch(() => {}); // A refusal is logged too.
+    this.#closed = this.#takePart();
+  }
+
+  /** @returns {Promise<void>} */
+  ready() {
+    return this.#ready;
+  }
+
+  /** @returns {Set<number>} */
+  running() {
+    const running = [...this.#runs].filter(([, { run }]) => run.isRunning && run.lease.held());
+    return new Set(running.map(([partition]) => partition).sort((one, other) => one - other));
+  }
+
+  /** @returns {Participant[]} */
+  participants() {
+    return this.#participants.map(participant => ({ ...participant }));
+  }
+
+  /**
+   * @param {(participants: Participant[]) => void} listener
+   * @returns {() => void}
+   */
+  onChange(listener) {
+    this.#listeners.add(listener);
+    if (this.#participants.length > 0) {
+      tell(listener, this.participants());
+    }
+    return () => void this.#listeners.delete(listener);
+  }
+
+  /** @returns {Promise<void>} */
+  close() {
+    this.#end ??= unavailable(`the partitions of ${this.#name} were closed`);
+    this.#leave(); // The place goes first, so that the others take each partition as soon as it has stopped.
+    this.#wake();
+    return this.#closed;
+  }
+
+  /** @returns {Promise<void>} */
+  [DISPOSE]() {
+    return this.close();
+  }
+
+  async #takePart() {
+    const { alarms, groups, watches } = this.#context;
+    groups.add(this);
+    // A refused participant changes the group with each attempt, and must not wake itself.
+    const unwatch = watches.add([`lock:${this.#prefix}group`],
+      (/** @type {string} */ _, /** @type {{cause?: string}} */ { cause }) =>
+        cause === 'renewed' || this.#isRefused || this.#wake());
+    while (!this.#end && !this.#context.closing && !this.#context.closed) {
+      const woken = new Promise(resolve => (this.#wake = resolve));
+      const pause = await this.#round().catch(failure => this.#failed(failure));
+      if (!this.#end) {
+        await alarms.limit(pause, woken);
+      }
+    }
+    this.#leave();
+    unwatch();
+    await Promise.all([this.#placeReleased, ...[...this.#runs.values()].map(({ ended }) => ended)]);
+    groups.delete(this);
+    if (!this.#admitted) {
+      this.#settleReady(Promise.reject(this.#end ?? unavailable('this client is closed')));
+    }
+  }
+
+  /** @returns {Promise<number>} the pause before the next round */
+  async #round() {
+    const place = this.#place ?? await this.#join();
+    await this.#readGroup(place);
+    if (this.#admitted === place && this.#hasQuota() && this.#context.clock.now() < this.#restsUntil) {
+      return GROUP_INTERVAL;
+    }
+    const free = await this.#readFree(place);
+    if (this.#place !== place || this.#end) {
+      return this.#backoff.next();
+    }
+    this.#admitted = place;
+    this.#isRefused = false;
+    this.#settleReady();
+    const chosen = this.#share.choose(free, this.#kept().length, this.#context.clock.now());
+    this.#keepAtMost(this.#share.limit);
+    if (chosen.length > 0) {
+      await this.#take(chosen, place);
+    }
+    this.#restsUntil = free.length === 0 ? this.#context.clock.now() + ROUND_INTERVAL : 0;
+    return this.#backoff.next();
+  }
+
+  /** @returns {boolean} */
+  #hasQuota() {
+    return this.#kept().length >= this.#share.quota;
+  }
+
+  /** @returns {Promise<OwnLease>} */
+  async #join() {
+    const options = { mode: 'permit', limit: LIMIT_BASE + this.#count };
+    const place = await this.#acquire(`${this.#prefix}group`, options).catch(failure => {
+      const limit = failure.code === 'conflict' && /mode permit and limit (\d{5})$/.exec(failure.message);
+      throw limit ? this.#conflict(Number(limit[1]) - LIMIT_BASE) : failure;
+    });
+    this.#place = place;
+    place.signal.addEventListener('abort', () => {
+      this.#leave();
+      this.#wake();
+    });
+    return place;
+  }
+
+  #leave() {
+    const place = this.#place;
+    this.#place = null;
+    this.#keepAtMost(0);
+    if (place) {
+      this.#placeReleased = releaseBriefly(this.#context, place);
+    }
+  }
+
+  /** @param {OwnLease} place */
+  async #readGroup(place) {
+    /** @type {{holders: Participant[]}} */
+    const { holders } = await this.#context.link.call('lock.get', { lock: place.lock });
+    const participants = holders.map(({ holder, token }) => ({ holder, token }));
+    const rank = participants.findIndex(({ token }) => token === place.token);
+    if (rank < 0) {
+      place.lose('gone');
+    } else if (JSON.stringify(participants) !== JSON.stringify(this.#participants)) {
+      this.#participants = participants;
+      this.#share.regrouped(rank, participants.length);
+      this.#keepAtMost(this.#share.limit);
+      this.#backoff.reset();
+      this.#listeners.forEach(listener => tell(listener, this.participants()));
+    }
+  }
+
+  /**
+   * @param {OwnLease} place
+   * @returns {Promise<number[]>}
+   */
+  async #readFree(place) {
+    const held = new Set(this.#runs.keys());
+    /** @type {{names?: string[], locks?: {lock: string}[], next?: string}} */
+    let page = {};
+    do {
+      const op = this.#context.features.includes('lock.names') ? 'lock.names' : 'lock.list';
+      page = await this.#context.link.call(op, { prefix: this.#prefix, after: page.next, count: 1_000 });
+      for (const name of page.names ?? page.locks?.map(({ lock }) => lock) ?? []) {
+        const [, partition, count] = /^(\d+)-of-(\d+)$/.exec(name.slice(this.#prefix.length))?.map(Number) ?? [];
+        if (count === this.#count) {
+          held.add(partition);
+        } else if (count && this.#admitted !== place) {
+          throw this.#conflict(count);
+        }
+      }
+    } while (page.next);
+    return [...Array(this.#count).keys()].filter(partition => !held.has(partition));
+  }
+
+  /**
+   * @param {number[]} chosen
+   * @param {OwnLease} place
+   */
+  async #take(chosen, place) {
+    const leases = await Promise.all(chosen.map(partition =>
+      this.#acquire(`${this.#prefix}${partition}-of-${this.#count}`).catch(() => null)));
+    // If the place has ended, a participant with another count may have looked before these were granted.
+    const confirmed = await place.renew().then(() => true, () => false);
+    await Promise.all(leases.map((lease, index) => lease && (confirmed && this.#place === place
+      ? this.#run(chosen[index], lease)
+      : releaseBriefly(this.#context, lease))));
+  }
+
+  /**
+   * @param {number} partition
+   * @param {OwnLease} lease
+   */
+  #run(partition, lease) {
+    const { alarms, clock, works } = this.#context;
+    const run = new PartitionRun(alarms, this.#handler, partition, lease);
+    const ended = Promise.resolve().then(() => run.run()).then(async outcome => {
+      run.giveUp();
+      if (outcome === 'not stopped') {
+        lease.lose('its work did not stop');
+        this.#context.hasAbandonedWork = true;
+      } else {
+        await releaseBriefly(this.#context, lease);
+      }
+      if (outcome !== 'stopped') {
+        this.#share.failed(partition, clock.now());
+      }
+      works.delete(lease);
+      this.#runs.delete(partition);
+      if (this.#kept().length < this.#share.limit) {
+        this.#wake();
+      }
+    });
+    works.set(lease, ended);
+    this.#runs.set(partition, { run, ended });
+    this.#backoff.reset();
+  }
+
+  /** @returns {PartitionRun[]} */
+  #kept() {
+    return [...this.#runs.values()].map(({ run }) => run).filter(run => run.isKept);
+  }
+
+  /**
+   * Gives up those whose lease a handler has released. Beyond the limit, gives up first those that do not run yet,
+   * then the oldest.
+   *
+   * @param {number} limit
+   */
+  #keepAtMost(limit) {
+    this.#kept().filter(run => !run.lease.held()).forEach(run => run.giveUp());
+    const kept = this.#kept().sort((one, other) => Number(one.isRunning) - Number(other.isRunning));
+    kept.slice(0, Math.max(0, kept.length - limit)).forEach(run => run.giveUp());
+  }
+
+  /**
+   * @param {CarabinerError} failure
+   * @returns {number} the pause before the next round
+   */
+  #failed(failure) {
+    if (isPassing(failure) || failure.code === 'held') {
+      return this.#backoff.next();
+    }
+    if (!this.#isRefused) {
+      console.warn('cannot take part in the partitions of %s: %s', this.#name, failure.message);
+    }
+    this.#isRefused = true;
+    if (!this.#admitted) {
+      this.#end ??= failure;
+    } else if (this.#admitted !== this.#place) {
+      this.#leave();
+    }
+    return ROUND_INTERVAL;
+  }
+
+  /**
+   * @param {number} other
+   * @returns {CarabinerError}
+   */
+  #conflict(other) {
+    return new CarabinerError('conflict', `count: ${this.#count} (expected: ${other}, with which ${this.#name} runs now)`);
+  }
+}

@@ -1,0 +1,184 @@
+package dev.carabiner;
+
+import static dev.carabiner.cluster.TestCluster.await;
+import static dev.carabiner.cluster.TestCluster.awaitUntil;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.carabiner.client.BlockingClient;
+import dev.carabiner.client.CarabinerClient;
+import dev.carabiner.client.JavaScript;
+import dev.carabiner.cluster.TestCluster;
+import dev.carabiner.internal.cli.ChildProcess;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+@ExtendWith(SharedMembers.class)
+final class PartitionsIT {
+    private final ThreeMembers cluster;
+    private final Locks locks;
+    private final LockOperator operator;
+    private final String name = UUID.randomUUID().toString();
+    private final RecordedPartitions work = new RecordedPartitions();
+
+    PartitionsIT(ThreeMembers cluster) {
+        this.cluster = cluster;
+        this.locks = cluster.member(0).locks();
+        this.operator = new LockOperator(cluster.member(0));
+    }
+
+    @Test
+    void memberBothClientsAndJavaScript_shareOneGroup(@TempDir Path folder) throws Exception {
+        Path node = JavaScript.node();
+        String url = cluster.urls().get(1);
+        Partitions member = locks.partitions(name, 12, work);
+        AtomicReference<List<Participant>> told = new AtomicReference<>(List.of());
+        Registration observing = member.onChange(told::set);
+        CarabinerClient client = await(CarabinerClient.connect(cluster.member(2).vertx(), url));
+        try (BlockingClient blocking = BlockingClient.connect(url);
+                ChildProcess script = ChildProcess.start(
+                        folder,
+                        new ProcessBuilder(
+                                node.toString(),
+                                "--experimental-websocket",
+                                "src/test/js/participant.js",
+                                url,
+                                name))) {
+            List<Partitions> java = List.of(
+                    member,
+                    client.locks().partitions(name, 12, work),
+                    blocking.locks().partitions(name, 12, new BlockingPartitionHandler() {
+                        @Override
+                        public void start(int partition, BlockingLease lease) throws InterruptedException {
+                            lease.renew(Duration.ofSeconds(10));
+                        }
+
+                        @Override
+                        public void stop(int partition) {
+                            assertThat(Vertx.currentContext()).isNull();
+                        }
+                    }));
+            script.awaitLine("runs 3 among 4"::equals, TestCluster.TIMEOUT);
+            awaitUntil(
+                    "three each",
+                    () -> RecordedPartitions.isEven(java, 9) && told.get().size() == 4);
+            assertThat(member.participants()).extracting(Participant::holder).contains("script", "member-1");
+
+            script.process().getOutputStream().close();
+            assertThat(script.awaitExit(TestCluster.TIMEOUT))
+                    .as("%s", script.err())
+                    .isZero();
+            awaitUntil("four each", () -> RecordedPartitions.isEven(java, 12));
+        } finally {
+            await(client.close());
+        }
+        awaitUntil("all at the member", () -> member.running().size() == 12);
+        observing.cancel();
+        await(member.close());
+        assertThat(work.overlaps()).isEmpty();
+        assertThat(operator.isFree(lock("group"))).isTrue();
+    }
+
+    @Test
+    void otherCount_isRefused_alsoWhileAParticipantWithoutAPlaceStillStops(@TempDir Path folder) throws Exception {
+        Promise<Void> stopped = Promise.promise();
+        Partitions first = locks.partitions(
+                name,
+                3,
+                new Scripted(
+                        Future::succeededFuture,
+                        partition -> partition == 2 ? Future.succeededFuture() : stopped.future()));
+        awaitUntil("all run", () -> first.running().size() == 3);
+        assertConflict();
+
+        Future<Void> closed = first.close();
+        awaitUntil("no place", () -> operator.isFree(lock("group")) && operator.isFree(lock("2-of-3")));
+        assertConflict();
+        try (ChildProcess command = ChildProcess.start(
+                folder, Map.of(), "partitions", name, "--url", cluster.urls().get(0))) {
+            assertThat(command.awaitExit(TestCluster.TIMEOUT)).isZero();
+            assertThat(command.out()).contains(name + "  member-1   2 of 3  0-1", name + "  (nowhere)  1 of 3  2");
+        }
+
+        stopped.complete();
+        await(closed);
+        Partitions next = locks.partitions(name, 5, work);
+        await(next.ready().compose(ready -> next.close()));
+    }
+
+    private void assertConflict() {
+        assertThatThrownBy(() -> locks.partitions(name, 5, work).ready().await(60, TimeUnit.SECONDS))
+                .hasFieldOrPropertyWithValue("code", "conflict")
+                .hasMessageStartingWith("count: 5 (expected: 3,");
+        assertThat(work.starts()).isZero();
+    }
+
+    @Test
+    void placeThatIsBroken_stopsAllAndJoinsAgain_untilItsVerticleEnds() {
+        Vertx vertx = cluster.member(0).vertx();
+        String verticle = await(
+                vertx.deployVerticle(context -> locks.partitions(name, 2, work).ready()));
+        awaitUntil("all run", () -> work.starts() == 2);
+
+        operator.breakLock(lock("group"));
+        awaitUntil("all run again", () -> work.starts() == 4);
+
+        await(vertx.undeploy(verticle));
+        awaitUntil(
+                "nothing held",
+                () -> Stream.of("group", "0-of-2", "1-of-2").map(this::lock).allMatch(operator::isFree));
+        assertThat(work.overlaps()).isEmpty();
+    }
+
+    @Test
+    @SuppressWarnings("NullAway")
+    void badInput_isNamedAndLeavesNothingHeld() {
+        for (String bad : new String[] {null, "", "x".repeat(451), "a\nb", "entities/a"}) {
+            assertThatThrownBy(() -> locks.partitions(bad, 1, work))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageStartingWith("name: ");
+        }
+        for (int bad : new int[] {0, 4097}) {
+            assertThatThrownBy(() -> locks.partitions(name, bad, work))
+                    .hasMessage("count: " + bad + " (expected: 1 to 4096)");
+        }
+        try (Warnings warnings = Warnings.open()) {
+            Partitions broken = locks.partitions(name, 1, new Scripted(() -> null, partition -> null));
+            awaitUntil("a warning", () -> !warnings.with(lock("0-of-1") + " did not start")
+                    .isEmpty());
+            await(broken.close());
+        }
+        assertThat(operator.isFree(lock("0-of-1"))).isTrue();
+    }
+
+    private String lock(String last) {
+        return "carabiner.partitions/" + name + "/" + last;
+    }
+
+    private record Scripted(Supplier<Future<Void>> starting, IntFunction<Future<Void>> stopping)
+            implements PartitionHandler {
+        @Override
+        public Future<Void> start(int partition, Lease lease) {
+            return starting.get();
+        }
+
+        @Override
+        public Future<Void> stop(int partition) {
+            return stopping.apply(partition);
+        }
+    }
+}

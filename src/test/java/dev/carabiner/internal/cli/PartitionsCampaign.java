@@ -1,0 +1,79 @@
+package dev.carabiner.internal.cli;
+
+import static dev.carabiner.cluster.TestCluster.await;
+import static dev.carabiner.cluster.TestCluster.awaitUntil;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.Locks;
+import dev.carabiner.Partitions;
+import dev.carabiner.RecordedPartitions;
+import dev.carabiner.TestJvm;
+import dev.carabiner.client.CarabinerClient;
+import io.vertx.core.Vertx;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Times how 20 clients of three fresh member processes share 1,024 partitions. One client is a process, and is killed. */
+class PartitionsCampaign {
+    private static final int COUNT = 1_024;
+    private static final int PARTICIPANTS = 20;
+
+    private final RecordedPartitions work = new RecordedPartitions();
+    private final List<Partitions> group = new ArrayList<>();
+
+    public static void main(String[] args) {
+        CarabinerClient.connect(Vertx.vertx(), args[0])
+                .compose(client -> client.locks()
+                        .partitions("work", COUNT, new RecordedPartitions())
+                        .ready())
+                .await();
+    }
+
+    @Test
+    @Timeout(600)
+    void shares_afterAJoinALeaveOrAKill_areEvenInTime(@TempDir Path folder) throws Exception {
+        Vertx vertx = Vertx.vertx();
+        try (DurableNodes nodes = new DurableNodes(folder)) {
+            nodes.start(0, 1, 2);
+            nodes.awaitWhole();
+            List<Locks> clients = IntStream.range(0, PARTICIPANTS)
+                    .mapToObj(i -> await(CarabinerClient.connect(
+                                    vertx, nodes.at(i % 3).url()))
+                            .locks())
+                    .toList();
+            clients.stream().skip(1).forEach(client -> group.add(client.partitions("work", COUNT, work)));
+            awaitUntil("first shares", () -> RecordedPartitions.isEven(group, COUNT));
+            for (int round = 0; round < 3; round++) {
+                Locks joining = clients.get(round);
+                time("join", 5, () -> group.add(joining.partitions("work", COUNT, work)));
+                time("leave", 5, () -> await(group.remove(0).close()));
+                List<String> words = TestJvm.java(TestJvm.programAndTests());
+                words.addAll(
+                        List.of(PartitionsCampaign.class.getName(), nodes.at(0).url()));
+                try (ChildProcess victim = ChildProcess.start(folder, new ProcessBuilder(words))) {
+                    awaitUntil("its share", () -> RecordedPartitions.isEven(group, COUNT - COUNT / PARTICIPANTS));
+                    Thread.sleep(2_000 + 1_100L * round); // Each kill at another point between two renewals.
+                    time("kill", 15, victim::close);
+                }
+            }
+            assertThat(work.overlaps()).isEmpty();
+        } finally {
+            await(vertx.close());
+        }
+    }
+
+    private void time(String change, int seconds, Runnable make) {
+        int starts = work.starts();
+        long began = System.nanoTime();
+        make.run();
+        awaitUntil(change, Duration.ofSeconds(seconds), () -> RecordedPartitions.isEven(group, COUNT));
+        System.out.println("partitions: " + change + " " + (System.nanoTime() - began) / 1_000_000 + " ms, "
+                + (work.starts() - starts) + " starts");
+    }
+}

@@ -1,0 +1,58 @@
+package dev.carabiner.sim.mutants;
+
+import static dev.carabiner.sim.mutants.Mutant.edit;
+
+import java.util.List;
+
+/** Mutants of partitions and entities. */
+final class SpreadMutants {
+    private static final Mutant.UnitTest SIMULATION =
+            Mutant.failing("SpreadSimulationTest#seeds_thatCatchTheMutants_areClean");
+
+    static final List<Mutant> ALL = List.of(
+            Mutant.of(
+                    "a newcomer ignores partitions of another count",
+                    "Two counts never run at once.",
+                    SIMULATION,
+                    edit("Participation", "!admitted && partition.group()", "false && partition.group()")),
+            Mutant.of(
+                    "a partition starts under an unconfirmed place",
+                    "Who takes a partition confirms its place afterwards.",
+                    Mutant.failing("ParticipationTest#partition_takenUnderAPlaceThatHasEnded_isReleasedAndNeverStarts"),
+                    edit("Participation", "here(own.renew())", "Future.succeededFuture()")),
+            Mutant.of(
+                    "a partition that did not stop is released",
+                    "No lease is released under work that may run.",
+                    SIMULATION,
+                    edit("PartitionRuns", "lease.abandon();", "lease.close();")),
+            Mutant.of(
+                    "the youngest participants get the remainder",
+                    "A change moves the fewest partitions.",
+                    SIMULATION,
+                    edit(
+                            "PartitionShare",
+                            "rank < count % participants",
+                            "participants - 1 - rank < count % participants")),
+            Mutant.of(
+                    "an entity answers without its lease",
+                    "The lease is checked before a reply leaves.",
+                    SIMULATION,
+                    edit("HostedPartition", "instances.values().forEach(EntityInstance::leaseLost);", "")),
+            Mutant.of(
+                    "a partition moves before its instances are closed",
+                    "A key has one instance at a time.",
+                    SIMULATION,
+                    edit("HostedPartition", "phase == Phase.CLOSING && instances.isEmpty()", "phase == Phase.CLOSING")),
+            Mutant.of(
+                    "a partition that stops never opens again",
+                    "Entities that call each other do not block a move.",
+                    SIMULATION,
+                    edit("HostedPartition", "this::reopen", "() -> {}")),
+            Mutant.of(
+                    "a message that was overtaken is sent again",
+                    "The messages of a sender and key keep their order.",
+                    SIMULATION,
+                    edit("EntitySender", "call.number > queue.delivered", "true")));
+
+    private SpreadMutants() {}
+}

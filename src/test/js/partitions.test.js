@@ -1,0 +1,42 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { PartitionRun } from '../../main/js/run.js';
+import { Share } from '../../main/js/share.js';
+
+function runOf(handler) {
+  const loss = new AbortController();
+  const lease = { lock: 'p', signal: loss.signal, held: () => !loss.signal.aborted };
+  return { loss, run: new PartitionRun({ after: (_, action) => action() }, handler, 0, lease) };
+}
+
+test('a handler that keeps failing is called six times', async t => {
+  const warn = t.mock.method(console, 'warn', () => {});
+  assert.equal(await runOf({ start: assert.fail, stop: assert.fail }).run.run(), 'not started');
+  const { run } = runOf({ start: () => run.giveUp(), stop: assert.fail });
+  assert.equal(await run.run(), 'not stopped');
+  assert.equal(warn.mock.callCount(), 12);
+});
+
+test('a loss during the start stops the work at once, and again afterwards', async () => {
+  const story = [];
+  const { loss, run } = runOf({
+    start: () => new Promise(setImmediate).then(() => story.push('started')),
+    stop: () => story.push('stop'),
+  });
+  const outcome = run.run();
+  loss.abort();
+  assert.equal(await outcome, 'stopped');
+  assert.deepEqual(story, ['stop', 'started', 'stop']);
+});
+
+test('a partition that stays free is adopted, unless it failed here, and is offered again', () => {
+  const share = new Share(6);
+  share.regrouped(0, 2);
+  share.failed(4, 0);
+  assert.deepEqual(share.choose([4, 5], 3, 0), []);
+  assert.deepEqual(share.choose([4, 5], 3, 5_000), [5]);
+  share.choose([], 4, 34_000);
+  assert.equal(share.limit, 4);
+  share.choose([], 4, 35_000);
+  assert.equal(share.limit, 3);
+});
