@@ -31,7 +31,7 @@
       <item name="Event bus" href="event-bus.html"/>
       <item name="Command line" href="cli.html"/>
       <item name="Ring" href="ring.html"/>
-      <item name="Keyed messages" href="keyed.html"/>
+      <item name="Partitions and entities" href="keyed.html"/>
     </menu>
     <menu name="Run">
       <item name="Running a cluster" href="running.html"/>
