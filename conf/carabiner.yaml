@@ -218,6 +218,9 @@ locks:
   # member needs 16 times this much heap.
   memory: 32MiB
 
+  # Memory for past leases, which "carabiner history" shows: 0B to 256MiB. Default: 8MiB. 0 keeps none.
+  history: 8MiB
+
   # How long a newly created shard register grants nothing, 1s to 720h. Default: 2s. This keeps tokens increasing across
   # a full restart, as long as the clocks are accurate to within this time. Set it to the longest ttl in use, and new
   # leases cannot overlap those from before the restart either. Cost: a new cluster waits once. If unset, it is 0 where

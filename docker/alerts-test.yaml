@@ -238,3 +238,17 @@ tests:
         exp_samples:
           - {labels: '{alertname="CarabinerSaturated", severity="warning", job="a", instance="1"}', value: 1}
       - {expr: *firing, eval_time: 25m, exp_samples: []}
+
+  - name: a deadlock, whose waits grow old
+    interval: 1m
+    input_series:
+      - {series: 'carabiner_build_info{job="a", instance="1"}', values: 1x60}
+      - {series: 'carabiner_deadlocks{job="a", instance="1"}', values: 0 0 1x8}
+      - {series: 'carabiner_oldest_wait_seconds{job="a", instance="1"}', values: 0 0+60x9}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 1m, exp_samples: []}
+      - expr: *firing
+        eval_time: 8m
+        exp_samples:
+          - {labels: '{alertname="CarabinerDeadlock", severity="critical", job="a"}', value: 1}
+          - {labels: '{alertname="CarabinerLongWait", severity="warning", job="a", instance="1"}', value: 1}

@@ -83,3 +83,15 @@ groups:
         annotations:
           summary: '{{ $labels.instance }} gets more acquires than it can serve'
           description: New acquires wait or are refused with too_many. Renewals and releases go first. Start fewer acquires at once, or add capacity.
+      - alert: CarabinerDeadlock
+        expr: sum by (job) (carabiner_deadlocks > 0)
+        labels: {severity: critical}
+        annotations:
+          summary: Callers wait for each other
+          description: '"carabiner deadlocks" names each lock and holder, and the command that ends it.'
+      - alert: CarabinerLongWait
+        expr: carabiner_oldest_wait_seconds > 300
+        labels: {severity: warning}
+        annotations:
+          summary: 'A caller of {{ $labels.instance }} has waited {{ $value | humanizeDuration }} for a lock'
+          description: Its holder may hang. "carabiner locks" shows who holds the locks that have waiters.

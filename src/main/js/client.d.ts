@@ -69,11 +69,20 @@ export interface LockOptions {
    * longest `ttl` of the members. If the page or process ends before the release, the lease ends with its `ttl`.
    */
   atLeast?: number;
+  /**
+   * A maximum hold: so long after the grant, `signal` aborts and renewal stops. The lock is free at the release, or at
+   * most one `ttl` later.
+   */
+  atMost?: number;
+  /** Up to 100 leases that you do not release while this request waits, so that members can name a deadlock. */
+  holding?: readonly { readonly lock: string; readonly token: number }[];
 }
 
 export interface SemaphoreOptions extends Omit<LockOptions, 'mode'> {
   /** How many permits to take. Default: 1. */
   permits?: number;
+  /** Whether the semaphore may be in use with other limits. The smallest one among the holders and this request counts. */
+  otherLimits?: boolean;
 }
 
 /** A lock that is held for a time, and renewed until it is released or lost. */

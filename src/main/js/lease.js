@@ -93,6 +93,7 @@ export class Lease {
   #abort = new AbortController();
   #renewable;
   #cancelExpiry = () => {};
+  #cancelLongest = () => {};
   #released = null;
 
   /** Not for applications: `locks.acquire` returns leases. */
@@ -285,9 +286,12 @@ export class Lease {
   /**
    * Not for applications: the caller gets the lease now. Before this, a release frees the lock at once.
    *
-   * @param {{atLeast?: number, renew?: boolean}} options
+   * @param {{atLeast?: number, atMost?: number, renew?: boolean}} options
    */
-  handOver({ atLeast = 0, renew = true }) {
+  handOver({ atLeast = 0, atMost = Infinity, renew = true }) {
+    if (atMost < Infinity && this.#state === 'held') {
+      this.#cancelLongest = this.#context.alarms.after(atMost, () => this.lose('expired'));
+    }
     this.#hold = { atLeast, from: this.#context.clock.now() };
     this.#renews = renew;
     if (!renew) {
@@ -326,6 +330,7 @@ export class Lease {
     this.#state = this.#state === 'held' ? state : this.#state;
     this.#context.renewals.stop(this.#renewable);
     this.#cancelExpiry();
+    this.#cancelLongest();
     this.#context.leases.delete(this);
   }
 }
@@ -409,8 +414,9 @@ export class Acquisition {
   }
 
   async #send(attempt, leaseId, wait, sentAt) {
-    const { ttl, mode, permits, limit, holder, metadata, onClose } = this.#options;
-    const args = { lock: this.#lock, leaseId, wait, ttl, mode, permits, limit, holder, metadata, onClose };
+    const { ttl, mode, permits, limit, holder, metadata, onClose, otherLimits } = this.#options;
+    const holding = this.#options.holding?.map(({ lock, token }) => ({ lock, token }));
+    const args = { lock: this.#lock, leaseId, wait, ttl, mode, permits, limit, holder, metadata, onClose, otherLimits, holding };
     let granted;
     try {
       granted = await this.#context.link.call('lock.acquire', args);

@@ -32,7 +32,8 @@ const UNANSWERED_LIMIT = 20_000;
  * may not know it, or accept less, so its leases are bundled anew.
  */
 const REPEATABLE = new Set(['lock.acquire', 'lock.renew', 'lock.release', 'lock.downgrade', 'lock.cancel', 'lock.get',
-  'lock.list', 'lock.names', 'lock.check', 'ring.get', 'ring.owner', 'ring.diff', 'members.list', 'cluster.get', 'watch.start',
+  'lock.list', 'lock.names', 'lock.history', 'lock.deadlocks',
+  'lock.check', 'ring.get', 'ring.owner', 'ring.diff', 'members.list', 'cluster.get', 'watch.start',
   'watch.stop']);
 
 /** Operations that go first and get as much room again, so that waits never keep a lease from being renewed or ended. */

@@ -65,7 +65,7 @@ function setOf(leases) {
 }
 
 const OPTIONS = ['mode', 'ttl', 'wait', 'ifAvailable', 'signal', 'holder', 'metadata', 'onClose', 'renew', 'permits',
-  'limit', 'atLeast'];
+  'limit', 'atLeast', 'atMost', 'holding', 'otherLimits'];
 
 /**
  * Reads options as Web Locks does: null stands for none, and inherited ones count. Unlike there, a typo is an error.
@@ -96,11 +96,20 @@ function optionsOf(options) {
   if (steal) {
     throw new DOMException(`steal: ${steal} (expected: false; an administrator can call lock.break)`, 'NotSupportedError');
   }
-  const text = ['ttl', 'wait', 'atLeast'].find(key => !['number', 'undefined'].includes(typeof given[key]));
+  const text = ['ttl', 'wait', 'atLeast', 'atMost'].find(key => !['number', 'undefined'].includes(typeof given[key]));
   if (text) {
     throw wrongType(text, given[text], 'a number of milliseconds');
   }
-  const { mode = 'exclusive', onClose, signal, atLeast } = given;
+  const { mode = 'exclusive', onClose, signal, atLeast, atMost = Infinity, holding = [] } = given;
+  if (!(atMost > 0) || atMost < atLeast) {
+    throw badRequest(`atMost: ${atMost} (expected: above zero, and no less than atLeast)`);
+  }
+  if (!Array.isArray(holding) || holding.some(lease => typeof lease?.lock !== 'string' || !Number.isInteger(lease.token))) {
+    throw wrongType('holding', holding, 'an array of leases');
+  }
+  if (holding.length > SET_LIMIT) {
+    throw badRequest(`holding: ${holding.length} leases (expected: at most ${SET_LIMIT})`);
+  }
   if (!['exclusive', 'shared', 'permit'].includes(mode)) {
     throw wrongType('mode', mode, 'exclusive or shared');
   }

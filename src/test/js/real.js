@@ -37,6 +37,14 @@ await Promise.all([[one, names], [other, names.toReversed()]].map(async ([client
 }));
 assert.deepEqual(tokens, [...new Set(tokens)].sort((first, second) => first - second));
 
+// A maximum hold ends the lease, and a semaphore may have two limits.
+const aborted = ({ signal }) => new Promise(resolve => signal.addEventListener('abort', resolve));
+await assert.rejects(one.locks.request('hung', { atMost: 50 }, aborted), { code: 'lost' });
+await assert.rejects(one.locks.acquire('hung', { atMost: 0 }), { message: /^atMost: 0/ });
+await assert.rejects(one.locks.acquire('hung', { holding: ['a'] }), { message: /^holding: / });
+await one.locks.semaphore('pool', 2).request(old =>
+  other.locks.semaphore('pool', 5).request({ otherLimits: true, holding: [old] }, lease => assert.ok(lease.held())));
+
 // A set that is not granted holds nothing, not even for its minimum hold.
 await other.locks.request('b', async () => {
   await assert.rejects(one.locks.requestAll(['b', 'a'], { wait: 200, atLeast: 600_000 }, assert.fail), { code: 'timeout' });

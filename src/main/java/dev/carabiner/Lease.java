@@ -92,7 +92,7 @@ public interface Lease extends AutoCloseable {
 
     /** Why a lease was lost. */
     enum Loss {
-        /** The holder could not renew it in time. */
+        /** The holder could not renew it in time, or has reached {@link LockOptions#heldAtMost}. */
         EXPIRED,
         /** An operator broke it. */
         BROKEN,

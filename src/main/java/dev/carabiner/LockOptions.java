@@ -1,6 +1,8 @@
 package dev.carabiner;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * How to acquire a lock.
@@ -17,6 +19,9 @@ import java.time.Duration;
  * @param endsWithVerticle whether a lease of {@link Locks#acquire} ends when the verticle that asked
  *     for it is undeployed
  * @param atLeast how long after the grant the lock stays taken, even if it is released earlier
+ * @param atMost how long after the grant the lease is given up; zero for no such bound
+ * @param holding the leases that cannot be released while this request waits
+ * @param otherLimits whether a semaphore may be in use with other limits
  */
 public record LockOptions(
         Mode mode,
@@ -27,7 +32,13 @@ public record LockOptions(
         boolean renewing,
         String holder,
         boolean endsWithVerticle,
-        Duration atLeast) {
+        Duration atLeast,
+        Duration atMost,
+        List<Held> holding,
+        boolean otherLimits) {
+    /** How many leases a request may name in {@link #whileHolding}. */
+    public static final int MAX_HOLDING = 100;
+
     private static final LockOptions DEFAULTS =
             new LockOptions(Mode.EXCLUSIVE, 1, 1, Duration.ofSeconds(30), Duration.ZERO, true, "");
 
@@ -43,6 +54,9 @@ public record LockOptions(
         PERMIT
     }
 
+    /** Names a lease by its lock and its fencing token. */
+    public record Held(String lock, long token) {}
+
     public LockOptions {
         require(permits >= 1, "permits", permits, "at least 1");
         if (limit < permits) {
@@ -52,6 +66,41 @@ public record LockOptions(
         require(ttl.toMillis() > 0, "ttl", ttl, "at least 1 ms");
         require(!waiting.isNegative(), "waiting", waiting, "zero or more");
         require(!atLeast.isNegative(), "atLeast", atLeast, "zero or more");
+        require(
+                atMost.isZero() || atMost.compareTo(atLeast) >= 0,
+                "atMost",
+                atMost,
+                "above zero, and no less than atLeast");
+        if (holding.size() > MAX_HOLDING) {
+            throw refusal("holding", holding.size() + " leases", "at most " + MAX_HOLDING);
+        }
+        holding = List.copyOf(holding);
+    }
+
+    /** Options without a maximum hold, held leases and other limits. */
+    public LockOptions(
+            Mode mode,
+            int permits,
+            int limit,
+            Duration ttl,
+            Duration waiting,
+            boolean renewing,
+            String holder,
+            boolean endsWithVerticle,
+            Duration atLeast) {
+        this(
+                mode,
+                permits,
+                limit,
+                ttl,
+                waiting,
+                renewing,
+                holder,
+                endsWithVerticle,
+                atLeast,
+                Duration.ZERO,
+                List.of(),
+                false);
     }
 
     /** Options without a minimum hold. */
@@ -90,29 +139,90 @@ public record LockOptions(
 
     /** The same options, for exclusive use. */
     public LockOptions exclusive() {
-        return new LockOptions(Mode.EXCLUSIVE, 1, 1, ttl, waiting, renewing, holder, endsWithVerticle, atLeast);
+        return new LockOptions(
+                Mode.EXCLUSIVE,
+                1,
+                1,
+                ttl,
+                waiting,
+                renewing,
+                holder,
+                endsWithVerticle,
+                atLeast,
+                atMost,
+                holding,
+                otherLimits);
     }
 
     /** The same options, for a reader, who shares the lock with other readers. */
     public LockOptions shared() {
-        return new LockOptions(Mode.SHARED, 1, 1, ttl, waiting, renewing, holder, endsWithVerticle, atLeast);
+        return new LockOptions(
+                Mode.SHARED,
+                1,
+                1,
+                ttl,
+                waiting,
+                renewing,
+                holder,
+                endsWithVerticle,
+                atLeast,
+                atMost,
+                holding,
+                otherLimits);
     }
 
     /**
-     * The same options, for some of a semaphore's permits. All callers must name the same limit.
+     * The same options, for some of a semaphore's permits. All callers must name the same limit,
+     * unless they are {@link #allowingOtherLimits}.
      */
     public LockOptions permits(int wanted, int ofLimit) {
-        return new LockOptions(Mode.PERMIT, wanted, ofLimit, ttl, waiting, renewing, holder, endsWithVerticle, atLeast);
+        return new LockOptions(
+                Mode.PERMIT,
+                wanted,
+                ofLimit,
+                ttl,
+                waiting,
+                renewing,
+                holder,
+                endsWithVerticle,
+                atLeast,
+                atMost,
+                holding,
+                otherLimits);
     }
 
     /** The same options, with another time to live. */
     public LockOptions withTtl(Duration other) {
-        return new LockOptions(mode, permits, limit, other, waiting, renewing, holder, endsWithVerticle, atLeast);
+        return new LockOptions(
+                mode,
+                permits,
+                limit,
+                other,
+                waiting,
+                renewing,
+                holder,
+                endsWithVerticle,
+                atLeast,
+                atMost,
+                holding,
+                otherLimits);
     }
 
     /** The same options, with another longest wait. */
-    public LockOptions waitingFor(Duration atMost) {
-        return new LockOptions(mode, permits, limit, ttl, atMost, renewing, holder, endsWithVerticle, atLeast);
+    public LockOptions waitingFor(Duration longest) {
+        return new LockOptions(
+                mode,
+                permits,
+                limit,
+                ttl,
+                longest,
+                renewing,
+                holder,
+                endsWithVerticle,
+                atLeast,
+                atMost,
+                holding,
+                otherLimits);
     }
 
     /** The same options, waiting for as long as it takes (at most a hundred years). */
@@ -125,12 +235,36 @@ public record LockOptions(
      * holder calls {@link Lease#renew}.
      */
     public LockOptions withoutRenewal() {
-        return new LockOptions(mode, permits, limit, ttl, waiting, false, holder, endsWithVerticle, atLeast);
+        return new LockOptions(
+                mode,
+                permits,
+                limit,
+                ttl,
+                waiting,
+                false,
+                holder,
+                endsWithVerticle,
+                atLeast,
+                atMost,
+                holding,
+                otherLimits);
     }
 
     /** The same options, with another text that shows people who holds the lock. */
     public LockOptions heldBy(String text) {
-        return new LockOptions(mode, permits, limit, ttl, waiting, renewing, text, endsWithVerticle, atLeast);
+        return new LockOptions(
+                mode,
+                permits,
+                limit,
+                ttl,
+                waiting,
+                renewing,
+                text,
+                endsWithVerticle,
+                atLeast,
+                atMost,
+                holding,
+                otherLimits);
     }
 
     /**
@@ -139,7 +273,8 @@ public record LockOptions(
      * {@link Lease#lost} completes and the lease is released. Has no effect outside a verticle.
      */
     public LockOptions endingWithVerticle() {
-        return new LockOptions(mode, permits, limit, ttl, waiting, renewing, holder, true, atLeast);
+        return new LockOptions(
+                mode, permits, limit, ttl, waiting, renewing, holder, true, atLeast, atMost, holding, otherLimits);
     }
 
     /**
@@ -152,6 +287,87 @@ public record LockOptions(
      * {@code locks.ttl.max}, the acquire fails with {@code bad_request}.
      */
     public LockOptions heldAtLeast(Duration duration) {
-        return new LockOptions(mode, permits, limit, ttl, waiting, renewing, holder, endsWithVerticle, duration);
+        return new LockOptions(
+                mode,
+                permits,
+                limit,
+                ttl,
+                waiting,
+                renewing,
+                holder,
+                endsWithVerticle,
+                duration,
+                atMost,
+                holding,
+                otherLimits);
+    }
+
+    /**
+     * The same options, with a maximum hold, so that a holder that hangs does not keep the lock for
+     * ever. So long after the grant, {@link Lease#lost} completes with {@code EXPIRED} and renewal stops.
+     * The lock is free at the release, or at most one time to live later.
+     */
+    public LockOptions heldAtMost(Duration duration) {
+        require(!duration.isZero(), "atMost", duration, "above zero");
+        return new LockOptions(
+                mode,
+                permits,
+                limit,
+                ttl,
+                waiting,
+                renewing,
+                holder,
+                endsWithVerticle,
+                atLeast,
+                duration,
+                holding,
+                otherLimits);
+    }
+
+    /**
+     * The same options, for a caller that releases none of these leases while it waits. That lets the
+     * members name a deadlock, and has no other effect. {@link BlockingLocks#asLock} and
+     * {@link BlockingLocks#withLock} say it by themselves, for their thread.
+     *
+     * @param leases at most 100, in place of any that were named before
+     */
+    public LockOptions whileHolding(Lease... leases) {
+        return whileHolding(Stream.of(leases)
+                .map(lease -> new Held(lease.lock(), lease.token()))
+                .toList());
+    }
+
+    /** The same, for leases of {@link BlockingLocks#acquire}. */
+    public LockOptions whileHolding(BlockingLease first, BlockingLease... more) {
+        return whileHolding(Stream.concat(Stream.of(first), Stream.of(more))
+                .map(lease -> new Held(lease.lock(), lease.token()))
+                .toList());
+    }
+
+    /** The same, for leases that are known only by their tokens. */
+    public LockOptions whileHolding(List<Held> leases) {
+        return new LockOptions(
+                mode,
+                permits,
+                limit,
+                ttl,
+                waiting,
+                renewing,
+                holder,
+                endsWithVerticle,
+                atLeast,
+                atMost,
+                leases,
+                otherLimits);
+    }
+
+    /**
+     * The same options, for a semaphore whose limit may change while it is in use. The smallest limit
+     * among the holders and this request counts, so that of no holder is exceeded. Two limits conflict
+     * only if neither caller has this option. Unavailable until the cluster writes format 5.
+     */
+    public LockOptions allowingOtherLimits() {
+        return new LockOptions(
+                mode, permits, limit, ttl, waiting, renewing, holder, endsWithVerticle, atLeast, atMost, holding, true);
     }
 }

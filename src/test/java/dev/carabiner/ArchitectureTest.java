@@ -63,7 +63,13 @@ final class ArchitectureTest {
 
     /** The packages that applications may use. All others are internal. */
     private static final String[] PUBLIC = {
-        ROOT, ROOT + ".client", ROOT + ".cluster", ROOT + ".config", ROOT + ".ring", ROOT + ".shedlock"
+        ROOT,
+        ROOT + ".client",
+        ROOT + ".cluster",
+        ROOT + ".config",
+        ROOT + ".micrometer",
+        ROOT + ".ring",
+        ROOT + ".shedlock"
     };
 
     private static final String HAZELCAST = ROOT + ".internal.hazelcast";
@@ -295,9 +301,9 @@ final class ArchitectureTest {
             .resideInAnyPackage("io.vertx.core.internal..", "io.vertx.core..impl..", "io.vertx.ext..impl..");
 
     @ArchTest
-    static final ArchRule ONE_PACKAGE_KNOWS_MICROMETER = noClasses()
+    static final ArchRule TWO_PACKAGES_KNOW_MICROMETER = noClasses()
             .that()
-            .resideOutsideOfPackage(ROOT + ".internal.observe")
+            .resideOutsideOfPackages(ROOT + ".micrometer", ROOT + ".internal.observe")
             .should()
             .dependOnClassesThat()
             .resideInAnyPackage("io.micrometer..", "io.prometheus..");
@@ -360,6 +366,7 @@ final class ArchitectureTest {
     private static final DescribedPredicate<JavaClass> SIMULATED = resideInAnyPackage(
                     CONSENSUS + "..",
                     ROOT + ".internal.entities",
+                    ROOT + ".internal.lock.diagnosis",
                     ROOT + ".internal.membership",
                     ROOT + ".internal.lock",
                     OWNERS_SIDE,

@@ -30,6 +30,7 @@ public final class JavaSurface {
             "dev.carabiner.cluster",
             "dev.carabiner.config",
             "dev.carabiner.ring",
+            "dev.carabiner.micrometer",
             "dev.carabiner.shedlock");
 
     private static final Set<Class<?>> IMPLIED = Set.of(Object.class, Record.class, Enum.class);

@@ -47,6 +47,7 @@ final class KeylessMemberIT {
                     .containsEntry("weight", 1.0);
             await(client.locks()
                     .acquire("lock", LockOptions.defaults().waitingForEver())
+                    .compose(Lease::release)
                     .eventually(client::close));
             await(member.keyed()
                     .entities("kind", (key, lease) -> Future.succeededFuture(message -> Future.succeededFuture()))

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -46,8 +46,8 @@ final class PartitionsIT {
         Path node = JavaScript.node();
         String url = cluster.urls().get(1);
         Partitions member = locks.partitions(name, 12, work);
-        AtomicReference<List<Participant>> told = new AtomicReference<>(List.of());
-        Registration observing = member.onChange(told::set);
+        AtomicInteger told = new AtomicInteger();
+        Registration observing = member.onChange(all -> told.set(all.size()));
         CarabinerClient client = await(CarabinerClient.connect(cluster.member(2).vertx(), url));
         try (BlockingClient blocking = BlockingClient.connect(url);
                 ChildProcess script = ChildProcess.start(
@@ -73,9 +73,7 @@ final class PartitionsIT {
                         }
                     }));
             script.awaitLine("runs 3 among 4"::equals, TestCluster.TIMEOUT);
-            awaitUntil(
-                    "three each",
-                    () -> RecordedPartitions.isEven(java, 9) && told.get().size() == 4);
+            awaitUntil("three each", () -> RecordedPartitions.isEven(java, 9) && told.get() == 4);
             assertThat(member.participants()).extracting(Participant::holder).contains("script", "member-1");
 
             script.process().getOutputStream().close();

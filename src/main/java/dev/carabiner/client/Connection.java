@@ -2,6 +2,7 @@ package dev.carabiner.client;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.vertx.HostNames;
 import io.vertx.core.Future;
@@ -157,6 +158,11 @@ final class Connection implements MemberSocket.Listener {
 
     boolean offers(String feature) {
         return up && features.contains(feature);
+    }
+
+    /** Returns how long an acquire that names held leases may be; 0 if the member does not take those. */
+    int holdingBytes() {
+        return offers(AcquireArgs.HOLDING) ? Math.min(frame, options.frame()) : 0;
     }
 
     int bulkBytes() {

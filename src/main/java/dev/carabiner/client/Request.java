@@ -2,9 +2,12 @@ package dev.carabiner.client;
 
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.holder.lease.LockLink;
+import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.Op;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
@@ -137,7 +140,7 @@ final class Request {
      * The message to send now, with the rest of the wait. If the wait is over, it asks for 1 ms
      * rather than none, so that the answer is still {@code timeout} and not {@code held}.
      */
-    String message(long id, long nowNanos) {
+    String message(long id, long nowNanos, int holdingBytes) {
         if (waitMillis > 0) {
             args.put(WAIT, Math.max(1, waitMillis - millisSinceCall(nowNanos)));
         }
@@ -145,10 +148,35 @@ final class Request {
         if (afterMillis > 0 && isSent()) {
             args.put(AFTER, Math.max(1, afterMillis - millisSinceCall(nowNanos)));
         }
-        String text =
-                new JsonObject().put("id", id).put("op", op).put("args", args).encode();
+        String text = encoded(id, args);
+        if (args.getValue(AcquireArgs.HOLDING) instanceof JsonArray holding) {
+            // They only help to name a deadlock, and must not fail the acquire.
+            JsonObject fewer = args.copy();
+            for (int count = holding.size();
+                    text.getBytes(StandardCharsets.UTF_8).length > holdingBytes
+                            && fewer.remove(AcquireArgs.HOLDING) != null;
+                    count /= 2) {
+                text = encoded(
+                        id,
+                        count < 2
+                                ? fewer
+                                : fewer.put(
+                                        AcquireArgs.HOLDING,
+                                        new JsonArray(holding.stream()
+                                                .limit(count / 2)
+                                                .toList())));
+            }
+        }
         length = text.length();
         return text;
+    }
+
+    private String encoded(long id, JsonObject arguments) {
+        return new JsonObject()
+                .put("id", id)
+                .put("op", op)
+                .put("args", arguments)
+                .encode();
     }
 
     /** Records that the call is sent to a member now. */

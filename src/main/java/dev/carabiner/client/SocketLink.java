@@ -284,7 +284,8 @@ final class SocketLink {
     private Optional<String> messageOrRefuse(long id, Request request, long nowNanos) {
         String message;
         try {
-            message = request.message(id, nowNanos);
+            message = request.message(
+                    id, nowNanos, connection.map(Connection::holdingBytes).orElse(0));
         } catch (EncodeException noJson) {
             // Handled here: if the exception went on, the calls behind this one would not be sent.
             calls.remove(id).ifPresent(call -> call.fail(BadRequests.because("args", "not JSON", "JSON values")));

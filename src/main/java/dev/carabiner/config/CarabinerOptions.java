@@ -38,6 +38,7 @@ public final class CarabinerOptions {
     private final boolean spreadsLocks;
     private final Ring ring;
     private final boolean takesKeys;
+    private final int historyBytes;
     private final Limits limits;
     private final OptionalInt subjectRate;
     private final Detection detection;
@@ -88,6 +89,7 @@ public final class CarabinerOptions {
                 settings.integer(OptionKey.RING_VIRTUAL_NODES, 1, HashRing.MAX_VIRTUAL_NODES),
                 settings.oneOf(OptionKey.RING_HASH, List.of("xxh3", "md5")),
                 settings.integer(OptionKey.RING_MIN_MEMBERS, 1, 1_000));
+        this.historyBytes = settings.bytes(OptionKey.LOCKS_HISTORY, 0, 256 << 20);
         this.takesKeys = settings.flag(OptionKey.RING_KEYS);
         this.limits = new Limits(
                 settings.bytes(OptionKey.LIMITS_FRAME, 1 << 10, 16 << 20),
@@ -295,6 +297,11 @@ public final class CarabinerOptions {
         return takesKeys;
     }
 
+    /** Returns {@code locks.history}: how much memory this member spends on past leases. */
+    public int historyBytes() {
+        return historyBytes;
+    }
+
     public Ring ring() {
         return ring;
     }
@@ -383,6 +390,7 @@ public final class CarabinerOptions {
                 spreadsLocks,
                 ring,
                 takesKeys,
+                historyBytes,
                 limits,
                 subjectRate,
                 detection,

@@ -251,6 +251,12 @@ enum OptionKey {
             "total size of all leases in the cluster. A lease counts 100 bytes plus its strings, such as"
                     + " its metadata. Each shard gets an equal share, and returns `too_many` when that is used up",
             "each member needs 16 times this much heap, plus more for waits, which may use a quarter of the heap"),
+    LOCKS_HISTORY(
+            "locks.history",
+            "8MiB",
+            "0B to 256MiB",
+            "memory for past leases, at about 200 bytes each: half for released ones, half for expired and broken ones. 0 keeps none",
+            "this much heap"),
     LOCKS_COLD_START_GRACE(
             "locks.coldStartGrace",
             "2s",

@@ -325,7 +325,8 @@ final class Settings {
 
     int bytes(OptionKey key, int min, int max) {
         String expected = ByteSize.format(min) + " to " + ByteSize.format(max);
-        long value = read(key, expected + ", " + ByteSize.EXPECTED, ByteSize::parse);
+        long value =
+                min == 0 && Words.isNo(text(key)) ? 0 : read(key, expected + ", " + ByteSize.EXPECTED, ByteSize::parse);
         if (value < min || value > max) {
             throw refused(key, expected);
         }

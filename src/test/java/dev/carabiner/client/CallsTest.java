@@ -107,7 +107,7 @@ final class CallsTest {
         List<Request> requests =
                 List.of(request("lock.get", "b"), request("lock.get", "longer"), request("lock.get", "the longest"));
         for (Request request : requests) {
-            String unused = request.message(calls.add(request), 0);
+            String unused = request.message(calls.add(request), 0, 0);
         }
         requests.get(0).sent(0);
         requests.get(1).sent(0);

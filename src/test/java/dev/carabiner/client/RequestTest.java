@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.OperationFailure;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -46,24 +48,24 @@ final class RequestTest {
     void message_ofAReleaseSentAgain_hasWhatIsLeftOfTheMinimumHold() {
         Request request = request("lock.release", lock().put("after", 55_000));
 
-        assertThat(args(request.message(3, at(5))).getLong("after")).isEqualTo(55_000);
+        assertThat(args(request.message(3, at(5), 0)).getLong("after")).isEqualTo(55_000);
         request.sent(at(5));
-        assertThat(args(request.message(3, at(4_000))).getLong("after")).isEqualTo(51_000);
-        assertThat(args(request.message(3, at(60_000))).getLong("after")).isEqualTo(1);
+        assertThat(args(request.message(3, at(4_000), 0)).getLong("after")).isEqualTo(51_000);
+        assertThat(args(request.message(3, at(60_000), 0)).getLong("after")).isEqualTo(1);
     }
 
     @Test
     void message_sentAgain_hasTheSameIdsAndWhatIsLeftOfTheWait() {
         Request request = acquire(5_000);
 
-        assertThat(new JsonObject(request.message(3, at(0))))
+        assertThat(new JsonObject(request.message(3, at(0), 0)))
                 .isEqualTo(new JsonObject()
                         .put("id", 3)
                         .put("op", "lock.acquire")
                         .put("args", lock().put("wait", 5_000).put("leaseId", "mine")));
-        assertThat(args(request.message(3, at(1_200))))
+        assertThat(args(request.message(3, at(1_200), 0)))
                 .isEqualTo(lock().put("wait", 3_800).put("leaseId", "mine"));
-        assertThat(args(request.message(3, at(9_000))).getInteger("wait"))
+        assertThat(args(request.message(3, at(9_000), 0)).getInteger("wait"))
                 .as("still a wait, so that it ends in a timeout")
                 .isEqualTo(1);
     }
@@ -72,22 +74,22 @@ final class RequestTest {
     void message_withNullForTheLeaseId_getsOne() {
         Request request = request("lock.acquire", lock().putNull("leaseId"));
 
-        assertThat(args(request.message(1, at(0))).getString("leaseId")).isNotBlank();
+        assertThat(args(request.message(1, at(0), 0)).getString("leaseId")).isNotBlank();
     }
 
     @Test
     void message_ofATry_neverWaits() {
-        assertThat(args(acquire(0).message(1, at(500))).getInteger("wait")).isZero();
+        assertThat(args(acquire(0).message(1, at(500), 0)).getInteger("wait")).isZero();
     }
 
     @Test
     void message_withoutLeaseId_hasAlwaysTheSameOne() {
         Request request = request("lock.acquire", lock());
-        String first = args(request.message(1, at(0))).getString("leaseId");
+        String first = args(request.message(1, at(0), 0)).getString("leaseId");
 
         assertThat(first).isNotBlank();
-        assertThat(args(request.message(1, at(10))).getString("leaseId")).isEqualTo(first);
-        assertThat(args(request("lock.acquire", lock()).message(1, at(0))).getString("leaseId"))
+        assertThat(args(request.message(1, at(10), 0)).getString("leaseId")).isEqualTo(first);
+        assertThat(args(request("lock.acquire", lock()).message(1, at(0), 0)).getString("leaseId"))
                 .isNotEqualTo(first);
     }
 
@@ -95,7 +97,7 @@ final class RequestTest {
     void message_withAMalformedWait_leavesItToTheMember() {
         Request request = request("lock.acquire", lock().put("wait", "long"));
 
-        assertThat(args(request.message(1, at(10))).getString("wait")).isEqualTo("long");
+        assertThat(args(request.message(1, at(10), 0)).getString("wait")).isEqualTo("long");
         assertThat(request.isOverAt(at(10_001))).isTrue();
     }
 
@@ -146,7 +148,7 @@ final class RequestTest {
         nameless.sent(at(0));
 
         assertThat(nameless.undoing().orElseThrow().getString("leaseId"))
-                .isEqualTo(args(nameless.message(1, at(0))).getString("leaseId"));
+                .isEqualTo(args(nameless.message(1, at(0), 0)).getString("leaseId"));
         Request named = acquire(0);
         named.sent(at(0));
         assertThat(named.undoing()).isEmpty();
@@ -159,5 +161,17 @@ final class RequestTest {
         assertThatThrownBy(() -> Request.copied(args))
                 .isInstanceOf(OperationFailure.class)
                 .hasMessageContaining("args: not JSON");
+    }
+
+    @Test
+    void holding_isCutToWhatTheMemberOfEachConnectionTakes() {
+        JsonArray holding = new JsonArray(Collections.nCopies(100, JsonObject.of("lock", "held", "token", 1)));
+        Request request = request("lock.acquire", lock().put("holding", holding));
+
+        assertThat(args(request.message(1, at(0), 0)).containsKey("holding")).isFalse();
+        assertThat(args(request.message(1, at(0), 1_024)).getJsonArray("holding"))
+                .hasSize(25);
+        assertThat(args(request.message(1, at(0), 65_536)).getJsonArray("holding"))
+                .hasSize(100);
     }
 }

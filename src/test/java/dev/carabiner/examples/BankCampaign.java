@@ -67,13 +67,13 @@ class BankCampaign {
         try (Postgres server = new Postgres(folder)) {
             IntStream.range(0, 3).forEach(i -> startHost(folder, server));
             for (ChildProcess host : hosts) {
-                host.awaitStart("hosting", TestCluster.TIMEOUT);
+                host.awaitLine("hosting"::equals, TestCluster.TIMEOUT);
             }
             Carabiner sender =
                     await(Carabiner.join(new VertxOptions(), CarabinerOptions.load(environment(4), Map.of())));
             try {
                 Pool db = Postgres.connect(sender.vertx(), server.port);
-                await(db.query(Bank.TABLE).execute());
+                await(db.query(Bank.TABLE).execute().<Void>mapEmpty());
                 play(sender, () -> startHost(folder, server));
                 Map<String, Long> balances = new HashMap<>();
                 await(db.query("SELECT id, balance FROM account").execute())
@@ -99,25 +99,34 @@ class BankCampaign {
     private void play(Carabiner sender, Runnable join) throws Exception {
         Future<?> deposits = deposit(sender, "join", Duration.ofSeconds(25));
         join.run();
-        hosts.get(3).awaitStart("hosting", TestCluster.TIMEOUT);
+        hosts.get(3).awaitLine("hosting"::equals, TestCluster.TIMEOUT);
         assertThat(deposits.isComplete()).as("deposits go on after the join").isFalse();
         deposits.await();
 
         deposits = deposit(sender, "drain", Duration.ofSeconds(5));
+        awaitFlow();
         hosts.get(0).process().getOutputStream().close();
         deposits.await();
         assertThat(failures).as("after orderly changes").isEmpty();
 
         deposits = deposit(sender, "pause", Duration.ofSeconds(10))
                 .compose(first -> deposit(sender, "waking", Duration.ofSeconds(20)));
+        awaitFlow();
         hosts.get(1).signal("STOP");
         Thread.sleep(25_000);
         hosts.get(1).signal("CONT");
         deposits.await();
 
         deposits = deposit(sender, "kill", Duration.ZERO);
+        awaitFlow();
         hosts.get(2).signal("KILL");
         deposits.await();
+    }
+
+    /** Lets a fault meet messages in flight, and not callers that still look for the hosts. */
+    private void awaitFlow() {
+        long before = sum(confirmed);
+        TestCluster.awaitUntil("deposits", () -> sum(confirmed) > before + PHASE / 10);
     }
 
     /** Makes the deposits of one phase, which lasts at least so long. */

@@ -21,7 +21,7 @@ class BankIT {
             ThreeMembers cluster, @TempDir Path folder) throws Exception {
         try (Postgres server = new Postgres(folder)) {
             Pool db = Postgres.connect(cluster.member(0).vertx(), server.port);
-            await(db.query(Bank.TABLE).execute());
+            await(db.query(Bank.TABLE).execute().<Void>mapEmpty());
             EntityOptions options = EntityOptions.defaults().withPartitions(4);
             Bank bank = new Bank(db, 1);
             Entities accounts = cluster.member(2).keyed().entities("accounts");
@@ -33,7 +33,7 @@ class BankIT {
             assertThat(deposit(accounts)).isEqualTo(20);
 
             // A successor has only loaded the account, and the present host knows nothing of it.
-            await(bank.load("alice", Long.MAX_VALUE));
+            var unused = await(bank.load("alice", Long.MAX_VALUE));
             assertThatThrownBy(() -> deposit(accounts)).hasStackTraceContaining("stale token");
             await(second.close());
 

@@ -50,10 +50,10 @@ public final class Access {
             case LOCK_ACQUIRE, LOCK_RENEW, LOCK_RELEASE, LOCK_DOWNGRADE, LOCK_CANCEL ->
                 List.of(onLock(Right.LOCK_WRITE, args));
             case LOCK_RENEW_ALL -> List.of(); // Each lease is checked by itself.
-            case LOCK_GET, LOCK_CHECK -> List.of(onLock(Right.LOCK_READ, args));
+            case LOCK_GET, LOCK_CHECK, LOCK_HISTORY -> List.of(onLock(Right.LOCK_READ, args));
             case LOCK_LIST, LOCK_NAMES ->
                 List.of(new Need(Right.LOCK_READ, ListArgs.parse(args).prefix()));
-            case LOCK_BREAK, MEMBERS_DRAIN, CLUSTER_BEGIN_ANEW -> List.of(new Need(Right.ADMIN, ""));
+            case LOCK_BREAK, LOCK_DEADLOCKS, MEMBERS_DRAIN, CLUSTER_BEGIN_ANEW -> List.of(new Need(Right.ADMIN, ""));
             // Clients of the ring need to know the members and their addresses. This reveals
             // nothing about locks.
             case RING_GET, RING_OWNER, RING_DIFF, MEMBERS_LIST, CLUSTER_GET -> List.of(new Need(Right.RING_READ, ""));

@@ -105,6 +105,8 @@ final class CommandTree implements Callable<Integer> {
         commands.put("lock", LockRunCommand::new);
         commands.put("locks", LocksCommand::new);
         commands.put("lock-info", LockInfoCommand::new);
+        commands.put("history", HistoryCommand::new);
+        commands.put("deadlocks", DeadlocksCommand::new);
         commands.put("break", BreakCommand::new);
         commands.put("partitions", PartitionsCommand::new);
         commands.put("members", MembersCommand::new);

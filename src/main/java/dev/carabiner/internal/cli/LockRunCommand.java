@@ -16,6 +16,7 @@ import dev.carabiner.internal.protocol.LockNames;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -87,6 +88,12 @@ final class LockRunCommand implements Callable<Integer> {
             description = "Keeps the lock taken for this long after the grant, even if the command ends earlier.")
     private String atLeast = "0s";
 
+    @Option(
+            names = "--at-most",
+            paramLabel = "D",
+            description = "Ends the command this long after the grant, as if the lock was lost.")
+    private Optional<String> atMost = Optional.empty();
+
     @Option(names = "--ttl", paramLabel = "D", description = "Time to live between renewals. Default: 30s.")
     private String ttl = "30s";
 
@@ -107,6 +114,9 @@ final class LockRunCommand implements Callable<Integer> {
             paramLabel = "N",
             description = "Total permits of the semaphore; must be the same for all callers.")
     private Optional<Integer> limit = Optional.empty();
+
+    @Option(names = "--other-limits", description = "Allows callers with another --limit; the smallest counts.")
+    private boolean otherLimits;
 
     @Option(names = "-E", paramLabel = "CODE", description = "Exit status if the lock is not acquired. Default: 1.")
     private int notAcquired = ExitStatus.FAILED;
@@ -156,6 +166,15 @@ final class LockRunCommand implements Callable<Integer> {
                     .heldAtLeast(duration("--at-least", atLeast))
                     .heldBy(System.getProperty("user.name", "") + ", process "
                             + ProcessHandle.current().pid());
+            if (otherLimits && limit.isEmpty()) {
+                throw refused("--other-limits: without --limit (expected: both)");
+            }
+            options = otherLimits ? options.allowingOtherLimits() : options;
+            // A command keeps its lease during its grace, so its guard watches the time.
+            options = longestHold()
+                    .filter(most -> words.isEmpty())
+                    .map(options::heldAtMost)
+                    .orElse(options);
             if (shared || permits.isPresent() || limit.isPresent()) {
                 options = sharing(options);
             }
@@ -170,6 +189,16 @@ final class LockRunCommand implements Callable<Integer> {
         } catch (IllegalArgumentException mistake) {
             throw refused(String.valueOf(mistake.getMessage()));
         }
+    }
+
+    private Optional<Duration> longestHold() {
+        return atMost.map(text -> {
+            Duration most = duration("--at-most", text);
+            if (most.isZero() || most.compareTo(duration("--at-least", atLeast)) < 0) {
+                throw refused("--at-most: " + text + " (expected: above zero, and no less than --at-least)");
+            }
+            return most;
+        });
     }
 
     private LockOptions sharing(LockOptions options) {
@@ -259,7 +288,7 @@ final class LockRunCommand implements Callable<Integer> {
         if (firstSignal.isDone()) {
             command.signal(firstSignal.join()); // The signal came before the command had started.
         }
-        return command.await();
+        return command.await(longestHold().orElse(ChronoUnit.FOREVER.getDuration()));
     }
 
     private static <T> CompletableFuture<T> completed(Future<T> future) {

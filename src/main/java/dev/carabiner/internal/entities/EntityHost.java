@@ -20,7 +20,7 @@ public final class EntityHost implements PartitionHandler {
     private final Map<Integer, HostedPartition> partitions = new HashMap<>();
     private long lastOpening;
 
-    /** @param context runs tasks on the host's context, from any thread */
+    /** What a host needs. {@code context} runs tasks on its context, from any thread. */
     public record Ports(
             BiFunction<String, Lease, Future<? extends Entity>> factory,
             Consumer<Runnable> context,

@@ -37,6 +37,8 @@ public final class EntitySender {
     private Timers.Timer leaving = () -> {};
 
     /**
+     * What a sender needs.
+     *
      * @param openings asks a member; the future completes later, on the sender's context
      * @param whenLeft runs a task there when this member has left, whose timers then end; returns what cancels that
      */
@@ -109,7 +111,7 @@ public final class EntitySender {
                 .forEach(this::flush));
     }
 
-    /** @param maxWaiting the message is refused if it has to wait, and so many do already */
+    /** Sends a message. Refuses it if it has to wait, and so many do already. */
     public void submit(Outgoing message, int maxWaiting) {
         KeyQueue known = queues.get(message.key());
         EntityRoutes.Route route = routes.of(message.key());

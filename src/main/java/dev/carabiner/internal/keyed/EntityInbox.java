@@ -24,6 +24,7 @@ final class EntityInbox {
     private static final DeliveryOptions DEFAULTS = new DeliveryOptions();
 
     private final KeyedMember member;
+    private final String address;
     private final Context context;
     private final EntityHost host;
     private final Function<KeyedDelivery, KeyedMessage<Object>> forUsers;
@@ -32,10 +33,12 @@ final class EntityInbox {
 
     EntityInbox(
             KeyedMember member,
+            String address,
             Context context,
             EntityHost host,
             Function<KeyedDelivery, KeyedMessage<Object>> forUsers) {
         this.member = member;
+        this.address = address;
         this.context = context;
         this.host = host;
         this.forUsers = forUsers;
@@ -62,7 +65,7 @@ final class EntityInbox {
 
     /** Holds back what the entity answers through its message, until the host has checked the lease. */
     private final class Arrived implements EntityMessage, ReturnPath {
-        private final KeyedDelivery delivery;
+        private KeyedDelivery delivery;
         private final long deadlineNanos;
         private final AtomicReference<@Nullable Runnable> answered = new AtomicReference<>();
 
@@ -90,8 +93,13 @@ final class EntityInbox {
         @Override
         public Future<?> deliverTo(Entity entity) {
             KeyedMessage<Object> message = forUsers.apply(delivery.answeredThrough(this));
+            Context own = Contexts.duplicate(context);
             return Contexts.call(
-                    Contexts.duplicate(context), () -> UserCode.call("handle", () -> entity.handle(message)));
+                    own,
+                    () -> UserCode.call("handle", () -> {
+                        delivery = KeyedTraces.received(own, address, delivery);
+                        return entity.handle(message);
+                    }));
         }
 
         @Override

@@ -78,7 +78,7 @@ public final class EntityMessaging implements Entities {
                         task -> Contexts.run(context, task, () -> {}),
                         new ContextTimers(context),
                         new SystemTicker()));
-        Runnable freeAddress = member.listen(address, new EntityInbox(member, context, host, forUsers)::offer);
+        Runnable freeAddress = member.listen(address, new EntityInbox(member, address, context, host, forUsers)::offer);
         // A thread outside Vert.x may get another context at each call.
         Hosting begun = new Hosting(context, Contexts.call(context, () -> join.apply(host)), freeAddress);
         hosting = Optional.of(begun);
@@ -151,8 +151,8 @@ public final class EntityMessaging implements Entities {
     }
 
     private Future<Message<Object>> submit(KeyedRequest request) {
-        return messaging.submit(request, told, (context, answer) -> senderOf(context)
-                .submit(new Outgoing(context, request, answer), options.maxWaiting()));
+        return messaging.submit(request, told, (context, traced, answer) -> senderOf(context)
+                .submit(new Outgoing(context, traced, answer), options.maxWaiting()));
     }
 
     private EntitySender senderOf(Context context) {

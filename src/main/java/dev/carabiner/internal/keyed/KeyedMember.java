@@ -15,6 +15,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -170,7 +171,7 @@ final class KeyedMember {
 
     void left() {
         left = true;
-        leaving.stream().filter(leaving::remove).forEach(Runnable::run);
+        List.copyOf(leaving).stream().filter(leaving::remove).forEach(Runnable::run);
     }
 
     RingView view() {

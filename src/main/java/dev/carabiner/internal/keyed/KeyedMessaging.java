@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
-import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -117,12 +116,16 @@ public final class KeyedMessaging {
     }
 
     private Future<Message<Object>> submit(KeyedRequest request, UnaryOperator<Throwable> told) {
-        return submit(request, told, (context, answer) -> laneOf(context).submit(request, answer));
+        return submit(
+                request, told, (context, traced, answer) -> laneOf(context).submit(traced, answer));
     }
 
-    /** @param send runs on the context of the caller, and gets its root */
-    Future<Message<Object>> submit(
-            KeyedRequest request, UnaryOperator<Throwable> told, BiConsumer<Context, Completable<KeyedContent>> send) {
+    /** Sends a request. Runs on the context of the caller, and gets its root. */
+    interface Lane {
+        void accept(Context root, KeyedRequest request, Completable<KeyedContent> answer);
+    }
+
+    Future<Message<Object>> submit(KeyedRequest request, UnaryOperator<Throwable> told, Lane send) {
         Context context = sender();
         Promise<Message<Object>> promise = Contexts.promise(context);
         Completable<KeyedContent> answer = (reply, failure) -> {
@@ -132,15 +135,16 @@ public final class KeyedMessaging {
                 promise.fail(told.apply(failure));
             }
         };
+        KeyedRequest traced = KeyedTraces.sent(context, request, promise.future());
         if (Contexts.hasEnded(context)) {
             answer.fail(new OperationFailure(ErrorCode.UNAVAILABLE, "this Vert.x is closed"));
         } else if (Contexts.isHere(context)) {
-            send.accept(Contexts.root(context), answer);
+            send.accept(Contexts.root(context), traced, answer);
         } else {
             Contexts.emit(
                     context,
                     answer,
-                    queued -> send.accept(Contexts.root(context), queued)); // Keeps the order of the calls.
+                    queued -> send.accept(Contexts.root(context), traced, queued)); // Keeps the order of the calls.
         }
         return promise.future();
     }

@@ -3,9 +3,11 @@ package dev.carabiner.internal.keyed;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -109,7 +111,10 @@ final class KeyedSubscription {
         KeyedDecision decision =
                 KeyedDecision.of(member.id(), owner, envelope.forwarded(), forwards.isFollowing(address, key));
         switch (decision) {
-            case DELIVER -> deliver(delivery, routes);
+            case DELIVER ->
+                deliver(
+                        KeyedTraces.received(Objects.requireNonNull(Vertx.currentContext()), address, delivery),
+                        routes);
             case FORWARD -> forward(delivery);
             case REFUSE_TWICE_MOVED, REFUSE_NO_OWNER -> refuse(delivery, decision.reason(key, owner), routes);
         }

@@ -13,6 +13,7 @@ import java.time.Duration;
  * @param coldStartGrace how long a register that was created anew grants nothing
  * @param waitersPerMember how many waits one member keeps for its callers
  * @param waitBytes how much heap one member spends on waits
+ * @param historyBytes how much it spends on past leases
  */
 public record LockSettings(
         int shards,
@@ -21,4 +22,17 @@ public record LockSettings(
         Duration coldStartGrace,
         LockLimits limits,
         int waitersPerMember,
-        long waitBytes) {}
+        long waitBytes,
+        long historyBytes) {
+    /** Settings without a history. */
+    public LockSettings(
+            int shards,
+            boolean replicated,
+            boolean durable,
+            Duration coldStartGrace,
+            LockLimits limits,
+            int waitersPerMember,
+            long waitBytes) {
+        this(shards, replicated, durable, coldStartGrace, limits, waitersPerMember, waitBytes, 0);
+    }
+}

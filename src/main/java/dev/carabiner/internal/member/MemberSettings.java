@@ -47,7 +47,8 @@ record MemberSettings(CarabinerOptions options) {
                         .withLeaseBytes(bytesPerShard)
                         .withTombstoneBytes(tombstones),
                 waiters,
-                heap / 4);
+                heap / 4,
+                options.historyBytes());
     }
 
     /** Returns the bounds of what callers at the gateways may ask for. */

@@ -37,6 +37,14 @@ final class MemberGauges {
         locks("carabiner.leases", "Live leases in the shards that this member serves", LockStats::leases);
         locks("carabiner.waits", "Queued lock requests in the shards that this member serves", LockStats::queued);
         locks("carabiner.waiting.callers", "Callers on this member that are waiting for a lock", LockStats::callers);
+        locks(
+                "carabiner.oldest.wait.seconds",
+                "How long the oldest caller on this member has waited, without standbys",
+                stats -> stats.oldestWait().toMillis() / 1e3);
+        locks(
+                "carabiner.deadlocks",
+                "Deadlocks that this member reports; each is reported by one member",
+                LockStats::deadlocks);
         locks("carabiner.backlog", "Acquires that wait at this member for their turn", LockStats::backlog);
         locks(
                 "carabiner.shard.inbox.bytes",

@@ -2,10 +2,10 @@ package dev.carabiner.internal.operations;
 
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.access.Caller;
+import dev.carabiner.internal.protocol.LogValues;
 import dev.carabiner.internal.protocol.Op;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
-import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -27,7 +27,6 @@ final class AuditLog {
     static final String NAME = "dev.carabiner.audit";
 
     private static final Logger LOG = System.getLogger(NAME);
-    private static final int LONGEST = 600;
 
     /** The operations that are logged, with their arguments. */
     private static final Map<Op, List<String>> FIELDS = Map.of(
@@ -54,19 +53,23 @@ final class AuditLog {
         } catch (RuntimeException refused) {
             done = Future.failedFuture(refused);
         }
-        return done.onComplete(outcome ->
-                LOG.log(outcome.succeeded() ? Level.INFO : Level.WARNING, asked + " result=" + shown(result(outcome))));
+        return done.onComplete(outcome -> LOG.log(
+                outcome.succeeded() ? Level.INFO : Level.WARNING,
+                asked + " result=" + LogValues.quote(result(outcome))));
     }
 
     static String line(Caller caller, Op op, JsonObject args) {
         StringBuilder line = new StringBuilder(op.label())
                 .append(" by=")
-                .append(shown(caller.subject()))
+                .append(LogValues.quote(caller.subject()))
                 .append(" from=")
-                .append(shown(caller.from()));
+                .append(LogValues.quote(caller.from()));
         for (String field : FIELDS.getOrDefault(op, List.of())) {
             if (args.containsKey(field)) {
-                line.append(' ').append(field).append('=').append(shown(String.valueOf(args.getValue(field))));
+                line.append(' ')
+                        .append(field)
+                        .append('=')
+                        .append(LogValues.quote(String.valueOf(args.getValue(field))));
             }
         }
         return line.toString();
@@ -81,22 +84,5 @@ final class AuditLog {
         return outcome.cause() instanceof OperationFailure failure
                 ? failure.code().label() + ": " + failure.getMessage()
                 : "internal";
-    }
-
-    private static String shown(String text) {
-        StringBuilder clean = new StringBuilder();
-        text.codePoints().limit(LONGEST).forEach(c -> clean.appendCodePoint(disturbs(c) ? 0xFFFD : c));
-        return Json.encode(clean.toString());
-    }
-
-    private static boolean disturbs(int codePoint) {
-        return switch (Character.getType(codePoint)) {
-            case Character.CONTROL,
-                    Character.FORMAT,
-                    Character.SURROGATE,
-                    Character.LINE_SEPARATOR,
-                    Character.PARAGRAPH_SEPARATOR -> true;
-            default -> false;
-        };
     }
 }

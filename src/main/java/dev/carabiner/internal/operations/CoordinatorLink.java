@@ -2,6 +2,7 @@ package dev.carabiner.internal.operations;
 
 import dev.carabiner.Leader;
 import dev.carabiner.Lease;
+import dev.carabiner.LockOptions;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.base.trace.RequestIds;
@@ -81,10 +82,10 @@ public final class CoordinatorLink implements LockLink {
     }
 
     @Override
-    public Future<Grant> acquire(LeaseRequest request, long waitMillis) {
+    public Future<Grant> acquire(LeaseRequest request, long waitMillis, List<LockOptions.Held> holding) {
         return call(Op.LOCK_ACQUIRE, here -> {
             bounds.check(request, waitMillis);
-            return here.leases().acquire(request, waitMillis, false);
+            return here.leases().acquire(request, waitMillis, false, holding);
         });
     }
 

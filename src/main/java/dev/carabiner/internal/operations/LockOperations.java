@@ -84,6 +84,10 @@ public final class LockOperations {
                         args.lock(), args.leaseId(), reply.token().value(), Duration.ofMillis(reply.ttlMillis())));
     }
 
+    int format() {
+        return ring.view().format();
+    }
+
     /** Whether owners know the command for several renewals. */
     boolean renewsInBulk() {
         return ring.view().format() >= BULK_FORMAT;

@@ -26,6 +26,7 @@ import dev.carabiner.internal.protocol.DiffArgs;
 import dev.carabiner.internal.protocol.Downgraded;
 import dev.carabiner.internal.protocol.DrainArgs;
 import dev.carabiner.internal.protocol.Granted;
+import dev.carabiner.internal.protocol.HistoryArgs;
 import dev.carabiner.internal.protocol.LeaseArgs;
 import dev.carabiner.internal.protocol.ListArgs;
 import dev.carabiner.internal.protocol.LockArgs;
@@ -225,6 +226,8 @@ public final class MemberOperations implements Operations {
                 session.leases().cancel(LeaseArgs.parse(args), principal).map(Cancelled::toJson);
             case LOCK_LIST -> listing.page(ListArgs.parse(args), principal).map(LockPage::toJson);
             case LOCK_NAMES -> listing.names(ListArgs.parse(args)).map(NamesPage::toJson);
+            case LOCK_HISTORY -> locks.diagnosis().history().of(HistoryArgs.parse(args));
+            case LOCK_DEADLOCKS -> without(args, locks.diagnosis().deadlocks()::all);
             case LOCK_GET ->
                 lockOperations.get(LockArgs.parse(args).lock(), principal).map(LockDocument::toJson);
             case LOCK_CHECK -> lockOperations.check(CheckArgs.parse(args)).map(Checked::toJson);

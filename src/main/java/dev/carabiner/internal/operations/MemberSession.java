@@ -155,7 +155,7 @@ final class MemberSession implements Session {
         LeaseId leaseId =
                 args.leaseId().orElseGet(() -> new LeaseId(UUID.randomUUID().toString()));
         LeaseRequest request = args.toRequest(leaseId, caller.subject());
-        Future<Grant> grant = leases.acquire(request, args.maxWait().toMillis(), args.releaseOnClose());
+        Future<Grant> grant = leases.acquire(request, args.maxWait().toMillis(), args.releaseOnClose(), args.holding());
         waits.put(grant, request.key());
         if (args.leaseId().isEmpty()) {
             nameless.add(grant);

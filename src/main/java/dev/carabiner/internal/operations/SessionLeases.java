@@ -1,6 +1,7 @@
 package dev.carabiner.internal.operations;
 
 import dev.carabiner.ErrorCode;
+import dev.carabiner.LockOptions;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.coordinator.LossSubscriptions;
 import dev.carabiner.internal.lock.rules.FencingToken;
@@ -37,6 +38,8 @@ import java.util.function.Function;
  * the coordination context.
  */
 public final class SessionLeases {
+    private static final int OTHER_LIMITS_FORMAT = 5;
+
     private final LockMember locks;
     private final LockOperations operations;
     private final LossSubscriptions.Holder held;
@@ -55,7 +58,19 @@ public final class SessionLeases {
      *
      * @param closes whether the lease is to end when the client closes this session
      */
+    public Future<Grant> acquire(
+            LeaseRequest request, long waitMillis, boolean closes, List<LockOptions.Held> holding) {
+        return holding.isEmpty() || waitMillis == 0
+                ? acquire(request, waitMillis, closes)
+                : locks.diagnosis().waits().during(request, holding, () -> acquire(request, waitMillis, closes));
+    }
+
+    /** The same, for a caller that names no leases that it holds meanwhile. */
     public Future<Grant> acquire(LeaseRequest request, long waitMillis, boolean closes) {
+        if (request.otherLimits() && operations.format() < OTHER_LIMITS_FORMAT) {
+            return Future.failedFuture(
+                    LockFailures.needsFormat("otherLimits", OTHER_LIMITS_FORMAT, operations.format()));
+        }
         LeaseKey key = request.key();
         long asked = held.asks(key);
         Future<Grant> grant = held.isLive(key)

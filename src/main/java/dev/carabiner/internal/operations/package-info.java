@@ -1,7 +1,7 @@
 /**
  * The operations that a member offers, the same behind every gateway.
  *
- * <p>May use {@code dev.carabiner}, {@code ring}, {@code lock.rules}, {@code protocol},
+ * <p>May use {@code lock.diagnosis}, {@code dev.carabiner}, {@code ring}, {@code lock.rules}, {@code protocol},
  * {@code access}, {@code base.timing}, {@code base.trace}, {@code hotkeys}, {@code vertx}, {@code ports}, {@code lock},
  * {@code lock.coordinator}, {@code lock.service}, {@code lock.holder.lease}, {@code keyed} and
  * Vert.x.

@@ -7,11 +7,15 @@ import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockMode;
 import dev.carabiner.internal.lock.rules.LockName;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The arguments of {@code lock.acquire}.
@@ -24,6 +28,7 @@ import java.util.Optional;
  * @param holder a name shown to people; may be empty
  * @param metadata at most {@value #MAX_METADATA_BYTES} bytes of encoded JSON
  * @param releaseOnClose whether the lease ends when its client closes its socket
+ * @param holding the leases that the caller keeps while it waits; no part of the request
  */
 public record AcquireArgs(
         LockName lock,
@@ -35,7 +40,12 @@ public record AcquireArgs(
         Optional<LeaseId> leaseId,
         String holder,
         String metadata,
-        boolean releaseOnClose) {
+        boolean releaseOnClose,
+        boolean otherLimits,
+        List<LockOptions.Held> holding) {
+    /** The name of an argument, and of the feature that announces it. */
+    public static final String HOLDING = "holding";
+
     /** The greatest {@code limit}. */
     public static final int MAX_LIMIT = 1_000_000;
 
@@ -57,13 +67,29 @@ public record AcquireArgs(
      */
     public static AcquireArgs parse(JsonObject json, LockBounds bounds) {
         Arguments args = Arguments.of(
-                json, "lock", "ttl", "wait", "mode", "permits", "limit", "leaseId", "holder", "metadata", "onClose");
+                json,
+                "lock",
+                "ttl",
+                "wait",
+                "mode",
+                "permits",
+                "limit",
+                "leaseId",
+                "holder",
+                "metadata",
+                "onClose",
+                "otherLimits",
+                HOLDING);
         LockName lock = args.lock();
         Duration ttl = args.millis("ttl", bounds.ttlMin(), bounds.ttlMax()).orElse(bounds.ttlDefault());
         Duration maxWait = args.millis("wait", Duration.ZERO, bounds.waitMax()).orElse(Duration.ZERO);
         LockMode mode = args.choice("mode", LockMode.values(), LockMode::label).orElse(LockMode.EXCLUSIVE);
         int limit = limit(args, mode);
         int permits = permits(args, mode, limit);
+        boolean otherLimits = args.flag("otherLimits");
+        if (otherLimits && mode != LockMode.PERMIT) {
+            throw outsidePermit("otherLimits", true, "false or omitted", mode);
+        }
         return new AcquireArgs(
                 lock,
                 ttl,
@@ -75,13 +101,15 @@ public record AcquireArgs(
                 args.label("holder").orElse(""),
                 args.object("metadata").map(AcquireArgs::encoded).orElse(LeaseRequest.NO_METADATA),
                 args.choice("onClose", OnClose.values(), choice -> choice.label).orElse(OnClose.KEEP)
-                        == OnClose.RELEASE);
+                        == OnClose.RELEASE,
+                otherLimits,
+                holding(args));
     }
 
     /** Returns the request under this lease id, which the caller or the member chose. */
     public LeaseRequest toRequest(LeaseId id, String subject) {
         return new LeaseRequest(
-                new LeaseKey(lock, id), mode, permits, limit, ttl.toMillis(), holder, metadata, subject);
+                new LeaseKey(lock, id), mode, permits, limit, ttl.toMillis(), holder, metadata, subject, otherLimits);
     }
 
     /**
@@ -97,12 +125,43 @@ public record AcquireArgs(
                 options.ttl().toMillis(),
                 Arguments.label("holder", options.holder()),
                 LeaseRequest.NO_METADATA,
-                subject);
+                subject,
+                options.otherLimits() && options.mode() == LockOptions.Mode.PERMIT);
     }
 
     /** Checks the name of a lock as {@link #parse} does. */
     public static LockName lock(String name) {
         return Arguments.lock(name);
+    }
+
+    private static List<LockOptions.Held> holding(Arguments args) {
+        if (!args.has(HOLDING)) {
+            return List.of();
+        }
+        String expected = "a list of at most " + LockOptions.MAX_HOLDING + " objects, each with lock and token";
+        JsonArray leases = args.array(HOLDING, expected);
+        if (leases.size() > LockOptions.MAX_HOLDING) {
+            throw BadRequests.because(HOLDING, leases.size() + " values", expected);
+        }
+        return IntStream.range(0, leases.size())
+                .mapToObj(i -> held(HOLDING + "[" + i + "]", leases.getValue(i)))
+                .toList();
+    }
+
+    private static LockOptions.Held held(String field, @Nullable Object value) {
+        if (!(value instanceof JsonObject json)) {
+            throw BadRequests.of(field, value, "an object with lock and token");
+        }
+        try {
+            Arguments lease = Arguments.of(json, "lock", "token");
+            return new LockOptions.Held(
+                    lease.lock().value(),
+                    lease.token()
+                            .orElseThrow(() -> BadRequests.missing("token", "a fencing token"))
+                            .value());
+        } catch (OperationFailure refused) {
+            throw new OperationFailure(refused.code(), field + "." + refused.getMessage());
+        }
     }
 
     private static int limit(Arguments args, LockMode mode) {
@@ -129,7 +188,7 @@ public record AcquireArgs(
         return permits;
     }
 
-    private static OperationFailure outsidePermit(String field, long value, String expected, LockMode mode) {
+    private static OperationFailure outsidePermit(String field, Object value, String expected, LockMode mode) {
         return BadRequests.of(
                 field, value, expected + " with mode " + mode.label() + "; it applies only to mode permit");
     }

@@ -125,6 +125,14 @@ final class Arguments {
         return text;
     }
 
+    boolean flag(String field) {
+        Object value = json.getValue(field);
+        if (value != null && !(value instanceof Boolean)) {
+            throw BadRequests.of(field, value, "true or false");
+        }
+        return Boolean.TRUE.equals(value);
+    }
+
     Optional<Long> integer(String field, long min, long max) {
         return has(field) ? Optional.of(integer(field, json.getValue(field), min, max)) : Optional.empty();
     }

@@ -18,6 +18,8 @@ public enum Op {
     LOCK_GET("lock.get"),
     LOCK_LIST("lock.list"),
     LOCK_NAMES("lock.names"),
+    LOCK_HISTORY("lock.history"),
+    LOCK_DEADLOCKS("lock.deadlocks"),
     LOCK_CHECK("lock.check"),
     LOCK_BREAK("lock.break"),
     RING_GET("ring.get"),

@@ -17,7 +17,8 @@ import java.util.List;
 public record WelcomeDocument(
         String cluster, String member, List<String> voters, LockBounds bounds, List<String> others) {
     /** What this release serves and older ones do not. A client uses it only where it is announced. */
-    public static final List<String> FEATURES = List.of(Op.LOCK_RENEW_ALL.label(), Op.LOCK_NAMES.label());
+    public static final List<String> FEATURES =
+            List.of(Op.LOCK_RENEW_ALL.label(), Op.LOCK_NAMES.label(), AcquireArgs.HOLDING);
 
     public WelcomeDocument {
         voters = List.copyOf(voters);

@@ -26,6 +26,8 @@ class AccessTest {
                 "lock.get      | {'lock':'a/1'}                    | lock:read",
                 "lock.check    | {'lock':'a/1','token':1}          | lock:read",
                 "lock.names    | {'prefix':'a/'}                   | lock:read",
+                "lock.history  | {'lock':'a/b'}                    | lock:read",
+                "lock.deadlocks | {}                               | admin",
                 "lock.list     | {'prefix':'a/'}                   | lock:read",
                 "watch.start   | {'topics':['lock:a/1']}           | lock:read",
                 "watch.start   | {'topics':['locks:a/']}           | lock:read",

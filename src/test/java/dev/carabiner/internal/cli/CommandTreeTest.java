@@ -56,6 +56,8 @@ class CommandTreeTest {
                         "lock",
                         "locks",
                         "lock-info",
+                        "history",
+                        "deadlocks",
                         "break",
                         "partitions",
                         "members",

@@ -20,6 +20,7 @@ import dev.carabiner.internal.ports.RaftStatus;
 import dev.carabiner.internal.protocol.Op;
 import io.vertx.core.Future;
 import java.lang.management.ManagementFactory;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ final class ObservationTest {
             "gc", "setting");
 
     private static final MemberStats STATS = new MemberStats(
-            Optional.of(new LockStats(7, 3, 2, 31, 1, 900, 2_048, true)),
+            Optional.of(new LockStats(7, 3, 2, 31, 1, 900, 2_048, true, Duration.ZERO, 0)),
             42,
             Map.of(MemberState.ACTIVE, 3L),
             Optional.of(new MemberStats.Raft(3, 3, 1, "whole", 2)),

@@ -11,6 +11,7 @@ import dev.carabiner.internal.lock.rules.LockName;
 import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,7 +37,9 @@ class AcquireArgsTest {
                         Optional.empty(),
                         "",
                         "{}",
-                        false));
+                        false,
+                        false,
+                        List.of()));
     }
 
     @Test
@@ -55,7 +58,9 @@ class AcquireArgsTest {
                         Optional.of(new LeaseId("a b")),
                         "billing-7",
                         "{\"k\":[1,{\"d\":null}]}",
-                        true));
+                        true,
+                        false,
+                        List.of()));
     }
 
     @ParameterizedTest

@@ -81,8 +81,9 @@ public final class ExclusionCheck implements LockCheck {
             }
         }
         int sum = permits.values().stream().mapToInt(Integer::intValue).sum();
-        if (hold.request.mode() == LockMode.PERMIT && sum > hold.request.limit()) {
-            return Optional.of(sum + " permits of " + hold.request.limit() + " held with " + hold + "\nbeside " + held);
+        int limit = held.stream().mapToInt(other -> other.request.limit()).reduce(hold.request.limit(), Math::min);
+        if (hold.request.mode() == LockMode.PERMIT && sum > limit) {
+            return Optional.of(sum + " permits of " + limit + " held with " + hold + "\nbeside " + held);
         }
         return Optional.empty();
     }
@@ -91,6 +92,6 @@ public final class ExclusionCheck implements LockCheck {
         return one.mode() == LockMode.EXCLUSIVE
                 || other.mode() == LockMode.EXCLUSIVE
                 || one.mode() != other.mode()
-                || one.limit() != other.limit();
+                || (one.limit() != other.limit() && !one.otherLimits() && !other.otherLimits());
     }
 }

@@ -70,7 +70,10 @@ public final class IdleLockCheck implements LockCheck {
             case EXCLUSIVE -> false;
             case SHARED -> held.stream().allMatch(lease -> lease.request().mode() == LockMode.SHARED);
             case PERMIT ->
-                held.stream().mapToInt(lease -> lease.request().permits()).sum() + request.permits() <= request.limit();
+                held.stream().mapToInt(lease -> lease.request().permits()).sum() + request.permits()
+                        <= held.stream()
+                                .mapToInt(lease -> lease.request().limit())
+                                .reduce(request.limit(), Math::min);
         };
     }
 

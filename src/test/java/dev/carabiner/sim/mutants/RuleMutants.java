@@ -29,12 +29,15 @@ final class RuleMutants {
             Mutant.of(
                     "permits are counted by leases",
                     "Permits never exceed the limit.",
-                    edit(GRANTS, "Holders.permits(held)", "held.size()")),
+                    edit(
+                            "Holders",
+                            "permits(held).hasRoomFor(request)",
+                            "held.size() + request.permits() <= request.limit()")),
             Mutant.of(
                     "writers beside readers",
                     "An exclusive holder is alone.",
                     edit(
-                            GRANTS,
+                            "Holders",
                             "case EXCLUSIVE -> held.isEmpty();",
                             "case EXCLUSIVE -> held.stream()"
                                     + ".noneMatch(lease -> lease.request().mode() == LockMode.EXCLUSIVE);")),

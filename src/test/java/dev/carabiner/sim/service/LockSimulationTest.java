@@ -54,6 +54,13 @@ class LockSimulationTest {
     }
 
     @Test
+    void mixedLimits_allPromisesHold() {
+        assertThat(SimulationTally.of(SimulationTally.Kind.ANY, SimulationClient.FIRST_SEED_WITH_MIXED_LIMITS, 30)
+                        .failures())
+                .isEmpty();
+    }
+
+    @Test
     void anyFaults_allPromisesHold() {
         Long one = Long.getLong("carabiner.seed");
         if (one != null) {

@@ -36,6 +36,9 @@ final class SimulationClient {
     /** A long minimum hold begins before this time, so that it costs the run little. */
     private static final Duration EARLY = Duration.ofSeconds(20);
 
+    /** From this seed on, callers of the semaphore have different limits, and most of them allow that. */
+    static final long FIRST_SEED_WITH_MIXED_LIMITS = 1_000_000;
+
     private static final int SEATS = 3;
 
     private final SimulationCluster cluster;
@@ -170,6 +173,11 @@ final class SimulationClient {
                     case 3 -> LockMode.PERMIT;
                     default -> LockMode.EXCLUSIVE;
                 };
+        if (mode == LockMode.PERMIT && cluster.scheduler().seed() >= FIRST_SEED_WITH_MIXED_LIMITS) {
+            int own = 2 + random().nextInt(4);
+            return new LeaseRequest(
+                    key, mode, 1 + random().nextInt(3) / 2, own, ttlMillis, name, "{}", "", random().nextInt(3) > 0);
+        }
         int limit = mode == LockMode.PERMIT ? SEATS : 1;
         return new LeaseRequest(key, mode, 1 + random().nextInt(limit) / 2, limit, ttlMillis, name, "{}", "");
     }

@@ -3,6 +3,7 @@ package dev.carabiner.sim.service;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Leader;
 import dev.carabiner.Lease;
+import dev.carabiner.LockOptions;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.holder.lease.LockLink;
 import dev.carabiner.internal.lock.rules.FencingToken;
@@ -81,7 +82,7 @@ final class SimulationLink implements LockLink {
     }
 
     @Override
-    public Future<Grant> acquire(LeaseRequest request, long waitMillis) {
+    public Future<Grant> acquire(LeaseRequest request, long waitMillis, List<LockOptions.Held> holding) {
         askers.computeIfAbsent(
                 request.key().leaseId().value(), first -> new Asker(demandOf.apply(request), request.key()));
         Call call = call(Call.Kind.ACQUIRE, request.key());

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 public final class UserCode {
     private UserCode() {}
 
-    /** @param what names the code in the failure for a null */
+    /** Never throws. {@code what} names the code in the failure for a null. */
     @SuppressWarnings("unchecked") // A future only gives its value.
     public static <T> Future<T> call(String what, Supplier<? extends @Nullable Future<? extends T>> code) {
         try {

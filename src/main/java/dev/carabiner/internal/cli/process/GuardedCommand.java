@@ -127,8 +127,8 @@ public final class GuardedCommand {
      * Waits for the command to end, and returns the exit status. If a signal that was passed on has
      * ended it, such as a shell, its descendants end too. They would go on without the lock.
      */
-    public int await() throws InterruptedException {
-        int status = awaitEnd();
+    public int await(Duration atMost) throws InterruptedException {
+        int status = awaitEnd(atMost);
         if (signals.hasCaused(status)) {
             end();
         }
@@ -136,8 +136,12 @@ public final class GuardedCommand {
         return status;
     }
 
-    private int awaitEnd() throws InterruptedException {
+    private int awaitEnd(Duration atMost) throws InterruptedException {
+        long beganNanos = System.nanoTime();
         while (!process.waitFor(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS)) {
+            if (Duration.ofNanos(System.nanoTime() - beganNanos).compareTo(atMost) >= 0) {
+                return ended("the time of --at-most is over");
+            }
             for (Lease lease : leases) {
                 if (!lease.isHeld()) {
                     return ended(called(lease, leases) + " was lost" + how(lease));

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Acquires leases for the callers of one member, and keeps their waits. A wait costs memory, never
@@ -128,6 +129,16 @@ public final class LockCoordinator {
     /** Returns how many acquires wait at this member for their turn. */
     public int backlog() {
         return backlog.size();
+    }
+
+    /** Returns how long the oldest caller of this member has waited, apart from those of some locks. */
+    public Duration oldestWait(Predicate<LockName> leftOut) {
+        return entries.values().stream()
+                .filter(entry -> entry.caller.isPresent()
+                        && !leftOut.test(entry.request.key().lock()))
+                .findFirst()
+                .map(entry -> Duration.ofNanos(ticker.nanoTime() - entry.sinceNanos))
+                .orElse(Duration.ZERO);
     }
 
     public Capacity capacity() {

@@ -13,6 +13,7 @@ import dev.carabiner.Partitions;
 import dev.carabiner.SingletonDeployment;
 import dev.carabiner.SingletonOptions;
 import dev.carabiner.internal.lock.holder.blocking.LinkedBlockingLocks;
+import dev.carabiner.internal.lock.holder.lease.AcquireSpan;
 import dev.carabiner.internal.lock.holder.lease.Acquisition;
 import dev.carabiner.internal.lock.holder.lease.HolderContext;
 import dev.carabiner.internal.lock.holder.lease.HolderContext.CallingVerticle;
@@ -40,6 +41,7 @@ import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -75,6 +77,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     private final Map<String, Acquisition> asking = new HashMap<>();
     private final Map<String, LinkedLease> held = new LinkedHashMap<>();
     private final Set<SingletonVerticle> singletons = new LinkedHashSet<>();
+    private Consumer<Acquisition> observer = acquisition -> {};
     private Optional<Future<Void>> closed = Optional.empty();
 
     /**
@@ -141,6 +144,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     public Acquisition request(String name, LockOptions options, Use use, Optional<CallingVerticle> caller) {
         Promise<Lease> promise = context.answer();
         Acquisition acquisition = acquisition(name, options, promise);
+        AcquireSpan.begin(context, Collections.singletonList(name)).endWith(acquisition.outcome(), List::of);
         context.run(
                 () -> {
                     checkHold(name, options, acquisition::giveUp);
@@ -174,6 +178,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     }
 
     private void begin(Acquisition acquisition, CallerScope scope, Use use, boolean whileStopping) {
+        observer.accept(acquisition);
         scope.add(acquisition, whileStopping);
         scope.refusal()
                 .ifPresentOrElse(
@@ -194,9 +199,11 @@ public final class LinkedLocks implements Locks, ScopedLocks {
             Collection<String> names, LockOptions options, Use use, Optional<CallingVerticle> caller) {
         Promise<LinkedLeaseSet> promise = context.promise();
         List<String> copy = new ArrayList<>(names);
+        AcquireSpan span = AcquireSpan.begin(context, copy);
         context.run(
                 () -> {
                     SetAcquisition acquisition = beginAll(copy, options, use, caller);
+                    span.endWith(acquisition.outcome(), LinkedLeaseSet::linked);
                     acquisition.outcome().onComplete(outcome -> {
                         try {
                             promise.handle(outcome);
@@ -250,6 +257,11 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     @Override
     public Partitions partitions(String name, int count, LockOptions options, PartitionHandler handler) {
         return groups.join(PartitionLocks.ofWork(name, count), options, handler);
+    }
+
+    @Override
+    public void observe(Consumer<Acquisition> more) {
+        context.run(() -> observer = observer.andThen(more));
     }
 
     public PartitionGroups groups() {

@@ -34,6 +34,9 @@ final class BinaryLocks {
         writeKey(out, request.key());
         writeMode(out, request.mode());
         if (request.mode() == LockMode.PERMIT) {
+            if (request.otherLimits()) {
+                out.number(0); // From format 5 on. No request is for 0 permits.
+            }
             out.number(request.permits()).number(request.limit());
         }
         out.number(request.ttlMillis())
@@ -46,8 +49,10 @@ final class BinaryLocks {
         LeaseKey key = readKey(in);
         LockMode mode = readMode(in);
         int permits = mode == LockMode.PERMIT ? in.smallNumber() : 1;
+        boolean otherLimits = permits == 0;
+        permits = otherLimits ? in.smallNumber() : permits;
         int limit = mode == LockMode.PERMIT ? in.smallNumber() : 1;
-        return new LeaseRequest(key, mode, permits, limit, in.number(), in.text(), in.text(), in.text());
+        return new LeaseRequest(key, mode, permits, limit, in.number(), in.text(), in.text(), in.text(), otherLimits);
     }
 
     static void writeLease(BinaryWriter out, HeldLease lease) {
@@ -94,7 +99,10 @@ final class BinaryLocks {
     /** Passes over what {@link #writeLease} wrote. */
     static void skipLease(BinaryReader in) {
         skipKey(in);
-        skipNumbers(in, readMode(in) == LockMode.PERMIT ? 3 : 1);
+        if (readMode(in) == LockMode.PERMIT) {
+            skipNumbers(in, in.number() == 0 ? 2 : 1);
+        }
+        skipNumbers(in, 1);
         in.skipText();
         in.skipText();
         in.skipText();

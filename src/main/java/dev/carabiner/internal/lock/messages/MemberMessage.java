@@ -45,6 +45,8 @@ public sealed interface MemberMessage {
         R watching(Watching message);
 
         R changed(Changed message);
+
+        R survey(Survey message);
     }
 
     /**
@@ -201,6 +203,19 @@ public sealed interface MemberMessage {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.changed(this);
+        }
+    }
+
+    /**
+     * A question about history or deadlocks, or its answer. No lock depends on it. From format 5 on.
+     *
+     * @param number of the question at the member that asks
+     * @param topic empty in an answer
+     */
+    record Survey(long ringVersion, String sender, long number, String topic, String json) implements MemberMessage {
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.survey(this);
         }
     }
 }

@@ -27,6 +27,7 @@ public final class MemberMessageCodec {
     private static final int HANDED_OVER = 6;
     private static final int WATCHING = 7;
     private static final int CHANGED = 8;
+    private static final int SURVEY = 9;
 
     private static final int BYTES_A_COMMAND = 112;
 
@@ -66,7 +67,8 @@ public final class MemberMessageCodec {
                         ringVersion, in.smallNumber(), in.optional(MemberMessageCodec::readHanded));
             case WATCHING -> new MemberMessage.Watching(ringVersion, in.id(), readInterest(in));
             case CHANGED -> new MemberMessage.Changed(ringVersion, in.list(BinaryReplies::readChange));
-            default -> throw new IllegalArgumentException("message: " + kind + " (expected: 1 to 8)");
+            case SURVEY -> new MemberMessage.Survey(ringVersion, in.id(), in.number(), in.text(), in.text());
+            default -> throw new IllegalArgumentException("message: " + kind + " (expected: 1 to 9)");
         };
     }
 
@@ -178,6 +180,15 @@ public final class MemberMessageCodec {
         @Override
         public BinaryWriter changed(MemberMessage.Changed message) {
             return head(CHANGED, message).list(message.changes(), BinaryReplies::writeChange);
+        }
+
+        @Override
+        public BinaryWriter survey(MemberMessage.Survey message) {
+            return head(SURVEY, message)
+                    .id(message.sender())
+                    .number(message.number())
+                    .text(message.topic())
+                    .text(message.json());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.owner;
 
+import dev.carabiner.internal.lock.EndedLeases;
 import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.Handed;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockChange;
@@ -28,4 +29,7 @@ interface LaneOutput {
 
     /** Answers a request to hand over; {@code handed} is empty if there is nothing to hand over. */
     void handOver(String successor, int shard, Optional<Handed> handed);
+
+    /** Hears of leases that have ended. */
+    EndedLeases ended();
 }

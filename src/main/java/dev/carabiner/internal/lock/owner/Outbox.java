@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.owner;
 
+import dev.carabiner.internal.lock.EndedLeases;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.Handed;
@@ -35,6 +36,7 @@ public final class Outbox implements LaneOutput {
     private final Map<String, List<Push>> pushes = new LinkedHashMap<>();
     private final Map<String, List<LockChange>> changes = new LinkedHashMap<>();
     private boolean flushing;
+    private EndedLeases ended = leases -> {};
 
     public Outbox(
             LockPorts ports,
@@ -71,6 +73,15 @@ public final class Outbox implements LaneOutput {
             changes.computeIfAbsent(coordinator, member -> new ArrayList<>()).addAll(wanted);
             flushSoon();
         });
+    }
+
+    public void tellEndsTo(EndedLeases listener) {
+        ended = listener;
+    }
+
+    @Override
+    public EndedLeases ended() {
+        return ended;
     }
 
     private void flushSoon() {

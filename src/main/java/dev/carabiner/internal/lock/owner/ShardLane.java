@@ -388,6 +388,9 @@ public final class ShardLane {
         }
         step.pushes().forEach(context.output()::push);
         context.output().changed(step.changes());
+        if (!step.ended().isEmpty()) {
+            context.output().ended().confirmed(step.ended());
+        }
         pump();
     }
 
@@ -400,6 +403,9 @@ public final class ShardLane {
 
     private void lose(Serving now, LockStep step) {
         context.observer().shardLost();
+        if (!step.ended().isEmpty()) {
+            context.output().ended().missed();
+        }
         LOG.log(Level.DEBUG, "shard {0} lost at epoch {1}", shard, now.state().epoch());
         List<AttemptId> unanswered = new ArrayList<>(now.soft().unanswered());
         step.answers().forEach(answer -> unanswered.add(answer.to()));

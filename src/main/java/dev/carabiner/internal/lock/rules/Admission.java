@@ -3,6 +3,7 @@ package dev.carabiner.internal.lock.rules;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Admits requests and reclaimed waits: answers repeats, refuses what the lock or a bound does not
@@ -172,9 +173,22 @@ final class Admission {
 
     /** Refuses a request that the lock cannot serve beside its holders and the older waits. */
     private Optional<LockReply.Refused> contradictionOfUse(LeaseRequest request, Optional<Ticket> ticket) {
-        return grants.inUseBefore(request.key().lock(), ticket)
+        Optional<LockReply.Refused> refused = grants.inUseBefore(request.key().lock(), ticket)
                 .filter(other -> !other.fitsBeside(request))
                 .map(Refusing::inUse);
+        return refused.isPresent() || !request.fixesLimit()
+                ? refused
+                : grants.fixedLimitBefore(request.key().lock(), ticket)
+                        .filter(limit -> limit != request.limit())
+                        .map(limit -> Refusing.inUse(LockMode.PERMIT, limit));
+    }
+
+    private Optional<Waiter> firstMisfit(LeaseRequest request) {
+        LockName lock = request.key().lock();
+        Predicate<Waiter> misfit = waiter -> !waiter.request.fitsBeside(request);
+        return soft.waits.head(lock).filter(misfit).or(() -> soft.waits
+                .firstWithFixedLimit(lock)
+                .filter(misfit));
     }
 
     /**
@@ -183,15 +197,14 @@ final class Admission {
      */
     @CanIgnoreReturnValue
     private Ticket enqueue(LeaseRequest request, Ticket ticket, long waitedMillis, InvocationId invocation) {
-        LockName lock = request.key().lock();
-        Optional<Waiter> head = soft.waits.head(lock);
-        while (head.isPresent() && !head.get().request.fitsBeside(request)) {
+        Optional<Waiter> head = firstMisfit(request);
+        while (head.isPresent()) {
             soft.waits.remove(head.get());
             endWait(
                     head.get().reclaimedBy,
                     Refusing.inUse(request),
                     head.get().request.key());
-            head = soft.waits.head(lock);
+            head = firstMisfit(request);
         }
         return grants.enqueue(request, ticket, waitedMillis, invocation);
     }

@@ -39,6 +39,7 @@ final class Batch {
     private final Map<FencingToken, LockStep.Armed> holds = new LinkedHashMap<>();
 
     private final List<LockChange> changes = new ArrayList<>();
+    private final List<LockStep.Ended> endings = new ArrayList<>();
 
     Batch(ShardState before, SoftState soft, LockLimits limits, Now now) {
         this.before = before;
@@ -60,7 +61,7 @@ final class Batch {
             armed.removeIf(earlier -> holds.containsKey(earlier.token()));
             armed.addAll(holds.values());
         }
-        return new LockStep(next, changed, changedGrants, answers, pushes, armed, changes);
+        return new LockStep(next, changed, changedGrants, answers, pushes, armed, changes, endings);
     }
 
     /**
@@ -223,6 +224,7 @@ final class Batch {
         size--;
         soft.removeTimer(lease.key());
         happened(lease, cause);
+        endings.add(new LockStep.Ended(lease, cause));
     }
 
     /** Notes what happened to a lease, for the clients that watch its lock. */
@@ -257,7 +259,9 @@ final class Batch {
         return new LockView(
                 lock,
                 use.map(LeaseRequest::mode),
-                use.map(LeaseRequest::limit).orElse(1),
+                Math.min(
+                        use.map(LeaseRequest::limit).orElse(1),
+                        Holders.permits(held).limit()),
                 held.isEmpty() ? lastToken : held.get(held.size() - 1).token(),
                 held.stream().limit(holders).map(this::view).toList(),
                 first.stream().map(this::view).toList(),

@@ -51,12 +51,7 @@ final class Grants {
     }
 
     private boolean fits(LeaseRequest request) {
-        List<HeldLease> held = batch.held(request.key().lock());
-        return switch (request.mode()) {
-            case EXCLUSIVE -> held.isEmpty();
-            case SHARED -> held.isEmpty() || held.get(0).request().mode() == LockMode.SHARED;
-            case PERMIT -> Holders.permits(held) + request.permits() <= request.limit();
-        };
+        return Holders.admit(batch.held(request.key().lock()), request);
     }
 
     /** Grants to the waiters in the order of the queue, for as long as the next one fits. */
@@ -154,5 +149,15 @@ final class Grants {
                         .filter(waiter -> ticket.isEmpty() || waiter.ticket.compareTo(ticket.get()) < 0)
                         .map(waiter -> waiter.request)
                 : Optional.of(held.get(0).request());
+    }
+
+    /** The limit that a holder or an older wait insists on, if any. All of them have the same. */
+    Optional<Integer> fixedLimitBefore(LockName lock, Optional<Ticket> ticket) {
+        return Holders.permits(batch.held(lock)).fixed().keySet().stream()
+                .findFirst()
+                .or(() -> soft.waits
+                        .firstWithFixedLimit(lock)
+                        .filter(waiter -> ticket.isEmpty() || waiter.ticket.compareTo(ticket.get()) < 0)
+                        .map(waiter -> waiter.request.limit()));
     }
 }

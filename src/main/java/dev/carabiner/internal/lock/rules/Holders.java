@@ -17,9 +17,9 @@ public final class Holders extends AbstractList<HeldLease> {
     private static final int COPY_LIMIT = 8;
 
     private final PVector<HeldLease> leases;
-    private final long permits;
+    private final Permits permits;
 
-    private Holders(PVector<HeldLease> leases, long permits) {
+    private Holders(PVector<HeldLease> leases, Permits permits) {
         this.leases = leases;
         this.permits = permits;
     }
@@ -36,12 +36,10 @@ public final class Holders extends AbstractList<HeldLease> {
     public static List<HeldLease> with(List<HeldLease> held, HeldLease lease) {
         int at = search(held, lease.token());
         if (held instanceof Holders many) {
-            long permits = many.permits + lease.request().permits();
+            Permits permits = many.permits.plus(lease, 1);
             return at < 0
                     ? new Holders(many.leases.plus(-at - 1, lease), permits)
-                    : new Holders(
-                            many.leases.with(at, lease),
-                            permits - held.get(at).request().permits());
+                    : new Holders(many.leases.with(at, lease), permits.plus(held.get(at), -1));
         }
         List<HeldLease> next = new ArrayList<>(held);
         if (at < 0) {
@@ -59,8 +57,7 @@ public final class Holders extends AbstractList<HeldLease> {
             return held;
         }
         if (held instanceof Holders many) {
-            return of(new Holders(
-                    many.leases.minus(at), many.permits - held.get(at).request().permits()));
+            return of(new Holders(many.leases.minus(at), many.permits.plus(held.get(at), -1)));
         }
         List<HeldLease> next = new ArrayList<>(held);
         next.remove(at);
@@ -72,13 +69,22 @@ public final class Holders extends AbstractList<HeldLease> {
         return at < 0 ? Optional.empty() : Optional.of(held.get(at));
     }
 
-    static long permits(List<HeldLease> held) {
+    /** Whether a request can be granted beside these leases. */
+    public static boolean admit(List<HeldLease> held, LeaseRequest request) {
+        return switch (request.mode()) {
+            case EXCLUSIVE -> held.isEmpty();
+            case SHARED -> held.isEmpty() || held.get(0).request().mode() == LockMode.SHARED;
+            case PERMIT -> permits(held).hasRoomFor(request);
+        };
+    }
+
+    static Permits permits(List<HeldLease> held) {
         if (held instanceof Holders many) {
             return many.permits;
         }
-        long sum = 0;
+        Permits sum = Permits.NONE;
         for (HeldLease lease : held) {
-            sum += lease.request().permits();
+            sum = sum.plus(lease, 1);
         }
         return sum;
     }

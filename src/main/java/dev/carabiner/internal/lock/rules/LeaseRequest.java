@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
  * @param holder free text shown to people
  * @param metadata a JSON object as text, kept as it came
  * @param subject the subject of the caller; empty if callers are not authenticated
+ * @param otherLimits whether it may share a semaphore with requests of other limits; from format 5 on
  */
 public record LeaseRequest(
         LeaseKey key,
@@ -20,7 +21,8 @@ public record LeaseRequest(
         long ttlMillis,
         String holder,
         String metadata,
-        String subject) {
+        String subject,
+        boolean otherLimits) {
     /** The metadata of a request that has none. */
     public static final String NO_METADATA = "{}";
 
@@ -48,6 +50,24 @@ public record LeaseRequest(
         }
     }
 
+    /** A request that allows no other limits. */
+    public LeaseRequest(
+            LeaseKey key,
+            LockMode mode,
+            int permits,
+            int limit,
+            long ttlMillis,
+            String holder,
+            String metadata,
+            String subject) {
+        this(key, mode, permits, limit, ttlMillis, holder, metadata, subject, false);
+    }
+
+    /** Whether it asks for permits, and conflicts with another such request of another limit. */
+    boolean fixesLimit() {
+        return mode == LockMode.PERMIT && !otherLimits;
+    }
+
     LeaseRequest shared() {
         return new LeaseRequest(key, LockMode.SHARED, 1, 1, ttlMillis, holder, metadata, subject);
     }
@@ -67,10 +87,11 @@ public record LeaseRequest(
     }
 
     /**
-     * Whether one lock can serve both requests: as a semaphore with the same limit, or for readers
+     * Whether one lock can serve both requests: as a semaphore whose limits agree, or for readers
      * and writers, but not as a mix.
      */
     boolean fitsBeside(LeaseRequest other) {
-        return (mode == LockMode.PERMIT) == (other.mode == LockMode.PERMIT) && limit == other.limit;
+        return (mode == LockMode.PERMIT) == (other.mode == LockMode.PERMIT)
+                && (limit == other.limit || otherLimits || other.otherLimits);
     }
 }

@@ -14,6 +14,7 @@ import java.util.Set;
  * @param armed the leases whose time starts with the confirmation
  * @param changes what happened to leases, in order, for the clients that watch; each comes with a
  *     change of the state or with an armed lease, so it never requires a confirmation by itself
+ * @param ended the leases that are gone, for the history
  */
 public record LockStep(
         ShardState next,
@@ -22,7 +23,8 @@ public record LockStep(
         List<Answer> answers,
         List<Push> pushes,
         List<Armed> armed,
-        List<LockChange> changes) {
+        List<LockChange> changes,
+        List<Ended> ended) {
     public LockStep {
         // Not Set.copyOf: its order differs from run to run.
         changedGrants = Collections.unmodifiableSet(changedGrants);
@@ -30,11 +32,12 @@ public record LockStep(
         pushes = List.copyOf(pushes);
         armed = List.copyOf(armed);
         changes = List.copyOf(changes);
+        ended = List.copyOf(ended);
     }
 
     /** A step that leaves this state as it is and sends nothing. */
     public static LockStep nothing(ShardState state) {
-        return new LockStep(state, false, Set.of(), List.of(), List.of(), List.of(), List.of());
+        return new LockStep(state, false, Set.of(), List.of(), List.of(), List.of(), List.of(), List.of());
     }
 
     /**
@@ -50,6 +53,9 @@ public record LockStep(
      * that time.
      */
     public record Armed(LeaseKey key, FencingToken token, long termMillis) {}
+
+    /** A lease that is gone, and why. */
+    public record Ended(HeldLease lease, LockChange.Cause cause) {}
 
     /** One reply, and the attempt that it answers. */
     public record Answer(AttemptId to, LockReply reply) {}

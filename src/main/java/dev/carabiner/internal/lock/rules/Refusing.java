@@ -35,9 +35,11 @@ final class Refusing {
 
     /** Refuses a request that the lock cannot serve beside the request of another client. */
     static LockReply.Refused inUse(LeaseRequest other) {
-        return refusal(
-                Refusal.CONFLICT,
-                "the lock is in use with mode " + other.mode().label() + " and limit " + other.limit());
+        return inUse(other.mode(), other.limit());
+    }
+
+    static LockReply.Refused inUse(LockMode mode, int limit) {
+        return refusal(Refusal.CONFLICT, "the lock is in use with mode " + mode.label() + " and limit " + limit);
     }
 
     /** Refuses a request whose lease id has ended. */

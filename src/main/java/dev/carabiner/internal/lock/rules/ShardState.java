@@ -131,7 +131,11 @@ public record ShardState(
     private static void verifyCount(List<HeldLease> held) {
         check(!held.isEmpty(), "no empty list of leases");
         LeaseRequest first = held.get(0).request();
-        check(first.mode() != LockMode.PERMIT || Holders.permits(held) <= first.limit(), "permits within the limit");
+        if (first.mode() == LockMode.PERMIT) {
+            Permits permits = Holders.permits(held);
+            check(permits.taken() <= permits.limit(), "permits within the limit");
+            check(permits.fixed().size() <= 1, "modes of a lock fit");
+        }
         check(first.mode() != LockMode.EXCLUSIVE || held.size() == 1, "an exclusive holder is alone");
     }
 

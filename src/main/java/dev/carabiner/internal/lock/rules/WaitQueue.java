@@ -20,6 +20,9 @@ final class WaitQueue {
     private final Map<LockName, TreeMap<Ticket, Waiter>> byLock = new HashMap<>();
     private final LinkedHashMap<LeaseKey, Waiter> byReclaim = new LinkedHashMap<>();
 
+    /** The waits for permits that allow no other limit. */
+    private final Map<LockName, TreeMap<Ticket, Waiter>> withFixedLimit = new HashMap<>();
+
     private final WaitMemory memory;
 
     WaitQueue(WaitMemory memory) {
@@ -35,6 +38,7 @@ final class WaitQueue {
         byReclaim.values().forEach(memory::removeQueued);
         byReclaim.clear();
         byLock.clear();
+        withFixedLimit.clear();
     }
 
     int size() {
@@ -63,6 +67,9 @@ final class WaitQueue {
         if (before != null || byReclaim.put(key, waiter) != null) {
             throw new IllegalStateException("wait queue: " + key + " or its ticket stands there already");
         }
+        if (waiter.request.fixesLimit()) {
+            withFixedLimit.computeIfAbsent(key.lock(), lock -> new TreeMap<>()).put(waiter.ticket, waiter);
+        }
         memory.addQueued(waiter);
     }
 
@@ -77,13 +84,22 @@ final class WaitQueue {
         if (removed != null) {
             memory.removeQueued(removed);
         }
-        TreeMap<Ticket, Waiter> queue = byLock.get(key.lock());
-        if (queue != null) {
-            queue.remove(waiter.ticket);
-            if (queue.isEmpty()) {
-                byLock.remove(key.lock());
-            }
+        remove(byLock, waiter);
+        if (waiter.request.fixesLimit()) {
+            remove(withFixedLimit, waiter);
         }
+    }
+
+    private static void remove(Map<LockName, ? extends Map<Ticket, Waiter>> queues, Waiter waiter) {
+        queues.computeIfPresent(waiter.request.key().lock(), (lock, queue) -> {
+            queue.remove(waiter.ticket);
+            return queue.isEmpty() ? null : queue;
+        });
+    }
+
+    Optional<Waiter> firstWithFixedLimit(LockName lock) {
+        return Optional.ofNullable(withFixedLimit.get(lock))
+                .map(queue -> queue.firstEntry().getValue());
     }
 
     /** Notes which invocation reclaimed the wait last, and when. */

@@ -13,6 +13,8 @@ import dev.carabiner.internal.lock.coordinator.LockCoordinator;
 import dev.carabiner.internal.lock.coordinator.LockRouter;
 import dev.carabiner.internal.lock.coordinator.LossSubscriptions;
 import dev.carabiner.internal.lock.coordinator.Watches;
+import dev.carabiner.internal.lock.diagnosis.Diagnosis;
+import dev.carabiner.internal.lock.diagnosis.Surveys;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessageCodec;
 import dev.carabiner.internal.lock.owner.AckWatermarks;
@@ -24,11 +26,15 @@ import dev.carabiner.internal.lock.owner.ShardLane;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LockCommand;
+import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.lock.rules.LockReply;
+import dev.carabiner.internal.lock.rules.LockView;
 import dev.carabiner.internal.lock.rules.Push;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -77,6 +83,7 @@ public final class LockMember {
     private final RequestLogContext logContext;
     private final HotLocks hotLocks;
     private final ClosedConnections closedConnections;
+    private final Diagnosis diagnosis;
 
     // Owned by the coordination context.
     private Set<String> members = Set.of();
@@ -106,6 +113,8 @@ public final class LockMember {
         this.router = new LockRouter(ports, ring, settings, this::send);
         this.coordinator = new LockCoordinator(ports, router, shards, settings, context.waits());
         this.closedConnections = new ClosedConnections(ports, router, coordinator.reclaims(), watches);
+        this.diagnosis = Diagnosis.of(ports, new Surveys(ports, ring, this::send), settings.historyBytes(), this::read);
+        outbox.tellEndsTo(diagnosis.history());
     }
 
     /** Claims the shards that the ring gives to this member, now and with every new ring. */
@@ -148,7 +157,9 @@ public final class LockMember {
                 lanes.size() - serving() - idle,
                 coordinator.backlog(),
                 context.inboxBytes(),
-                coordinator.capacity().isSaturated());
+                coordinator.capacity().isSaturated(),
+                coordinator.oldestWait(Diagnosis::isStandby),
+                diagnosis.deadlocks().count());
     }
 
     /**
@@ -193,6 +204,18 @@ public final class LockMember {
 
     public LockCoordinator coordinator() {
         return coordinator;
+    }
+
+    public Diagnosis diagnosis() {
+        return diagnosis;
+    }
+
+    private Future<LockView> read(LockName lock) {
+        return call(shards.of(lock), LockCoordinator.ANSWER_TIMEOUT, origin -> new LockCommand.Get(origin, lock))
+                .future()
+                .compose(answered -> answered.reply() instanceof LockReply.Document document
+                        ? Future.succeededFuture(document.view())
+                        : Future.failedFuture("the owner is busy"));
     }
 
     /** Returns the watches of this member's callers. */
@@ -297,6 +320,7 @@ public final class LockMember {
     private void memberGone(String id) {
         ackWatermarks.forget(id);
         interested.gone(id);
+        diagnosis.history().missed();
         if (leavers.contains(id)) {
             // The member that left has sent its callers to other coordinators. Do not forget their
             // waits: they keep their places until they are reclaimed there, or for as long as any
@@ -388,6 +412,12 @@ public final class LockMember {
         @Override
         public Boolean changed(MemberMessage.Changed message) {
             message.changes().forEach(watches::changed);
+            return true;
+        }
+
+        @Override
+        public Boolean survey(MemberMessage.Survey message) {
+            diagnosis.surveys().heard(message);
             return true;
         }
     }

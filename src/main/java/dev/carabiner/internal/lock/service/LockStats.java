@@ -1,5 +1,7 @@
 package dev.carabiner.internal.lock.service;
 
+import java.time.Duration;
+
 /**
  * The size of one member's lock service at one moment.
  *
@@ -12,6 +14,8 @@ package dev.carabiner.internal.lock.service;
  * @param inboxBytes the size of the commands that wait for a batch of a shard here
  * @param saturated whether, in the last 10 s, an acquire waited over a second for its turn, or was
  *     refused for want of room
+ * @param oldestWait among this member's callers, without standbys
+ * @param deadlocks those that this member reports
  */
 public record LockStats(
         int leases,
@@ -21,4 +25,6 @@ public record LockStats(
         int claiming,
         int backlog,
         long inboxBytes,
-        boolean saturated) {}
+        boolean saturated,
+        Duration oldestWait,
+        int deadlocks) {}

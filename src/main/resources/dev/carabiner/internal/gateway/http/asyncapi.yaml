@@ -186,7 +186,7 @@ channels:
                 features:
                   type: array
                   description: |
-                    The optional operations that this member serves: `lock.renewAll`, `lock.names`. Read it anew on each socket, and
+                    What this member serves and older ones do not: `lock.renewAll`, `lock.names`, `holding`. Read it anew on each socket, and
                     ignore unknown entries. Members of older releases omit the field.
                   items: {type: string}
       ping.event:

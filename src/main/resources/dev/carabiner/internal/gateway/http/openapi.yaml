@@ -225,6 +225,78 @@ paths:
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /v1/locks/{lock}/history:
+    parameters:
+      - {$ref: '#/components/parameters/Lock'}
+    get:
+      operationId: lock.history
+      tags: [locks]
+      summary: Shows who held a lock, and how each lease ended
+      description: Asks all members, which keep past leases in memory. `unavailable` until the cluster writes format 5.
+      security: [{}, {token: ['lock:read']}]
+      parameters:
+        - name: count
+          in: query
+          description: The most released leases in the response, and the most expired or broken ones.
+          schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}
+          example: 2
+      responses:
+        '200':
+          description: The past leases, newest grant first.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/History'}
+              examples:
+                expired:
+                  value:
+                    lock: orders/42
+                    leases:
+                      - holder: billing-7
+                        token: 1843772417835009
+                        mode: exclusive
+                        acquiredAt: '2026-11-23T03:11:58.120Z'
+                        endedAt: '2026-11-23T03:12:28.121Z'
+                        end: expired
+                    incomplete:
+                      - {reason: started, message: no member that responded has run for longer, until: '2026-11-20T09:00:02Z'}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /v1/deadlocks:
+    get:
+      operationId: lock.deadlocks
+      tags: [locks]
+      summary: Shows the callers that have waited for each other for 5 s
+      description: Sees only waits with `holding`, and breaks nothing. `unavailable` until the cluster writes format 5.
+      security: [{}, {token: ['admin']}]
+      responses:
+        '200':
+          description: The deadlocks of about a second ago.
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Deadlocks'}
+              examples:
+                one:
+                  value:
+                    deadlocks:
+                      - waits:
+                          - {holder: bob, lock: a, mode: exclusive, waited: 6100, heldBy: [{holder: alice, token: 11}]}
+                          - {holder: alice, lock: b, mode: exclusive, waited: 6200, heldBy: [{holder: bob, token: 12}]}
+                        commands: [carabiner break --token 12 --reason deadlock -- b]
+                    silent: []
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /v1/locks/{lock}/acquire:
     parameters:
       - {$ref: '#/components/parameters/Lock'}
@@ -1207,7 +1279,7 @@ components:
           type: integer
           format: int64
           description: |
-            The number of permits that may be in use at once. All requests must name the same limit. Required with mode
+            The number of permits that may be in use at once. All requests without `otherLimits` must name the same one. Required with mode
             `permit`, and only there.
           minimum: 1
           maximum: 1000000
@@ -1222,6 +1294,24 @@ components:
           type: object
           additionalProperties: true
           description: Data to show with the lease, at most 1024 bytes of JSON.
+        otherLimits:
+          type: boolean
+          title: true or false
+          description: |
+            With mode `permit`: whether the semaphore may be in use with other limits. The smallest one among the holders
+            and this request counts. `unavailable` until the cluster writes format 5.
+        holding:
+          type: array
+          title: a list of at most 100 objects, each with lock and token
+          description: The leases that you do not release while this request waits, so that members can name a deadlock.
+          maxItems: 100
+          items:
+            type: object
+            additionalProperties: false
+            required: [lock, token]
+            properties:
+              lock: {$ref: '#/components/schemas/LockName'}
+              token: {type: integer, format: int64, minimum: 1, maximum: 9007199254740991}
         onClose:
           type: string
           description: What happens to the lease when its connection closes. Over HTTP, the lease is always kept.
@@ -1370,6 +1460,72 @@ components:
         next:
           $ref: '#/components/schemas/LockName'
           description: The value of `after` for the next page. Absent on the last page.
+    History:
+      type: object
+      additionalProperties: true
+      required: [lock, leases, incomplete]
+      properties:
+        lock: {$ref: '#/components/schemas/LockName'}
+        leases:
+          type: array
+          items:
+            type: object
+            additionalProperties: true
+            required: [holder, token, mode, acquiredAt, endedAt, end]
+            properties:
+              holder: {$ref: '#/components/schemas/Label'}
+              token: {$ref: '#/components/schemas/Token'}
+              mode: {$ref: '#/components/schemas/Mode'}
+              acquiredAt: {$ref: '#/components/schemas/Instant'}
+              endedAt: {$ref: '#/components/schemas/Instant'}
+              end: {type: string, enum: [released, expired, broken]}
+        incomplete:
+          type: array
+          description: Why leases may be missing.
+          items:
+            type: object
+            additionalProperties: true
+            required: [reason, message]
+            properties:
+              reason: {type: string, description: 'Such as `started`, `left`, `dropped`, `count`, `silent` or `off`.'}
+              message: {type: string}
+              until:
+                $ref: '#/components/schemas/Instant'
+                description: Leases that ended later are not missing for this reason. Absent if any may be.
+    Deadlocks:
+      type: object
+      additionalProperties: true
+      required: [deadlocks, silent]
+      properties:
+        deadlocks:
+          type: array
+          items:
+            type: object
+            additionalProperties: true
+            required: [waits, commands]
+            properties:
+              waits: {type: array, items: {$ref: '#/components/schemas/StuckWait'}}
+              commands: {type: array, description: Shell commands that together end it., items: {type: string}}
+        silent: {type: array, description: The members that did not respond., items: {type: string}}
+    StuckWait:
+      type: object
+      additionalProperties: true
+      required: [holder, lock, mode, waited, heldBy]
+      properties:
+        holder: {$ref: '#/components/schemas/Label'}
+        lock: {$ref: '#/components/schemas/LockName'}
+        mode: {$ref: '#/components/schemas/Mode'}
+        waited: {$ref: '#/components/schemas/Millis'}
+        heldBy:
+          type: array
+          description: Up to 20 of the leases in its way. Empty if it only waits behind another wait of the deadlock.
+          items:
+            type: object
+            additionalProperties: true
+            required: [holder, token]
+            properties:
+              holder: {$ref: '#/components/schemas/Label'}
+              token: {$ref: '#/components/schemas/Token'}
     NamesPage:
       type: object
       additionalProperties: true

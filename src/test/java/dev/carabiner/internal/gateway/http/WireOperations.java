@@ -143,6 +143,9 @@ public final class WireOperations implements Operations {
             case LOCK_CANCEL -> new Cancelled(LOCK, LEASE, true, Optional.of(TOKEN)).toJson();
             case LOCK_GET -> lock().toJson();
             case LOCK_NAMES -> new NamesPage(List.of("orders/42"), Optional.of("orders/42")).toJson();
+            case LOCK_HISTORY ->
+                JsonObject.of("lock", "orders/42", "leases", JsonArray.of(), "incomplete", JsonArray.of());
+            case LOCK_DEADLOCKS -> JsonObject.of("deadlocks", JsonArray.of(), "silent", JsonArray.of());
             case LOCK_LIST -> new LockPage(List.of(lock(), free()), Optional.of("orders/43")).toJson();
             case LOCK_CHECK -> new Checked(LOCK, TOKEN, true, TOKEN).toJson();
             case LOCK_BREAK -> new Broken(LOCK, List.of(new Broken.Lease(TOKEN, "billing-7"))).toJson();

@@ -19,6 +19,7 @@ import dev.carabiner.internal.protocol.BreakArgs;
 import dev.carabiner.internal.protocol.CheckArgs;
 import dev.carabiner.internal.protocol.DiffArgs;
 import dev.carabiner.internal.protocol.DrainArgs;
+import dev.carabiner.internal.protocol.HistoryArgs;
 import dev.carabiner.internal.protocol.LeaseArgs;
 import dev.carabiner.internal.protocol.ListArgs;
 import dev.carabiner.internal.protocol.LockArgs;
@@ -206,6 +207,8 @@ class DecoderFuzzTest {
                     case LOCK_RENEW_ALL -> RenewAllArgs.parse(args);
                     case LOCK_DOWNGRADE, LOCK_CANCEL -> LeaseArgs.parse(args);
                     case LOCK_GET -> LockArgs.parse(args);
+                    case LOCK_HISTORY -> HistoryArgs.parse(args);
+                    case LOCK_DEADLOCKS -> NoArgs.parse(args);
                     case LOCK_LIST, LOCK_NAMES -> ListArgs.parse(args);
                     case LOCK_CHECK -> CheckArgs.parse(args);
                     case LOCK_BREAK -> BreakArgs.parse(args);

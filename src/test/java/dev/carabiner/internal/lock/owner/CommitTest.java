@@ -2,6 +2,7 @@ package dev.carabiner.internal.lock.owner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.lock.EndedLeases;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.Handed;
@@ -185,6 +186,11 @@ final class CommitTest {
 
     /** Ignores the output of a lane. */
     private static final class Silence implements LaneOutput {
+        @Override
+        public EndedLeases ended() {
+            return leases -> {};
+        }
+
         @Override
         public void answer(AttemptId to, LockReply reply) {}
 

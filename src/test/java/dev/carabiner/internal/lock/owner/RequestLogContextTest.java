@@ -45,7 +45,14 @@ final class RequestLogContextTest {
             answers.add(new LockStep.Answer(origin(number), new LockReply.Moved(1)));
         }
         return new LockStep(
-                LockTestCluster.served().register.state(), true, Set.of(), answers, List.of(), List.of(), List.of());
+                LockTestCluster.served().register.state(),
+                true,
+                Set.of(),
+                answers,
+                List.of(),
+                List.of(),
+                List.of(),
+                List.of());
     }
 
     private void arrive(long number) {

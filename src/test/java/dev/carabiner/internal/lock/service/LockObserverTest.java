@@ -99,7 +99,7 @@ final class LockObserverTest {
         told.clear();
         cluster.hold("m1", "a");
         assertThat(told).containsExactly("COMMIT 1", "granted", "granted");
-        assertThat(cluster.member("m1").stats()).isEqualTo(new LockStats(1, 0, 0, 1, 0, 0, 0, false));
+        assertThat(cluster.member("m1").stats()).isEqualTo(new LockStats(1, 0, 0, 1, 0, 0, 0, false, Duration.ZERO, 0));
         told.clear();
         cluster.call(
                 "m1",
@@ -122,7 +122,10 @@ final class LockObserverTest {
         cluster.hold("m1", "a");
         Future<Grant> second = cluster.acquire("m1", "b", 30_000);
         cluster.time.passMillis(500);
-        assertThat(cluster.member("m1").stats()).isEqualTo(new LockStats(1, 1, 1, 1, 0, 0, 0, false));
+        assertThat(cluster.member("m1").stats())
+                .usingRecursiveComparison()
+                .ignoringFields("oldestWait")
+                .isEqualTo(new LockStats(1, 1, 1, 1, 0, 0, 0, false, Duration.ZERO, 0));
         told.clear();
         times.clear();
         cluster.call(
@@ -132,7 +135,7 @@ final class LockObserverTest {
         assertThat(second.succeeded()).isTrue();
         assertThat(told).containsOnlyOnce("waited GRANTED").doesNotContain("waited OTHER");
         assertThat(times).singleElement().satisfies(nanos -> assertThat(nanos).isBetween(500_000_000L, 1_000_000_000L));
-        assertThat(cluster.member("m1").stats()).isEqualTo(new LockStats(1, 0, 0, 1, 0, 0, 0, false));
+        assertThat(cluster.member("m1").stats()).isEqualTo(new LockStats(1, 0, 0, 1, 0, 0, 0, false, Duration.ZERO, 0));
     }
 
     @Test

@@ -63,6 +63,8 @@ public final class LockTestCluster {
     /** Whether members that are added from now on commit as if they had a data directory. */
     public boolean durable;
 
+    public long historyBytes;
+
     private BiPredicate<String, MemberMessage> lost = (to, message) -> false;
     private Duration delay = Duration.ofMillis(1);
 
@@ -87,7 +89,7 @@ public final class LockTestCluster {
 
     public void add(String id, LockLimits limits, Duration grace) {
         ManualRing ring = new ManualRing();
-        LockSettings settings = new LockSettings(1, true, durable, grace, limits, 1_000, waitBytes);
+        LockSettings settings = new LockSettings(1, true, durable, grace, limits, 1_000, waitBytes, historyBytes);
         ScriptedBus bus = new ScriptedBus((to, bytes) -> deliver(to, MemberMessageCodec.decode(bytes)));
         LockPorts ports = new LockPorts(id, time, time, bus, shard -> register, observer);
         LockMember member = new LockMember(ports, ring, settings);

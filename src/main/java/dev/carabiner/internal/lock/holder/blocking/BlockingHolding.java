@@ -16,6 +16,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -28,8 +29,13 @@ abstract sealed class BlockingHolding {
     final Shared shared;
     private final Holding held;
 
-    /** What all blocking leases of one holder use. */
-    record Shared(BlockedThreads threads, LeasedWork work, LossListeners listeners) {}
+    /**
+     * What all blocking leases of one holder use.
+     *
+     * @param ofThread the leases that only this thread will release
+     */
+    record Shared(
+            BlockedThreads threads, LeasedWork work, LossListeners listeners, ThreadLocal<Set<LinkedLease>> ofThread) {}
 
     private BlockingHolding(Shared shared, Holding held) {
         this.shared = shared;
@@ -77,6 +83,19 @@ abstract sealed class BlockingHolding {
         }
     }
 
+    abstract List<LinkedLease> linked();
+
+    /** Notes that this thread works under the leases. Run the result on this thread when it has ended. */
+    Runnable enter() {
+        Runnable leave = shared.work().enter();
+        Set<LinkedLease> own = shared.ofThread().get();
+        own.addAll(linked());
+        return () -> {
+            linked().forEach(own::remove);
+            leave.run();
+        };
+    }
+
     /** Runs work on this thread, and releases. */
     <L, T extends @Nullable Object, E extends Exception> T run(L self, BlockingLocks.Work<L, T, E> work) throws E {
         if (!isHeld()) {
@@ -86,7 +105,7 @@ abstract sealed class BlockingHolding {
         }
         T result;
         boolean lasted;
-        Runnable leave = shared.work().enter();
+        Runnable leave = enter();
         try {
             result = work.run(self);
         } finally {
@@ -111,6 +130,11 @@ abstract sealed class BlockingHolding {
         One(Shared shared, LinkedLease lease) {
             super(shared, lease);
             this.lease = lease;
+        }
+
+        @Override
+        List<LinkedLease> linked() {
+            return List.of(lease);
         }
 
         @Override
@@ -177,6 +201,11 @@ abstract sealed class BlockingHolding {
         Several(Shared shared, LinkedLeaseSet set) {
             super(shared, set);
             this.set = set;
+        }
+
+        @Override
+        List<LinkedLease> linked() {
+            return set.linked();
         }
 
         @Override

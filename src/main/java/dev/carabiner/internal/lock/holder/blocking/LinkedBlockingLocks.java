@@ -9,6 +9,7 @@ import dev.carabiner.LeasedLock;
 import dev.carabiner.LockException;
 import dev.carabiner.LockOptions;
 import dev.carabiner.Partitions;
+import dev.carabiner.internal.lock.holder.lease.AcquireSpan;
 import dev.carabiner.internal.lock.holder.lease.HolderContext;
 import dev.carabiner.internal.lock.holder.lease.HolderContext.CallingVerticle;
 import dev.carabiner.internal.lock.holder.lease.ServiceErrors;
@@ -21,6 +22,7 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +39,12 @@ public final class LinkedBlockingLocks implements BlockingLocks {
         this.context = context;
         this.locks = locks;
         this.holds = new ThreadHolds(context);
-        this.shared = new BlockingHolding.Shared(new BlockedThreads(context), work, new LossListeners());
+        this.shared = new BlockingHolding.Shared(
+                new BlockedThreads(context), work, new LossListeners(), ThreadLocal.withInitial(LinkedHashSet::new));
+    }
+
+    public ScopedLocks locks() {
+        return locks;
     }
 
     /** Ends the threads of this object, and the waits of other threads. */
@@ -141,9 +148,13 @@ public final class LinkedBlockingLocks implements BlockingLocks {
         Request(List<String> names, LockOptions options) {
             BlockedThreads.requireMayBlock("Locks.withLock or Locks.acquire");
             Optional<CallingVerticle> caller = context.verticle();
+            LockOptions holding = options.whileHolding(
+                    SetAcquisition.holding(options, shared.ofThread().get()));
+            AcquireSpan span = AcquireSpan.begin(context, names);
             granted = shared.threads().begin(() -> {
-                SetAcquisition begun = locks.beginAll(names, options, CallerScope.Use.WORK, caller);
+                SetAcquisition begun = locks.beginAll(names, holding, CallerScope.Use.WORK, caller);
                 acquisition = Optional.of(begun);
+                span.endWith(begun.outcome(), LinkedLeaseSet::linked);
                 return begun.outcome();
             });
         }

@@ -91,7 +91,7 @@ final class ThreadLock implements LeasedLock {
     }
 
     private void enter(BlockingHolding.One lease) {
-        holds.put(name, new Hold(lease, options, 0, 0, lease.shared.work().enter()).plus(1, options.mode()));
+        holds.put(name, new Hold(lease, options, 0, 0, lease.enter()).plus(1, options.mode()));
     }
 
     private boolean reenter() {

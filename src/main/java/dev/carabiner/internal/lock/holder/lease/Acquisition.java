@@ -196,6 +196,7 @@ public final class Acquisition implements LockRequest {
     private void give(LinkedLease lease) {
         lease.begin();
         lease.holdAtLeast(options.atLeast());
+        lease.holdAtMost(options.atMost());
         try {
             caller.complete(lease);
         } catch (RejectedExecutionException ended) {
@@ -219,7 +220,7 @@ public final class Acquisition implements LockRequest {
             askAfter(bound.soonerThan(wait));
         }
         // At least 1 in a repeat after the end of the wait: with 0 it would be another request.
-        link.acquire(request, options.waiting().isZero() ? 0 : Math.max(1, wait.toMillis()))
+        link.acquire(request, options.waiting().isZero() ? 0 : Math.max(1, wait.toMillis()), options.holding())
                 .onComplete(answer -> context.run(() -> {
                     if (answer.succeeded()) {
                         granted(asked, sentNanos, answer.result());

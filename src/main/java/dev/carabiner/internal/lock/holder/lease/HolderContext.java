@@ -1,10 +1,12 @@
 package dev.carabiner.internal.lock.holder.lease;
 
 import dev.carabiner.internal.lock.rules.LeaseId;
+import dev.carabiner.internal.ports.Span;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -51,6 +53,11 @@ public interface HolderContext extends Timers {
 
     /** The verticle that calls; equal for all calls from one instance, and empty outside verticles. */
     Optional<CallingVerticle> verticle();
+
+    /** Begins a span of the caller's trace; empty without a tracer. */
+    default Optional<Span> span(String operation, Supplier<Map<String, String>> tags) {
+        return Optional.empty();
+    }
 
     /** Wraps a handler so that it runs on the context of the caller. */
     <T> Consumer<T> here(Handler<T> handler);

@@ -3,12 +3,14 @@ package dev.carabiner.internal.lock.holder.lease;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Leader;
 import dev.carabiner.Lease;
+import dev.carabiner.LockOptions;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockMode;
+import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.ListArgs;
 import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockEvents;
@@ -63,7 +65,7 @@ public final class JsonLink implements LockLink {
     }
 
     @Override
-    public Future<Grant> acquire(LeaseRequest request, long waitMillis) {
+    public Future<Grant> acquire(LeaseRequest request, long waitMillis, List<LockOptions.Held> holding) {
         JsonObject args = lease(request.key())
                 .put("ttl", request.ttlMillis())
                 .put("wait", waitMillis)
@@ -71,6 +73,16 @@ public final class JsonLink implements LockLink {
                 .put("holder", request.holder());
         if (request.mode() == LockMode.PERMIT) {
             args.put("permits", request.permits()).put("limit", request.limit());
+        }
+        if (request.otherLimits()) {
+            args.put("otherLimits", true);
+        }
+        if (waitMillis > 0 && !holding.isEmpty()) {
+            args.put(
+                    AcquireArgs.HOLDING,
+                    new JsonArray(holding.stream()
+                            .map(held -> JsonObject.of("lock", held.lock(), "token", held.token()))
+                            .toList()));
         }
         return call(Op.LOCK_ACQUIRE, args)
                 .map(json -> new Grant(

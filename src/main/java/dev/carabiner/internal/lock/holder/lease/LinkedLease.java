@@ -236,6 +236,16 @@ public final class LinkedLease implements Lease, Holding {
         }
     }
 
+    /** Gives the lease up after so long, unless that is zero. */
+    public void holdAtMost(Duration most) {
+        if (!most.isZero()) {
+            Timers.Timer end = context.after(
+                    Duration.ofNanos(LeaseClock.nanos(most)),
+                    () -> lose(Loss.EXPIRED, "it reached its maximum hold of " + most));
+            ended.future().onComplete(now -> end.cancel());
+        }
+    }
+
     /** Ends the automatic renewal, so that the lease runs out. */
     public void stopRenewing() {
         renewing = false;
@@ -318,8 +328,12 @@ public final class LinkedLease implements Lease, Holding {
 
     /** The lease has expired, or the service reports that it has ended. */
     public void lose(Loss how) {
+        lose(how, how.name());
+    }
+
+    private void lose(Loss how, String reason) {
         if (stage == Stage.HELD) {
-            LOG.log(Level.WARNING, "lock {0} was lost while held: {1}", lock(), how);
+            LOG.log(Level.WARNING, "lock {0} was lost while held: {1}", lock(), reason);
             // An unanswered renewal may have reached the service.
             lingers = how == Loss.EXPIRED;
             stop(Stage.LOST);

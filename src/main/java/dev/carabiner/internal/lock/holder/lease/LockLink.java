@@ -2,6 +2,7 @@ package dev.carabiner.internal.lock.holder.lease;
 
 import dev.carabiner.Leader;
 import dev.carabiner.Lease;
+import dev.carabiner.LockOptions;
 import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.GrantId;
@@ -31,7 +32,12 @@ public interface LockLink {
     /** The subject to put into requests; empty where the member finds it out by itself. */
     String subject();
 
-    Future<Grant> acquire(LeaseRequest request, long waitMillis);
+    /** Acquires a lease. A link may leave out the leases that the caller is holding meanwhile. */
+    Future<Grant> acquire(LeaseRequest request, long waitMillis, List<LockOptions.Held> holding);
+
+    default Future<Grant> acquire(LeaseRequest request, long waitMillis) {
+        return acquire(request, waitMillis, List.of());
+    }
 
     /** Returns the time to live, in milliseconds. */
     Future<Long> renew(LeaseKey key, FencingToken token);

@@ -1,10 +1,12 @@
 package dev.carabiner.internal.lock.holder.lease;
 
 import dev.carabiner.internal.lock.rules.LeaseId;
+import dev.carabiner.internal.ports.Span;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.vertx.BatchedPromise;
 import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
+import dev.carabiner.internal.vertx.Spans;
 import dev.carabiner.internal.vertx.Verticles;
 import io.vertx.core.Closeable;
 import io.vertx.core.Context;
@@ -13,6 +15,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -163,5 +166,11 @@ public final class OwnContext implements HolderContext {
     public <T> Consumer<T> here(Handler<T> handler) {
         Context caller = vertx.getOrCreateContext();
         return value -> caller.runOnContext(now -> handler.handle(value));
+    }
+
+    @Override
+    public Optional<Span> span(String operation, Supplier<Map<String, String>> tags) {
+        Context caller = Vertx.currentContext();
+        return Spans.of(caller == null ? outside : caller).map(spans -> spans.call(operation, tags.get()));
     }
 }

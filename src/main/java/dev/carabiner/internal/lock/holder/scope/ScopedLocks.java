@@ -8,6 +8,7 @@ import dev.carabiner.internal.lock.holder.lease.HolderContext.CallingVerticle;
 import dev.carabiner.internal.lock.holder.scope.CallerScope.Use;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Acquires locks in the scope of a caller. Elections, singletons and blocking locks are built on it. */
 public interface ScopedLocks {
@@ -19,6 +20,9 @@ public interface ScopedLocks {
 
     /** As {@link dev.carabiner.Locks#partitions}. */
     Partitions partitions(String name, int count, LockOptions options, PartitionHandler handler);
+
+    /** Tells of each later acquire as it begins, on the holder's context. */
+    void observe(Consumer<Acquisition> observer);
 
     /** Whether these locks are about to close. Used on the holder's context. */
     boolean isEnding();

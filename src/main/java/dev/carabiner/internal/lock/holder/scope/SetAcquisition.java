@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * One acquire of several locks, all or none. It asks for a lock only when it holds all those before
@@ -83,7 +84,18 @@ public final class SetAcquisition {
         // What is given back must be free at once, so the minimum hold begins with the delivery. Until
         // then the caller cannot renew a lease either.
         LockOptions one = new LockOptions(
-                options.mode(), options.permits(), options.limit(), options.ttl(), wait, true, options.holder());
+                options.mode(),
+                options.permits(),
+                options.limit(),
+                options.ttl(),
+                wait,
+                true,
+                options.holder(),
+                false,
+                Duration.ZERO,
+                Duration.ZERO,
+                holding(options, taken),
+                options.otherLimits());
         Acquisition asking = begin.apply(name, one);
         current = Optional.of(asking);
         // Others wait for the locks before this one, and a cancel can take seconds.
@@ -109,6 +121,18 @@ public final class SetAcquisition {
         });
     }
 
+    /** Returns the leases that the options name and then these, as many as a request may name. */
+    public static List<LockOptions.Held> holding(LockOptions options, Collection<LinkedLease> more) {
+        return more.isEmpty()
+                ? options.holding()
+                : Stream.concat(
+                                options.holding().stream(),
+                                more.stream().map(lease -> new LockOptions.Held(lease.lock(), lease.token())))
+                        .distinct()
+                        .limit(LockOptions.MAX_HOLDING)
+                        .toList();
+    }
+
     private void refused(String name, Duration wait, LockException why) {
         if (ServiceErrors.is(ErrorCode.TIMEOUT, why)
                 && !wait.isZero()
@@ -132,6 +156,7 @@ public final class SetAcquisition {
         }
         LinkedLeaseSet set = new LinkedLeaseSet(context, taken);
         set.holdAtLeast(options.atLeast());
+        taken.forEach(lease -> lease.holdAtMost(options.atMost()));
         outcome.complete(set);
     }
 

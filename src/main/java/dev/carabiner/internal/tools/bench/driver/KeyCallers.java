@@ -16,7 +16,7 @@ public final class KeyCallers {
 
     private KeyCallers() {}
 
-    /** @param request sends a body to a key, and completes on the context */
+    /** Runs the callers. A request sends a body to a key, and completes on the context. */
     public static Future<JsonObject> run(
             Context context, JsonObject order, BiFunction<String, String, Future<?>> request) {
         AtomicInteger turn = new AtomicInteger();

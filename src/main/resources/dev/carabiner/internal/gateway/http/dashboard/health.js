@@ -68,6 +68,18 @@ function judgeWithLoad({ raft, member, saturated }) {
 }
 
 /**
+ * @param {Record<string, any>} told
+ * @param {number} deadlocks
+ */
+function withDeadlocks(told, deadlocks) {
+  if (deadlocks === 0 || told.isOutage) {
+    return told;
+  }
+  const title = `${count(deadlocks, 'deadlock')}: callers wait for each other`;
+  return { ...told, level: 'warn', title: told.level === 'good' ? title : `${told.title}. ${title}` };
+}
+
+/**
  * @param {string} member
  * @param {string[]} settings those whose source the member cannot use
  */
@@ -147,7 +159,7 @@ export class Health {
         ? { level: 'unknown', title: 'Contacting the member …', text: '' }
         : { level: 'unknown', title: 'The state of the cluster is unknown', text: explain(cluster.failure) };
     }
-    const judged = judgeWithLoad(cluster.value);
+    const judged = withDeadlocks(judgeWithLoad(cluster.value), this.#page.countDeadlocks());
     return cluster.isOld
       ? {
           ...judged,

@@ -42,14 +42,14 @@ export function slowest(before, after) {
     .sort(([one], [other]) => one - other);
   const all = since.at(-1)?.[1] ?? 0;
   const last = since.find(([, count]) => count >= 0.99 * all);
-  return all === 0 ? 'no grants' : 1000 * (last[0] === Infinity ? since.at(-2)[0] : last[0]);
+  return all === 0 ? 'no grants' : last[0] === Infinity ? `> ${duration(1000 * since.at(-2)[0])}` : 1000 * last[0];
 }
 
 export class Load {
   #session;
   #source;
   #tiles = {
-    waits: new Tile('Wait time, p99', millis => (millis < 100 ? `${millis} ms` : duration(millis))),
+    waits: new Tile('Wait time, p99', millis => `≤ ${millis < 100 ? `${millis} ms` : duration(millis)}`),
     commits: new Tile('Commits/s', rate),
     failures: new Tile('Failures/s', rate),
   };

@@ -1,6 +1,7 @@
 // One lock: who holds it, who waits for it, and a way to break its leases.
 
 import { Items, at, make, mark, onSubmit, openDialog, prepareDialog, write } from './dom.js';
+import { History } from './history.js';
 import { keptFor } from './kept.js';
 import { Source, momentOf, showStanding } from './source.js';
 import { clock, count, duration, explain, number } from './words.js';
@@ -14,6 +15,7 @@ export class Lock {
   /** The lock that is open, or an empty text. */
   #name = '';
   #source = null;
+  #history;
   /** The leases that the question about breaking names. Later holders are not meant. */
   #meant = [];
   #holders = new Items(at('lock-holders'), {
@@ -36,6 +38,7 @@ export class Lock {
 
   constructor(page) {
     this.#page = page;
+    this.#history = new History(page.session);
     prepareDialog(at('lock'));
     at('lock').addEventListener('close', () => {
       if (this.#name !== '' && !at('lock').open) {
@@ -55,6 +58,7 @@ export class Lock {
     if (name !== this.#name) {
       this.#source?.stop();
       this.#name = name;
+      this.#history.follow(name);
       if (name === '') {
         at('lock').close();
       } else {
@@ -97,6 +101,7 @@ export class Lock {
     write(at('lock-facts'), `Served by ${lock.owner ?? 'an unknown member'}. Newest token ${lock.newestToken}.`);
     this.#holders.show(lock.holders);
     this.#queue.show(lock.waiters);
+    this.#history.show();
     write(
       at('lock-waiting'),
       lock.waiting === 0

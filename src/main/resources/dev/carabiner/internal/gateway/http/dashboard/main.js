@@ -1,6 +1,7 @@
 // Puts the page together: what it asks the member, how often, and which part shows it.
 
 import { Address } from './address.js';
+import { Deadlocks } from './deadlocks.js';
 import { at, write } from './dom.js';
 import { Events } from './events.js';
 import { Glance } from './glance.js';
@@ -43,8 +44,10 @@ const page = {
   changeOfShare: name => ring.changeOf(name),
   hearsGrants: () => session.isConnected && reported.has('locks:') && !health.isOutage,
   isOutage: () => health.isOutage,
+  countDeadlocks: () => deadlocks.all.length,
 };
 
+const deadlocks = new Deadlocks(page);
 const health = new Health(page);
 const glance = new Glance(page);
 const load = new Load(session);
@@ -57,7 +60,7 @@ const events = new Events();
 
 function showAll() {
   if (!document.hidden) {
-    [health, glance, load, members, ring, locks, lock, partitions].forEach(part => part.show());
+    [health, deadlocks, glance, load, members, ring, locks, lock, partitions].forEach(part => part.show());
     write(at('cluster-events-note'), gapIn('members', 'ring'));
     write(at('lock-events-note'), gapIn('locks:'));
   }

@@ -1,0 +1,109 @@
+package dev.carabiner.internal.lock.diagnosis;
+
+import dev.carabiner.internal.base.text.ShellWords;
+import dev.carabiner.internal.lock.rules.GrantId;
+import dev.carabiner.internal.lock.rules.HeldLease;
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.protocol.LogValues;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Waits that wait for each other.
+ *
+ * @param toBreak leases without which none of them would be in a cycle
+ */
+record Deadlock(List<WaitGraph.Blocked> waits, List<HeldLease> toBreak) {
+    /** After so many leases, the search for few of them ends, and all are named. */
+    private static final int CHOICE_LIMIT = 4;
+
+    private static final int SHOWN_LIMIT = 20;
+
+    /**
+     * Chooses the youngest leases, which have the least work to lose.
+     *
+     * @param without returns the graph as it would be without some leases
+     */
+    static Deadlock of(List<WaitGraph.Blocked> cycle, Function<Set<GrantId>, WaitGraph> without) {
+        Set<LeaseKey> own = cycle.stream().map(wait -> wait.request().key()).collect(Collectors.toSet());
+        Map<GrantId, HeldLease> chosen = new LinkedHashMap<>();
+        List<WaitGraph.Blocked> left = cycle;
+        while (!left.isEmpty()) {
+            left.stream()
+                    .flatMap(wait -> wait.by().stream())
+                    .distinct()
+                    .sorted(Comparator.comparingLong(HeldLease::acquiredMillis).reversed())
+                    .limit(chosen.size() < CHOICE_LIMIT ? 1 : Long.MAX_VALUE)
+                    .forEach(lease -> chosen.put(lease.id(), lease));
+            left = without.apply(chosen.keySet()).cycles().stream()
+                    .filter(rest -> rest.stream()
+                            .anyMatch(wait -> own.contains(wait.request().key())))
+                    .flatMap(List::stream)
+                    .toList();
+        }
+        return new Deadlock(cycle, List.copyOf(chosen.values()));
+    }
+
+    JsonObject toJson() {
+        return JsonObject.of(
+                "waits",
+                new JsonArray(waits.stream().map(Deadlock::document).toList()),
+                "commands",
+                new JsonArray(commands()));
+    }
+
+    /** Returns one line for the log. */
+    String describe() {
+        return waits.stream().limit(SHOWN_LIMIT).map(Deadlock::sentence).collect(Collectors.joining("; "))
+                + "; to end it: "
+                + commands().stream().limit(SHOWN_LIMIT).map(LogValues::plain).collect(Collectors.joining(" && "));
+    }
+
+    private List<String> commands() {
+        return toBreak.stream()
+                .map(lease -> "carabiner break --token " + lease.token().value() + " --reason deadlock -- "
+                        + ShellWords.quote(lease.key().lock().value()))
+                .toList();
+    }
+
+    private static JsonObject document(WaitGraph.Blocked wait) {
+        LeaseRequest request = wait.request();
+        List<JsonObject> holders = wait.by().stream()
+                .limit(SHOWN_LIMIT)
+                .map(lease -> JsonObject.of(
+                        "holder",
+                        lease.request().holder(),
+                        "token",
+                        lease.token().value()))
+                .toList();
+        return JsonObject.of(
+                "holder",
+                request.holder(),
+                "lock",
+                request.key().lock().value(),
+                "mode",
+                request.mode().label(),
+                "waited",
+                wait.waitedMillis(),
+                "heldBy",
+                new JsonArray(holders));
+    }
+
+    private static String sentence(WaitGraph.Blocked wait) {
+        String holders = wait.by().stream()
+                .limit(SHOWN_LIMIT)
+                .map(lease -> LogValues.quote(lease.request().holder()))
+                .collect(Collectors.joining(", "));
+        return LogValues.quote(wait.request().holder()) + " waits for "
+                + LogValues.quote(wait.request().key().lock().value())
+                + (holders.isEmpty() ? ", behind another waiter" : ", held by " + holders);
+    }
+}

@@ -1,0 +1,150 @@
+package dev.carabiner.internal.lock.diagnosis;
+
+import dev.carabiner.LockOptions;
+import dev.carabiner.internal.lock.LockPorts;
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.lock.rules.LockView;
+import dev.carabiner.internal.protocol.Op;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Looks for deadlocks while this member has an old nested wait. Each one is reported by the coordinator
+ * of its first wait, and nothing is broken.
+ *
+ * <p>A search asks all members for their waits, reads the locks, and asks again. It counts only waits
+ * that were there both times. Each lease that they name was held from before its wait until its lock
+ * was read. So all of them stood together when the first answers were in, and no cycle is pieced
+ * together from different moments.
+ */
+public final class Deadlocks {
+    private static final System.Logger LOG = System.getLogger(Deadlocks.class.getName());
+    private static final Duration SEARCH_INTERVAL = Duration.ofSeconds(1);
+    /** How many waits one search looks at, and how many deadlocks one member reports. */
+    private static final int WAIT_LIMIT = 256;
+
+    private static final int REPORT_LIMIT = 16;
+    private static final String FIELD = "deadlocks";
+
+    private final LockPorts ports;
+    private final Surveys surveys;
+    private final NestedWaits waits;
+    private final Function<LockName, Future<LockView>> read;
+    private final Set<LeaseKey> logged = new HashSet<>();
+    private List<Deadlock> found = List.of();
+    private boolean searching;
+
+    Deadlocks(LockPorts ports, Surveys surveys, NestedWaits waits, Function<LockName, Future<LockView>> read) {
+        this.ports = ports;
+        this.surveys = surveys;
+        this.waits = waits;
+        this.read = read;
+        waits.onWait(this::searchLater);
+        surveys.answer(
+                Op.LOCK_DEADLOCKS.label(),
+                question -> JsonObject.of(
+                        FIELD,
+                        new JsonArray(found.stream().map(Deadlock::toJson).toList())));
+    }
+
+    /** Returns how many deadlocks this member reports. */
+    public int count() {
+        return found.size();
+    }
+
+    /** Returns the result of {@code lock.deadlocks}. */
+    public Future<JsonObject> all() {
+        return surveys.askAll(Op.LOCK_DEADLOCKS.label(), new JsonObject())
+                .map(answers -> JsonObject.of(
+                        FIELD, new JsonArray(answers.each(FIELD).toList()), "silent", new JsonArray(answers.silent())));
+    }
+
+    private void searchLater() {
+        if (!searching) {
+            searching = true;
+            var unused = ports.timers().after(SEARCH_INTERVAL, this::search);
+        }
+    }
+
+    private void search() {
+        Future<List<Deadlock>> search = waits.hasOld()
+                ? waits.askAll().map(Deadlocks::suspects).compose(this::confirm)
+                : Future.succeededFuture(List.of());
+        search.otherwise(List.of()).onSuccess(deadlocks -> {
+            found = deadlocks;
+            logged.removeIf(key -> !waits.has(key));
+            deadlocks.forEach(this::logOnce);
+            searching = false;
+            if (!waits.isEmpty() || !found.isEmpty()) {
+                searchLater();
+            }
+        });
+    }
+
+    /** Keeps the waits that can be in a cycle by the names alone. Usually none is left, and no lock is read. */
+    private static List<NestedWait> suspects(List<NestedWait> all) {
+        Set<String> wanted = all.stream().map(wait -> wait.lock().value()).collect(Collectors.toSet());
+        Set<String> held = all.stream()
+                .flatMap(wait -> wait.holding().stream())
+                .map(LockOptions.Held::lock)
+                .collect(Collectors.toSet());
+        return all.stream()
+                .filter(wait -> held.contains(wait.lock().value())
+                        && wait.holding().stream().anyMatch(lease -> wanted.contains(lease.lock())))
+                .limit(WAIT_LIMIT)
+                .toList();
+    }
+
+    private Future<List<Deadlock>> confirm(List<NestedWait> suspects) {
+        if (suspects.stream().noneMatch(this::isOwn)) {
+            return Future.succeededFuture(List.of());
+        }
+        List<Future<LockView>> reads =
+                suspects.stream().map(NestedWait::lock).distinct().map(read).toList();
+        return Future.join(reads).compose(all -> waits.askAll()).map(again -> {
+            Set<String> still = again.stream().map(NestedWait::id).collect(Collectors.toSet());
+            List<NestedWait> lasting =
+                    suspects.stream().filter(wait -> still.contains(wait.id())).toList();
+            Map<LockName, LockView> locks =
+                    reads.stream().map(Future::result).collect(Collectors.toMap(LockView::lock, view -> view));
+            return new WaitGraph(lasting, locks, Set.of())
+                    .cycles().stream()
+                            .filter(cycle -> reports(cycle, lasting))
+                            .limit(REPORT_LIMIT)
+                            .map(cycle -> Deadlock.of(cycle, broken -> new WaitGraph(lasting, locks, broken)))
+                            .toList();
+        });
+    }
+
+    private boolean reports(List<WaitGraph.Blocked> cycle, List<NestedWait> known) {
+        return cycle.stream()
+                .flatMap(stuck -> known.stream()
+                        .filter(wait ->
+                                wait.request().key().equals(stuck.request().key())))
+                .findFirst()
+                .filter(this::isOwn)
+                .isPresent();
+    }
+
+    private boolean isOwn(NestedWait wait) {
+        return wait.member().equals(ports.memberId());
+    }
+
+    private void logOnce(Deadlock deadlock) {
+        List<LeaseKey> keys =
+                deadlock.waits().stream().map(wait -> wait.request().key()).toList();
+        if (keys.stream().noneMatch(logged::contains)) {
+            LOG.log(System.Logger.Level.WARNING, "deadlock: " + deadlock.describe());
+        }
+        logged.addAll(keys);
+    }
+}

@@ -1,0 +1,31 @@
+package dev.carabiner.internal.lock.diagnosis;
+
+import dev.carabiner.internal.lock.LockPorts;
+import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.lock.rules.LockView;
+import dev.carabiner.internal.protocol.PartitionLocks;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.function.Function;
+
+/** The parts of this package at one member. */
+public record Diagnosis(Surveys surveys, LeaseHistory history, NestedWaits waits, Deadlocks deadlocks) {
+    private static final List<String> STANDBY_PREFIXES =
+            List.of("election/", PartitionLocks.PREFIX, "carabiner.shards/");
+
+    /** Connects the parts. {@code read} asks the owner of a lock how it stands. */
+    public static Diagnosis of(
+            LockPorts ports, Surveys surveys, long historyBytes, Function<LockName, Future<LockView>> read) {
+        NestedWaits waits = new NestedWaits(ports.ticker(), surveys);
+        return new Diagnosis(
+                surveys,
+                new LeaseHistory(ports, surveys, historyBytes),
+                waits,
+                new Deadlocks(ports, surveys, waits, read));
+    }
+
+    /** Whether a long wait for this lock is as it should be. Singletons are elections. */
+    public static boolean isStandby(LockName lock) {
+        return STANDBY_PREFIXES.stream().anyMatch(lock.value()::startsWith);
+    }
+}

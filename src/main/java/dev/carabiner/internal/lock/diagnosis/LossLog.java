@@ -1,0 +1,47 @@
+package dev.carabiner.internal.lock.diagnosis;
+
+import dev.carabiner.internal.lock.LockPorts;
+import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.protocol.LogValues;
+import java.time.Duration;
+
+/** Logs the leases that end for one cause, within a rate, and counts the rest. */
+final class LossLog {
+    private static final System.Logger LOG = System.getLogger(LossLog.class.getName());
+    private static final Duration INTERVAL = Duration.ofSeconds(1);
+    private static final int LINE_LIMIT = 10;
+
+    private final LockPorts ports;
+    private long sinceNanos;
+    private int lines;
+    private long leftOut;
+
+    LossLog(LockPorts ports) {
+        this.ports = ports;
+    }
+
+    void add(LockName lock, PastLease lease) {
+        if (!LOG.isLoggable(System.Logger.Level.INFO)) {
+            return;
+        }
+        long now = ports.ticker().nanoTime();
+        if (lines == 0 || now - sinceNanos >= INTERVAL.toNanos()) {
+            sinceNanos = now;
+            lines = 0;
+        }
+        if (++lines <= LINE_LIMIT) {
+            LOG.log(
+                    System.Logger.Level.INFO,
+                    "lease " + lease.end().label() + ": lock=" + LogValues.quote(lock.value()) + " holder="
+                            + LogValues.quote(lease.holder()) + " token=" + lease.token() + " held="
+                            + Math.max(0, lease.endedMillis() - lease.acquiredMillis()) + "ms");
+        } else if (leftOut++ == 0) {
+            var unused = ports.timers().after(INTERVAL, () -> {
+                LOG.log(
+                        System.Logger.Level.INFO,
+                        leftOut + " more leases " + lease.end().label() + "; see carabiner history");
+                leftOut = 0;
+            });
+        }
+    }
+}

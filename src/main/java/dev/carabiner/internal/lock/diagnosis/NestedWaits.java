@@ -1,0 +1,133 @@
+package dev.carabiner.internal.lock.diagnosis;
+
+import dev.carabiner.LockOptions;
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.ports.Ticker;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * The nested waits of this member's callers. Only their coordinator knows what they hold, so that is no
+ * part of a request, and no repeat is compared by it.
+ */
+public final class NestedWaits {
+    /** How long all waits of a cycle must have lasted. */
+    static final Duration LEAST_AGE = Duration.ofSeconds(5);
+
+    private static final String TOPIC = "waits";
+    /** Waits beyond this are served as ever, and not looked at. */
+    private static final long MEMORY_LIMIT = 8 << 20;
+    /** How much of the oldest waits a member tells: about a thousand. */
+    private static final long ANSWER_LIMIT = 256 << 10;
+
+    private static final int LEASE_BYTES = 64;
+
+    private final Ticker ticker;
+    private final Surveys surveys;
+    /** Oldest first. */
+    private final Map<LeaseKey, Entry> entries = new LinkedHashMap<>();
+
+    private Runnable onWait = () -> {};
+    private long lastSerial;
+    private long bytes;
+
+    private final class Entry {
+        final long serial = ++lastSerial;
+        final long sinceNanos = ticker.nanoTime();
+        final LeaseRequest request;
+        final List<LockOptions.Held> holding;
+        final long size;
+        /** A repeat begins before the request that it replaces has ended. */
+        int calls;
+
+        Entry(LeaseRequest request, List<LockOptions.Held> holding) {
+            this.request = request;
+            this.holding = holding;
+            this.size = request.bytes()
+                    + holding.stream()
+                            .mapToLong(held -> LEASE_BYTES + 2L * held.lock().length())
+                            .sum();
+        }
+
+        long waitedMillis() {
+            return (ticker.nanoTime() - sinceNanos) / 1_000_000;
+        }
+
+        boolean isOld() {
+            return waitedMillis() >= LEAST_AGE.toMillis();
+        }
+    }
+
+    NestedWaits(Ticker ticker, Surveys surveys) {
+        this.ticker = ticker;
+        this.surveys = surveys;
+        surveys.answer(TOPIC, question -> oldest());
+    }
+
+    /** Notes a wait for as long as its acquire lasts, and returns the very future of that. */
+    public <T> Future<T> during(LeaseRequest request, List<LockOptions.Held> holding, Supplier<Future<T>> acquire) {
+        Entry known = entries.get(request.key());
+        if (known == null ? bytes >= MEMORY_LIMIT : !known.request.equals(request)) {
+            return acquire.get();
+        }
+        Entry entry = known != null && known.holding.equals(holding) ? known : new Entry(request, holding);
+        if (entry.calls++ == 0) {
+            entries.remove(request.key());
+            entries.put(request.key(), entry);
+            bytes += entry.size;
+            onWait.run();
+        }
+        return acquire.get().onComplete(outcome -> {
+            if (--entry.calls == 0) {
+                entries.remove(request.key(), entry);
+                bytes -= entry.size;
+            }
+        });
+    }
+
+    void onWait(Runnable listener) {
+        onWait = listener;
+    }
+
+    boolean isEmpty() {
+        return entries.isEmpty();
+    }
+
+    boolean has(LeaseKey key) {
+        return entries.containsKey(key);
+    }
+
+    boolean hasOld() {
+        return !entries.isEmpty() && entries.values().iterator().next().isOld();
+    }
+
+    /** Returns the old waits of all members that answer, oldest first. */
+    Future<List<NestedWait>> askAll() {
+        return surveys.askAll(TOPIC, new JsonObject()).map(answers -> answers.byMember().entrySet().stream()
+                .flatMap(answer -> Surveys.objects(answer.getValue(), TOPIC)
+                        .map(wait -> NestedWait.from(answer.getKey().id(), wait)))
+                .sorted(Comparator.comparingLong(NestedWait::waitedMillis).reversed())
+                .toList());
+    }
+
+    private JsonObject oldest() {
+        JsonArray waits = new JsonArray();
+        long room = ANSWER_LIMIT;
+        for (Entry entry : entries.values()) {
+            room -= entry.size;
+            if (room < 0 || !entry.isOld()) {
+                break;
+            }
+            waits.add(new NestedWait("", entry.serial, entry.request, entry.holding, entry.waitedMillis()).toJson());
+        }
+        return JsonObject.of(TOPIC, waits);
+    }
+}

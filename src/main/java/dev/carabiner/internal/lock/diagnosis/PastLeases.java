@@ -1,0 +1,114 @@
+package dev.carabiner.internal.lock.diagnosis;
+
+import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.protocol.HistoryArgs;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Keeps past leases within a number of bytes. Room is made at the lock that has the most, so a busy lock
+ * pushes out only its own. Pure.
+ */
+final class PastLeases {
+    /** What a lock takes beside its name and its leases. */
+    private static final int LOCK_BYTES = 260;
+
+    private final long limitBytes;
+    private final Map<LockName, OfLock> byLock = new HashMap<>();
+    /** By the number of their leases, and then by how long they have had that many. */
+    private final NavigableMap<Integer, Set<OfLock>> bySize = new TreeMap<>();
+
+    private long bytes;
+    private int largest;
+    /** The newest end among the locks that were dropped whole. */
+    private long forgottenMillis;
+
+    private static final class OfLock {
+        final LockName name;
+        /** Newest first. */
+        Deque<PastLease> leases = new ArrayDeque<>(1);
+
+        long droppedMillis;
+        int peak;
+
+        OfLock(LockName name, long droppedMillis) {
+            this.name = name;
+            this.droppedMillis = droppedMillis;
+        }
+
+        int bytes() {
+            return LOCK_BYTES + 2 * name.value().length();
+        }
+    }
+
+    PastLeases(long limitBytes) {
+        this.limitBytes = limitBytes;
+    }
+
+    void add(LockName name, PastLease lease) {
+        OfLock lock = byLock.get(name);
+        if (lock == null) {
+            lock = new OfLock(name, forgottenMillis);
+            byLock.put(name, lock);
+            bytes += lock.bytes();
+        }
+        int before = lock.leases.size();
+        lock.leases.addFirst(lease);
+        bytes += lease.bytes();
+        if (before >= HistoryArgs.MAX_COUNT || (bytes > limitBytes && before > 0 && before + 1 >= largest)) {
+            dropOldest(lock); // What a busy lock does nearly always. Its place stays.
+        } else {
+            resized(lock, before);
+        }
+        while (bytes > limitBytes) {
+            OfLock fullest = bySize.lastEntry().getValue().iterator().next();
+            dropOldest(fullest);
+            resized(fullest, fullest.leases.size() + 1);
+        }
+    }
+
+    Stream<PastLease> newestFirst(LockName name) {
+        return Stream.ofNullable(byLock.get(name)).flatMap(lock -> lock.leases.stream());
+    }
+
+    /** Returns the time up to which leases of this lock may have been dropped; 0 if none was. */
+    long droppedMillis(LockName name) {
+        OfLock lock = byLock.get(name);
+        return lock == null ? forgottenMillis : lock.droppedMillis;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    private void dropOldest(OfLock lock) {
+        PastLease dropped = lock.leases.removeLast();
+        bytes -= dropped.bytes();
+        lock.droppedMillis = Math.max(lock.droppedMillis, dropped.endedMillis());
+    }
+
+    private void resized(OfLock lock, int before) {
+        int size = lock.leases.size();
+        bySize.computeIfPresent(before, (same, locks) -> locks.remove(lock) && locks.isEmpty() ? null : locks);
+        if (size == 0) {
+            byLock.remove(lock.name);
+            bytes -= lock.bytes();
+            forgottenMillis = Math.max(forgottenMillis, lock.droppedMillis);
+        } else {
+            bySize.computeIfAbsent(size, first -> new LinkedHashSet<>()).add(lock);
+        }
+        largest = bySize.isEmpty() ? 0 : bySize.lastKey();
+        lock.peak = Math.max(lock.peak, size);
+        if (size < lock.peak / 2) { // A deque never shrinks by itself.
+            lock.leases = new ArrayDeque<>(lock.leases);
+            lock.peak = size;
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package dev.carabiner.internal.lock.diagnosis;
+
+import dev.carabiner.LockOptions;
+import dev.carabiner.internal.lock.rules.GrantId;
+import dev.carabiner.internal.lock.rules.HeldLease;
+import dev.carabiner.internal.lock.rules.Holders;
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.lock.rules.LockView;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Finds the waits that can never be granted, and the cycles among them. Pure.
+ *
+ * <p>It begins with all waits as stuck, and lets go each one that fits beside the leases which stuck
+ * waits keep, unless a stuck one is ahead of it. So a semaphore that another holder can free is no
+ * deadlock (Holt 1972, graph reduction).
+ */
+final class WaitGraph {
+    private final Map<LockName, LockView> locks;
+    private final Set<GrantId> broken;
+    private final Map<LeaseKey, NestedWait> stuck = new LinkedHashMap<>();
+    private final Map<LockName, List<NestedWait>> byLock = new HashMap<>();
+    private final Map<LockOptions.Held, List<NestedWait>> keepers = new HashMap<>();
+    private final Map<LockName, List<Blocked>> blocked = new LinkedHashMap<>();
+
+    /**
+     * A wait that is stuck.
+     *
+     * @param by the leases in its way; empty if only the queue is
+     * @param waitsFor the waits that keep those leases, or the one ahead of it
+     */
+    record Blocked(LeaseRequest request, long waitedMillis, List<HeldLease> by, Set<LeaseKey> waitsFor) {}
+
+    /** @param broken leases to take for gone, to see what breaking them would do */
+    WaitGraph(List<NestedWait> waits, Map<LockName, LockView> locks, Set<GrantId> broken) {
+        this.locks = locks;
+        this.broken = broken;
+        for (NestedWait wait : waits) {
+            if (stuck.putIfAbsent(wait.request().key(), wait) == null) {
+                byLock.computeIfAbsent(wait.lock(), first -> new ArrayList<>()).add(wait);
+                wait.holding().forEach(held -> keepers.computeIfAbsent(held, first -> new ArrayList<>())
+                        .add(wait));
+            }
+        }
+        reduce();
+    }
+
+    /** Returns all waits that are stuck, in a cycle or behind one. */
+    List<Blocked> blocked() {
+        return blocked.values().stream()
+                .flatMap(List::stream)
+                .sorted(Comparator.comparing(
+                                (Blocked one) -> one.request().key().lock())
+                        .thenComparing(one -> one.request().key().leaseId().value()))
+                .toList();
+    }
+
+    /** Returns each set of waits that all wait for each other, in the order of their locks. */
+    List<List<Blocked>> cycles() {
+        List<Blocked> all = blocked();
+        List<BitSet> reach = new ArrayList<>();
+        for (Blocked from : all) {
+            BitSet next = new BitSet();
+            IntStream.range(0, all.size())
+                    .filter(to -> from.waitsFor().contains(all.get(to).request().key()))
+                    .forEach(next::set);
+            reach.add(next);
+        }
+        for (int via = 0; via < all.size(); via++) {
+            for (BitSet from : reach) {
+                if (from.get(via)) {
+                    from.or(reach.get(via));
+                }
+            }
+        }
+        // Waits that reach themselves, and reach the same others, reach each other.
+        Map<BitSet, List<Blocked>> cycles = new LinkedHashMap<>();
+        IntStream.range(0, all.size()).filter(one -> reach.get(one).get(one)).forEach(one -> cycles.computeIfAbsent(
+                        reach.get(one), first -> new ArrayList<>())
+                .add(all.get(one)));
+        return List.copyOf(cycles.values());
+    }
+
+    private void reduce() {
+        Map<String, LockName> names = byLock.keySet().stream().collect(Collectors.toMap(LockName::value, name -> name));
+        Set<LockName> due = new LinkedHashSet<>(byLock.keySet());
+        while (!due.isEmpty()) {
+            LockName lock = due.iterator().next();
+            due.remove(lock);
+            Map<LeaseKey, Blocked> here = blockedAt(Objects.requireNonNull(locks.get(lock)));
+            blocked.put(lock, List.copyOf(here.values()));
+            for (NestedWait wait : byLock.getOrDefault(lock, List.of())) {
+                if (!here.containsKey(wait.request().key())
+                        && stuck.remove(wait.request().key()) != null) {
+                    wait.holding().stream()
+                            .map(held -> names.get(held.lock()))
+                            .filter(Objects::nonNull)
+                            .forEach(due::add);
+                }
+            }
+        }
+    }
+
+    private Map<LeaseKey, Blocked> blockedAt(LockView lock) {
+        List<HeldLease> held =
+                lock.holders().stream().map(LockView.Holder::lease).toList();
+        List<HeldLease> kept = Holders.of(held.stream()
+                .filter(lease -> keepersOf(lease).findAny().isPresent())
+                .toList());
+        Set<LeaseKey> keeping = kept.stream().flatMap(this::keepersOf).collect(Collectors.toSet());
+        Map<LeaseKey, Blocked> found = new LinkedHashMap<>();
+        for (LockView.Waiter waiter : lock.waiters()) {
+            LeaseRequest request = waiter.request();
+            if (found.isEmpty() && !Holders.admit(kept, request)) {
+                found.put(request.key(), new Blocked(request, waiter.waitedMillis(), kept, keeping));
+            } else if (!found.isEmpty() && stuck.containsKey(request.key())) {
+                found.put(
+                        request.key(),
+                        new Blocked(
+                                request,
+                                waiter.waitedMillis(),
+                                List.of(),
+                                Set.of(found.keySet().iterator().next())));
+            }
+        }
+        // The view shows only the head of a long queue. A wait that holds the lock has its grant on the way.
+        Set<LeaseKey> granted = held.stream().map(HeldLease::key).collect(Collectors.toSet());
+        for (NestedWait wait : byLock.getOrDefault(lock.lock(), List.of())) {
+            if (!granted.contains(wait.request().key()) && !Holders.admit(kept, wait.request())) {
+                found.put(wait.request().key(), new Blocked(wait.request(), wait.waitedMillis(), kept, keeping));
+            }
+        }
+        return found;
+    }
+
+    /** A caller can speak only for leases of its own subject. */
+    private Stream<LeaseKey> keepersOf(HeldLease lease) {
+        return lease.isKept() || broken.contains(lease.id())
+                ? Stream.empty()
+                : keepers
+                        .getOrDefault(
+                                new LockOptions.Held(
+                                        lease.key().lock().value(),
+                                        lease.token().value()),
+                                List.of())
+                        .stream()
+                        .map(NestedWait::request)
+                        .filter(request ->
+                                request.subject().equals(lease.request().subject()))
+                        .map(LeaseRequest::key)
+                        .filter(stuck::containsKey);
+    }
+}

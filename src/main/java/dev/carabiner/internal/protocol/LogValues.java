@@ -1,0 +1,36 @@
+package dev.carabiner.internal.protocol;
+
+import io.vertx.core.json.Json;
+
+/** Writes a text of a caller as one JSON string, which can add no line and no value to a log. */
+public final class LogValues {
+    private static final int LONGEST = 600;
+
+    private LogValues() {}
+
+    public static String quote(String text) {
+        return Json.encode(plain(text, LONGEST));
+    }
+
+    /** Only replaces what could add or hide a line, for text that has quotes of its own. */
+    public static String plain(String text) {
+        return plain(text, text.length());
+    }
+
+    private static String plain(String text, int longest) {
+        StringBuilder clean = new StringBuilder();
+        text.codePoints().limit(longest).forEach(c -> clean.appendCodePoint(disturbs(c) ? 0xFFFD : c));
+        return clean.toString();
+    }
+
+    private static boolean disturbs(int codePoint) {
+        return switch (Character.getType(codePoint)) {
+            case Character.CONTROL,
+                    Character.FORMAT,
+                    Character.SURROGATE,
+                    Character.LINE_SEPARATOR,
+                    Character.PARAGRAPH_SEPARATOR -> true;
+            default -> false;
+        };
+    }
+}

@@ -1,0 +1,13 @@
+/**
+ * Gives the figures of an application's locks to its own Micrometer registry. The application brings
+ * {@code micrometer-core}.
+ *
+ * <p>May use {@code dev.carabiner}, {@code lock.holder.blocking}, {@code lock.holder.scope} and
+ * {@code lock.holder.lease}. Entry class: {@link LockMetrics}.
+ */
+@NullMarked
+@CheckReturnValue
+package dev.carabiner.micrometer;
+
+import com.google.errorprone.annotations.CheckReturnValue;
+import org.jspecify.annotations.NullMarked;

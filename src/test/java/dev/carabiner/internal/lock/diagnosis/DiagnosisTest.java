@@ -1,0 +1,182 @@
+package dev.carabiner.internal.lock.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.carabiner.LockOptions;
+import dev.carabiner.Warnings;
+import dev.carabiner.internal.lock.messages.MemberMessage;
+import dev.carabiner.internal.lock.rules.Grant;
+import dev.carabiner.internal.lock.rules.LeaseId;
+import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.lock.rules.LockLimits;
+import dev.carabiner.internal.lock.rules.LockMode;
+import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.lock.rules.LockReply;
+import dev.carabiner.internal.lock.service.LockMember;
+import dev.carabiner.internal.lock.service.LockTestCluster;
+import dev.carabiner.internal.operations.LockOperations;
+import dev.carabiner.internal.operations.SessionLeases;
+import dev.carabiner.internal.ports.RingView;
+import dev.carabiner.internal.protocol.HistoryArgs;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests history and deadlocks on three members, of which {@code m1} owns the locks. */
+final class DiagnosisTest {
+    private final LockTestCluster cluster = new LockTestCluster();
+
+    @BeforeEach
+    void start() {
+        cluster.historyBytes = 1 << 20;
+        Stream.of("m1", "m2", "m3").forEach(id -> cluster.add(id, LockLimits.DEFAULT, Duration.ZERO));
+        cluster.ring(1, List.of("m1"), List.of("m2", "m3"));
+        cluster.time.passMillis(1_000);
+    }
+
+    private static LeaseRequest request(String lock, String holder, String subject) {
+        return new LeaseRequest(
+                new LeaseKey(new LockName(lock), new LeaseId(holder)),
+                LockMode.EXCLUSIVE,
+                1,
+                1,
+                60_000,
+                holder,
+                "{}",
+                subject);
+    }
+
+    private List<LockOptions.Held> hold(String lock, String holder) {
+        return List.of(new LockOptions.Held(
+                lock,
+                cluster.now(cluster.member("m1").coordinator().acquire(request(lock, holder, ""), 0))
+                        .token()
+                        .value()));
+    }
+
+    @CanIgnoreReturnValue
+    private Future<Grant> await(String member, LeaseRequest request, List<LockOptions.Held> holding) {
+        LockMember at = cluster.member(member);
+        return new SessionLeases(at, new LockOperations(at, cluster.ringOf(member)), loss -> {})
+                .acquire(request, 50_000, false, holding);
+    }
+
+    private JsonArray deadlocks() {
+        return cluster.now(cluster.member("m3").diagnosis().deadlocks().all()).getJsonArray("deadlocks");
+    }
+
+    @Test
+    void cycle_ofFiveSeconds_isReportedAndLoggedOnce_alsoThroughARepeatAndAChangeOfOwner() {
+        try (Warnings warnings = Warnings.open()) {
+            List<LockOptions.Held> first = hold("a", "alice");
+            List<LockOptions.Held> second = hold("it's b", "bob");
+            await("m2", request("it's b", "alice", ""), first);
+            await("m3", request("a", "bob", ""), second);
+            cluster.time.passMillis(4_500);
+            assertThat(deadlocks()).isEmpty();
+
+            cluster.time.passMillis(2_000);
+            Future<Grant> repeat = await("m3", request("a", "bob", ""), second);
+            cluster.kill("m1");
+            cluster.ring(2, List.of("m2"), List.of("m3"));
+            cluster.time.passMillis(3_000);
+            assertThat(deadlocks()).hasSize(1);
+            assertThat(warnings.with("deadlock: \"bob\" waits for \"a\", held by \"alice\""))
+                    .singleElement()
+                    .asString()
+                    .endsWith("--token " + second.get(0).token() + " --reason deadlock -- 'it'\\''s b'");
+
+            cluster.member("m3")
+                    .coordinator()
+                    .callerGone(request("a", "bob", "").key(), repeat);
+            cluster.time.passMillis(1_100);
+            assertThat(deadlocks()).isEmpty();
+        }
+    }
+
+    @Test
+    void wait_thatEndsDuringTheSearch_makesNoDeadlock() {
+        LeaseRequest own = request("a", "again", "");
+        Future<Grant> wait = await("m2", own, hold("a", "alice"));
+        cluster.lose((to, message) -> {
+            if (message instanceof MemberMessage.Answer answer
+                    && answer.items().get(0).reply() instanceof LockReply.Document) {
+                cluster.member("m2").coordinator().callerGone(own.key(), wait);
+            }
+            return false;
+        });
+        for (int step = 0; step < 80; step++) {
+            assertThat(deadlocks()).isEmpty();
+        }
+        assertThat(wait.failed()).isTrue();
+    }
+
+    @Test
+    void claim_toALeaseOfAnotherSubjectOrToAnEndedOne_makesNoDeadlock() {
+        List<LockOptions.Held> held = hold("a", "alice");
+        await("m2", request("a", "stranger", "other"), held);
+        await(
+                "m2",
+                request("a", "late", ""),
+                List.of(new LockOptions.Held("a", held.get(0).token() - 1)));
+        cluster.time.passMillis(8_000);
+
+        assertThat(deadlocks()).isEmpty();
+    }
+
+    @Test
+    void oldestWait_leavesOutStandbys() {
+        for (String lock : List.of("election/e", "a")) {
+            var unused = hold(lock, "alice");
+            await("m2", request(lock, "bob", ""), List.of());
+            cluster.time.passMillis(3_000);
+        }
+        assertThat(cluster.member("m2").stats().oldestWait()).hasSeconds(3);
+    }
+
+    @Test
+    void history_outlivesItsOwner_andSaysWhereItMayBeIncomplete() {
+        cluster.hold("m2", "expires");
+        cluster.time.passMillis(11_000);
+        for (String id : List.of("one", "two", "three")) {
+            cluster.hold("m2", id);
+            cluster.now(cluster.release("m2", id));
+        }
+        cluster.time.passMillis(1_000);
+        cluster.kill("m1");
+        cluster.ring(2, List.of("m2"), List.of("m3"));
+        cluster.kill("m3");
+
+        Future<JsonObject> history =
+                cluster.member("m2").diagnosis().history().of(new HistoryArgs(LockTestCluster.LOCK, 2));
+        cluster.time.passMillis(2_000);
+
+        assertThat(Surveys.objects(history.result(), "leases").map(lease -> lease.getString("end")))
+                .containsExactly("released", "released", "expired");
+        assertThat(Surveys.objects(history.result(), "incomplete").map(gap -> gap.getString("reason")))
+                .containsExactly("count", "silent", "left", "started");
+    }
+
+    @Test
+    void format4_refusesWhatOlderMembersCannotRead_andServesAWaitThatNamesLeases() {
+        RingView view = cluster.ringOf("m2").view();
+        cluster.ring("m2", new RingView(2, 4, view.members(), view.ring()));
+        LeaseRequest permit =
+                new LeaseRequest(LockTestCluster.key("p"), LockMode.PERMIT, 1, 2, 1_000, "", "{}", "", true);
+
+        assertThat(await("m2", permit, List.of()).cause())
+                .hasMessageStartingWith("otherLimits: the cluster writes format 4");
+        assertThat(cluster.member("m2").diagnosis().deadlocks().all().cause()).hasMessageContaining("format 4");
+        Future<Grant> wait = await("m2", request("a", "again", ""), hold("a", "alice"));
+        cluster.time.passMillis(8_000);
+        assertThat(wait.isComplete()).isFalse();
+        assertThat(cluster.sent).noneMatch(MemberMessage.Survey.class::isInstance);
+    }
+}

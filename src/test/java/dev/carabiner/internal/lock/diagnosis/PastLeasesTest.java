@@ -1,0 +1,43 @@
+package dev.carabiner.internal.lock.diagnosis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.internal.lock.rules.LockChange;
+import dev.carabiner.internal.lock.rules.LockMode;
+import dev.carabiner.internal.lock.rules.LockName;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class PastLeasesTest {
+    private static final LockName QUIET = new LockName("quiet");
+
+    private final PastLeases past = new PastLeases(50_000);
+    private long now;
+
+    private void add(LockName lock) {
+        now++;
+        past.add(lock, new PastLease("holder", now, LockMode.EXCLUSIVE, now, now, LockChange.Cause.RELEASED));
+        assertThat(past.bytes()).isLessThanOrEqualTo(50_000);
+    }
+
+    @Test
+    void busyLocks_pushOutOnlyTheirOwn() {
+        for (int i = 0; i < 20_000; i++) {
+            add(i % 5_000 == 0 ? QUIET : new LockName("busy-" + i % 7));
+        }
+
+        assertThat(past.newestFirst(QUIET).map(PastLease::token)).containsExactly(15_001L, 10_001L, 5_001L, 1L);
+        assertThat(past.droppedMillis(QUIET)).isZero();
+        assertThat(past.droppedMillis(new LockName("busy-0"))).isGreaterThan(19_000);
+    }
+
+    @Test
+    void lock_thatAFloodOfNamesHasPushedOut_saysSo() {
+        add(QUIET);
+        IntStream.range(0, 1_000).forEach(i -> add(new LockName("once-" + i)));
+        add(QUIET);
+
+        assertThat(past.newestFirst(QUIET)).hasSize(1);
+        assertThat(past.droppedMillis(QUIET)).isPositive();
+    }
+}
