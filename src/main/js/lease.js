@@ -94,6 +94,8 @@ export class Lease {
   #renewable;
   #cancelExpiry = () => {};
   #cancelLongest = () => {};
+  /** The end of the maximum hold. */
+  #longest = Infinity;
   #released = null;
 
   /** Not for applications: `locks.acquire` returns leases. */
@@ -137,7 +139,7 @@ export class Lease {
 
   /** @returns {boolean} whether the members still hold the lease, even if its holder was told to stop */
   #lives() {
-    if (this.#state === 'held' && this.#context.clock.now() >= this.#until) {
+    if (this.#state === 'held' && this.#context.clock.now() >= Math.min(this.#until, this.#longest)) {
       this.lose('expired');
     }
     return this.#state === 'held';
@@ -145,7 +147,7 @@ export class Lease {
 
   /** How many milliseconds the lease lasts if it is not renewed. */
   remaining() {
-    return this.#state === 'held' && !this.signal.aborted ? Math.max(0, this.#until - this.#context.clock.now()) : 0;
+    return this.#state === 'held' && !this.signal.aborted ? Math.max(0, Math.min(this.#until, this.#longest) - this.#context.clock.now()) : 0;
   }
 
   /** Renews the lease now. Rejects with `lost` if it is not held any more. */
@@ -290,6 +292,7 @@ export class Lease {
    */
   handOver({ atLeast = 0, atMost = Infinity, renew = true }) {
     if (atMost < Infinity && this.#state === 'held') {
+      this.#longest = this.#context.clock.now() + atMost;
       this.#cancelLongest = this.#context.alarms.after(atMost, () => this.lose('expired'));
     }
     this.#hold = { atLeast, from: this.#context.clock.now() };
@@ -414,8 +417,12 @@ export class Acquisition {
   }
 
   async #send(attempt, leaseId, wait, sentAt) {
-    const { ttl, mode, permits, limit, holder, metadata, onClose, otherLimits } = this.#options;
-    const holding = this.#options.holding?.map(({ lock, token }) => ({ lock, token }));
+    const { ttl, mode, permits, limit, holder, metadata, onClose } = this.#options;
+    // Older members refuse these two, whatever their values.
+    const otherLimits = this.#options.otherLimits || undefined;
+    const holding = this.#options.holding?.length && this.#context.features.includes('holding')
+      ? this.#options.holding.map(({ lock, token }) => ({ lock, token }))
+      : undefined;
     const args = { lock: this.#lock, leaseId, wait, ttl, mode, permits, limit, holder, metadata, onClose, otherLimits, holding };
     let granted;
     try {
@@ -505,6 +512,8 @@ export class Acquisition {
     const waiting = this.#context.clock.now() < this.#deadline;
     if (this.#context.closed) {
       this.#fail(failure); // The client has ended by itself. A wait without end would never learn of that.
+    } else if (this.#options.otherLimits && failure.details.format !== undefined) {
+      this.#fail(failure); // An upgrade is nothing to wait for in silence.
     } else if (failure.code === 'unavailable' || failure.code === 'internal') {
       this.#unknown = true;
       this.#again(failure);

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -99,7 +100,8 @@ final class StuckHoldersIT {
 
             BlockingLease next = client.locks().acquire(name, brief);
 
-            assertThat(await(hung.lost())).isEqualTo(Lease.Loss.EXPIRED);
+            assertThat(next.remaining()).isLessThanOrEqualTo(Duration.ofMillis(100));
+assertThat(await(hung.lost())).isEqualTo(Lease.Loss.EXPIRED);
             awaitUntil(
                     "a loss",
                     () -> registry.get("carabiner.client.losses")
@@ -115,6 +117,11 @@ final class StuckHoldersIT {
                     .isOne();
             assertThat(registry.get("carabiner.client.hold").timer().count()).isOne();
             assertThat(registry.get("carabiner.client.leases").gauge().value()).isZero();
+try (Lease taken = await(cluster.member(1).locks().acquire(name + "/taken", PATIENT))) {
+assertThat(client.locks().asLock(taken.lock()).tryLock(50, TimeUnit.MILLISECONDS)).isFalse();
+}
+awaitUntil("no wait", () -> registry.get("carabiner.client.waiting").gauge().value() == 0);
+assertThat(registry.find("carabiner.client.wait").tag("outcome", "held").timer()).isNull();
         }
         Platform.assumeShell();
         assertThat(command(75, "lock " + name + " --at-most 100ms -- sleep 600"))

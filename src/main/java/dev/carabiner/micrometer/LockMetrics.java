@@ -18,6 +18,8 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.List;
+import io.vertx.core.Future;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -83,10 +85,10 @@ public final class LockMetrics implements MeterBinder {
             }
         }
 
-        private void asked(Acquisition acquisition) {
+        private void asked(Future<List<LinkedLease>> acquire) {
             Timer.Sample wait = Timer.start(registry);
             waiting.incrementAndGet();
-            acquisition.outcome().onSuccess(this::granted).onComplete(outcome -> {
+            acquire.onSuccess(leases -> leases.forEach(this::granted)).onComplete(outcome -> {
                 waiting.decrementAndGet();
                 wait.stop(waits.computeIfAbsent(
                         outcome.succeeded()

@@ -28,7 +28,8 @@ record Deadlock(List<WaitGraph.Blocked> waits, List<HeldLease> toBreak) {
     private static final int SHOWN_LIMIT = 20;
 
     /**
-     * Chooses the youngest leases, which have the least work to lose.
+     * Chooses the leases that are in the way of most waits, and of those the youngest, which have the
+     * least work to lose.
      *
      * @param without returns the graph as it would be without some leases
      */
@@ -37,11 +38,11 @@ record Deadlock(List<WaitGraph.Blocked> waits, List<HeldLease> toBreak) {
         Map<GrantId, HeldLease> chosen = new LinkedHashMap<>();
         List<WaitGraph.Blocked> left = cycle;
         while (!left.isEmpty()) {
-            left.stream()
-                    .flatMap(wait -> wait.by().stream())
-                    .distinct()
-                    .sorted(Comparator.comparingLong(HeldLease::acquiredMillis).reversed())
-                    .limit(chosen.size() < CHOICE_LIMIT ? 1 : Long.MAX_VALUE)
+            List<HeldLease> inTheWay = left.stream().flatMap(wait -> wait.by().stream()).toList();
+Map<GrantId, Long> waiting = inTheWay.stream().collect(Collectors.groupingBy(HeldLease::id, Collectors.counting()));
+inTheWay.stream().distinct()
+.sorted(Comparator.comparingLong((HeldLease lease) -> waiting.getOrDefault(lease.id(), 0L)).thenComparingLong(HeldLease::acquiredMillis).reversed())
+.limit(chosen.size() < CHOICE_LIMIT ? 1 : Long.MAX_VALUE)
                     .forEach(lease -> chosen.put(lease.id(), lease));
             left = without.apply(chosen.keySet()).cycles().stream()
                     .filter(rest -> rest.stream()
@@ -64,7 +65,7 @@ record Deadlock(List<WaitGraph.Blocked> waits, List<HeldLease> toBreak) {
     String describe() {
         return waits.stream().limit(SHOWN_LIMIT).map(Deadlock::sentence).collect(Collectors.joining("; "))
                 + "; to end it: "
-                + commands().stream().limit(SHOWN_LIMIT).map(LogValues::plain).collect(Collectors.joining(" && "));
+                + (toBreak.size() > SHOWN_LIMIT ? "run the " + toBreak.size() + " commands that carabiner deadlocks shows" : commands().stream().map(LogValues::plain).collect(Collectors.joining(" && ")));
     }
 
     private List<String> commands() {

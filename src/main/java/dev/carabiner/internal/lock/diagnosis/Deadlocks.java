@@ -110,13 +110,11 @@ public final class Deadlocks {
         }
         List<Future<LockView>> reads =
                 suspects.stream().map(NestedWait::lock).distinct().map(read).toList();
-        return Future.join(reads).compose(all -> waits.askAll()).map(again -> {
+        return Future.join(reads).transform(all -> waits.askAll()).map(again -> {
             Set<String> still = again.stream().map(NestedWait::id).collect(Collectors.toSet());
-            List<NestedWait> lasting =
-                    suspects.stream().filter(wait -> still.contains(wait.id())).toList();
-            Map<LockName, LockView> locks =
-                    reads.stream().map(Future::result).collect(Collectors.toMap(LockView::lock, view -> view));
-            return new WaitGraph(lasting, locks, Set.of())
+            Map<LockName, LockView> locks = reads.stream().filter(Future::succeeded).map(Future::result).collect(Collectors.toMap(LockView::lock, view -> view));
+List<NestedWait> lasting = suspects.stream().filter(wait -> still.contains(wait.id()) && locks.containsKey(wait.lock())).toList();
+return new WaitGraph(lasting, locks, Set.of())
                     .cycles().stream()
                             .filter(cycle -> reports(cycle, lasting))
                             .limit(REPORT_LIMIT)

@@ -15,6 +15,8 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.HashSet;
 import java.util.stream.Stream;
 
 /**
@@ -26,6 +28,8 @@ public final class LeaseHistory implements EndedLeases {
     private static final Duration COPY_INTERVAL = Duration.ofSeconds(1);
     /** How many leases of each kind are copied in that time. */
     private static final int COPY_LIMIT = 100;
+/** Beyond that, one lease of each of so many locks, for a busy lock would leave a quiet one no room. */
+private static final int LATE_LOCK_LIMIT = 200;
 
     private final LockPorts ports;
     private final Surveys surveys;
@@ -37,14 +41,16 @@ public final class LeaseHistory implements EndedLeases {
     private long missedMillis;
 
     /** Releases have a memory and a rate of their own, for they would push out all else. */
-    private record Kind(PastLeases kept, List<JsonObject> copies) {}
+    private record Kind(PastLeases kept, List<JsonObject> copies, Set<LockName> late) {
+Kind(long bytes) { this(new PastLeases(bytes), new ArrayList<>(), new HashSet<>()); }
+}
 
     LeaseHistory(LockPorts ports, Surveys surveys, long bytes) {
         this.ports = ports;
         this.surveys = surveys;
         this.isOn = bytes > 0;
-        this.released = new Kind(new PastLeases(bytes / 2), new ArrayList<>());
-        this.lost = new Kind(new PastLeases(bytes / 2), new ArrayList<>());
+        this.released = new Kind(bytes / 2);
+        this.lost = new Kind(bytes / 2);
         this.startedMillis = ports.ticker().wallMillis();
         surveys.answer(Op.LOCK_HISTORY.label(), question -> known(HistoryArgs.parse(question)));
         surveys.answer(COPIES, this::takeCopies);
@@ -52,10 +58,10 @@ public final class LeaseHistory implements EndedLeases {
 
     @Override
     public void confirmed(List<LockStep.Ended> leases) {
-        long nowMillis = ports.ticker().wallMillis();
+        
         for (LockStep.Ended ended : leases) {
             LockName lock = ended.lease().key().lock();
-            PastLease lease = PastLease.of(ended, nowMillis);
+            PastLease lease = PastLease.of(ended);
             if (!lease.isReleased()) {
                 logs.computeIfAbsent(lease.end(), first -> new LossLog(ports)).add(lock, lease);
             }
@@ -88,7 +94,7 @@ public final class LeaseHistory implements EndedLeases {
         if (kind.copies().isEmpty()) {
             var unused = ports.timers().after(COPY_INTERVAL, () -> sendCopies(kind));
         }
-        if (kind.copies().size() < COPY_LIMIT) {
+        if (kind.copies().size() < COPY_LIMIT || (kind.late().size() < LATE_LOCK_LIMIT && kind.late().add(lock))) {
             kind.copies().add(JsonObject.of("lock", lock.value(), "lease", lease.toRow()));
         }
     }
@@ -96,7 +102,7 @@ public final class LeaseHistory implements EndedLeases {
     private void sendCopies(Kind kind) {
         var unused =
                 surveys.askAll(COPIES, JsonObject.of("owner", ports.memberId(), COPIES, new JsonArray(kind.copies())));
-        kind.copies().clear();
+        kind.copies().clear(); kind.late().clear();
     }
 
     private JsonObject takeCopies(JsonObject message) {

@@ -14,14 +14,14 @@ record PastLease(
     /** What this record, its string and its place in a list take beside the characters. */
     private static final int FIXED_BYTES = 110;
 
-    static PastLease of(LockStep.Ended ended, long nowMillis) {
+    static PastLease of(LockStep.Ended ended) {
         HeldLease lease = ended.lease();
         return new PastLease(
                 lease.request().holder(),
                 lease.token().value(),
                 lease.request().mode(),
                 lease.acquiredMillis(),
-                nowMillis,
+                ended.wallMillis(),
                 ended.cause());
     }
 

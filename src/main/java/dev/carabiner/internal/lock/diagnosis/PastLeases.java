@@ -14,11 +14,13 @@ import java.util.stream.Stream;
 
 /**
  * Keeps past leases within a number of bytes. Room is made at the lock that has the most, so a busy lock
- * pushes out only its own. Pure.
+ * pushes out only its own. Names that are used once push out each other. Pure.
  */
 final class PastLeases {
     /** What a lock takes beside its name and its leases. */
     private static final int LOCK_BYTES = 260;
+/** So many leases of a lock outlast a flood of names. */
+private static final int FLOOR = 32;
 
     private final long limitBytes;
     private final Map<LockName, OfLock> byLock = new HashMap<>();
@@ -62,19 +64,21 @@ final class PastLeases {
         int before = lock.leases.size();
         lock.leases.addFirst(lease);
         bytes += lease.bytes();
-        if (before >= HistoryArgs.MAX_COUNT || (bytes > limitBytes && before > 0 && before + 1 >= largest)) {
+        if (before >= HistoryArgs.MAX_COUNT || (bytes > limitBytes && before >= FLOOR && before + 1 >= largest)) {
             dropOldest(lock); // What a busy lock does nearly always. Its place stays.
         } else {
             resized(lock, before);
         }
         while (bytes > limitBytes) {
-            OfLock fullest = bySize.lastEntry().getValue().iterator().next();
-            dropOldest(fullest);
-            resized(fullest, fullest.leases.size() + 1);
-        }
-    }
+            Set<OfLock> once = bySize.getOrDefault(1, Set.of());
+boolean flood = largest <= FLOOR && once.size() > limitBytes / 8 / LOCK_BYTES;
+OfLock yielding = (flood ? once : bySize.lastEntry().getValue()).iterator().next();
+dropOldest(yielding);
+resized(yielding, yielding.leases.size() + 1);
+}
+}
 
-    Stream<PastLease> newestFirst(LockName name) {
+Stream<PastLease> newestFirst(LockName name) {
         return Stream.ofNullable(byLock.get(name)).flatMap(lock -> lock.leases.stream());
     }
 

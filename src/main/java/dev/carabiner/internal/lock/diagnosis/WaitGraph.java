@@ -72,12 +72,12 @@ final class WaitGraph {
     /** Returns each set of waits that all wait for each other, in the order of their locks. */
     List<List<Blocked>> cycles() {
         List<Blocked> all = blocked();
-        List<BitSet> reach = new ArrayList<>();
+        Map<LeaseKey, Integer> places = new HashMap<>();
+all.forEach(one -> places.put(one.request().key(), places.size()));
+List<BitSet> reach = new ArrayList<>();
         for (Blocked from : all) {
             BitSet next = new BitSet();
-            IntStream.range(0, all.size())
-                    .filter(to -> from.waitsFor().contains(all.get(to).request().key()))
-                    .forEach(next::set);
+            from.waitsFor().stream().map(places::get).filter(Objects::nonNull).forEach(next::set);
             reach.add(next);
         }
         for (int via = 0; via < all.size(); via++) {

@@ -77,7 +77,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     private final Map<String, Acquisition> asking = new HashMap<>();
     private final Map<String, LinkedLease> held = new LinkedHashMap<>();
     private final Set<SingletonVerticle> singletons = new LinkedHashSet<>();
-    private Consumer<Acquisition> observer = acquisition -> {};
+    private final List<Consumer<Future<List<LinkedLease>>>> observers = new ArrayList<>();
     private Optional<Future<Void>> closed = Optional.empty();
 
     /**
@@ -147,7 +147,8 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         AcquireSpan.begin(context, Collections.singletonList(name)).endWith(acquisition.outcome(), List::of);
         context.run(
                 () -> {
-                    checkHold(name, options, acquisition::giveUp);
+                    observers.forEach(observer -> observer.accept(acquisition.outcome().map(List::of)));
+checkHold(name, options, acquisition::giveUp);
                     begin(acquisition, scopes.of(caller), use, isStopping(caller));
                 },
                 () -> promise.fail(ServiceErrors.closed()));
@@ -178,7 +179,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     }
 
     private void begin(Acquisition acquisition, CallerScope scope, Use use, boolean whileStopping) {
-        observer.accept(acquisition);
+        
         scope.add(acquisition, whileStopping);
         scope.refusal()
                 .ifPresentOrElse(
@@ -227,7 +228,8 @@ public final class LinkedLocks implements Locks, ScopedLocks {
             return acquisition;
         });
         all.outcome().onSuccess(set -> set.linked().forEach(lease -> scope.add(lease, use)));
-        names.stream().limit(1).forEach(name -> checkHold(name, options, all::refuse));
+        observers.forEach(observer -> observer.accept(all.outcome().map(LinkedLeaseSet::linked)));
+names.stream().limit(1).forEach(name -> checkHold(name, options, all::refuse));
         all.begin(names);
         return all;
     }
@@ -260,8 +262,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     }
 
     @Override
-    public void observe(Consumer<Acquisition> more) {
-        context.run(() -> observer = observer.andThen(more));
+    public void observe(Consumer<Future<List<LinkedLease>>> observer) { context.run(() -> observers.add(observer));
     }
 
     public PartitionGroups groups() {

@@ -224,7 +224,7 @@ final class Batch {
         size--;
         soft.removeTimer(lease.key());
         happened(lease, cause);
-        endings.add(new LockStep.Ended(lease, cause));
+        endings.add(new LockStep.Ended(lease, cause, now.wallMillis()));
     }
 
     /** Notes what happened to a lease, for the clients that watch its lock. */

@@ -55,7 +55,7 @@ public record LockStep(
     public record Armed(LeaseKey key, FencingToken token, long termMillis) {}
 
     /** A lease that is gone, and why. */
-    public record Ended(HeldLease lease, LockChange.Cause cause) {}
+    public record Ended(HeldLease lease, LockChange.Cause cause, long wallMillis) {}
 
     /** One reply, and the attempt that it answers. */
     public record Answer(AttemptId to, LockReply reply) {}

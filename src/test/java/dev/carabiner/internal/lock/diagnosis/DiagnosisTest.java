@@ -25,6 +25,10 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
+import dev.carabiner.internal.lock.rules.LockStep;
+import dev.carabiner.internal.lock.rules.HeldLease;
+import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.lock.rules.LockChange;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -165,6 +169,35 @@ final class DiagnosisTest {
     }
 
     @Test
+void quietLock_besideABusyOne_isCopiedToo() {
+for (int i = 0; i <= 400; i++) {
+LeaseRequest request = request(i < 400 ? "busy" : "quiet", "h" + i, "");
+cluster.member("m1").diagnosis().history().confirmed(List.of(new LockStep.Ended(new HeldLease(request, new FencingToken(i + 1L), 0, 0, List.of()), LockChange.Cause.RELEASED, 1)));
+}
+cluster.time.passMillis(1_100);
+cluster.kill("m1");
+cluster.ring(2, List.of("m2"), List.of("m3"));
+
+JsonObject history = cluster.now(cluster.member("m2").diagnosis().history().of(new HistoryArgs(new LockName("quiet"), 2)));
+
+assertThat(history.getJsonArray("leases")).hasSize(1);
+}
+
+@Test
+void writer_whomManyReadersWaitFor_isTheOneToBreak() {
+List<LockOptions.Held> writer = hold("a", "writer");
+for (int i = 0; i < 30; i++) {
+LeaseRequest wait = request("a", "reader" + i, "");
+LeaseRequest read = new LeaseRequest(request("b", wait.holder(), "").key(), LockMode.SHARED, 1, 1, 60_000, "", "{}", "");
+await("m2", wait, List.of(new LockOptions.Held("b", cluster.now(await("m2", read, List.of())).token().value())));
+}
+await("m2", request("b", "writer", ""), writer);
+cluster.time.passMillis(7_000);
+
+assertThat(deadlocks().getJsonObject(0).getJsonArray("commands")).singleElement().asString().endsWith("-- a");
+}
+
+@Test
     void format4_refusesWhatOlderMembersCannotRead_andServesAWaitThatNamesLeases() {
         RingView view = cluster.ringOf("m2").view();
         cluster.ring("m2", new RingView(2, 4, view.members(), view.ring()));

@@ -7,6 +7,8 @@ import dev.carabiner.internal.lock.holder.lease.Acquisition;
 import dev.carabiner.internal.lock.holder.lease.HolderContext.CallingVerticle;
 import dev.carabiner.internal.lock.holder.scope.CallerScope.Use;
 import java.util.List;
+import io.vertx.core.Future;
+import dev.carabiner.internal.lock.holder.lease.LinkedLease;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -22,7 +24,7 @@ public interface ScopedLocks {
     Partitions partitions(String name, int count, LockOptions options, PartitionHandler handler);
 
     /** Tells of each later acquire as it begins, on the holder's context. */
-    void observe(Consumer<Acquisition> observer);
+    void observe(Consumer<Future<List<LinkedLease>>> observer);
 
     /** Whether these locks are about to close. Used on the holder's context. */
     boolean isEnding();
