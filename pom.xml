@@ -6,13 +6,13 @@
 
   <groupId>dev.carabiner</groupId>
   <artifactId>carabiner</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0</version>
   <packaging>jar</packaging>
 
   <name>Carabiner</name>
   <description>Leases with fencing tokens, a consistent-hash ring and membership for Vert.x clusters.</description>
-  <!-- The domain that the group id names. Maven Central asks for it, for a repository and for developers. -->
-  <url>https://carabiner.dev</url>
+  <!-- Maven Central asks for a public repository. Whoever publishes names it: see the profile release. -->
+  <url>${repository.url}</url>
   <inceptionYear>2026</inceptionYear>
   <licenses>
     <license>
@@ -24,18 +24,18 @@
   <developers>
     <developer>
       <name>The Carabiner maintainers</name>
-      <url>https://carabiner.dev</url>
     </developer>
   </developers>
   <scm>
-    <url>https://carabiner.dev/source</url>
-    <connection>scm:git:https://carabiner.dev/source.git</connection>
+    <url>${repository.url}</url>
+    <connection>scm:git:${repository.url}</connection>
     <tag>HEAD</tag>
   </scm>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <repository.url/>
     <skipTests>false</skipTests>
     <maven.test.skip>false</maven.test.skip>
     <invoker.skip>${skipTests}</invoker.skip>
@@ -369,6 +369,18 @@
 
   <build>
     <outputDirectory>${classes.directory}</outputDirectory>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>${project.basedir}</directory>
+        <targetPath>META-INF</targetPath>
+        <includes>
+          <include>LICENSE</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -672,7 +684,17 @@
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheLicenseResourceTransformer"/>
-                <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/LICENSE</resource>
+                  <file>LICENSE</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/LIBRARIES.txt</resource>
+                  <file>src/assembly/LIBRARIES.txt</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/NOTICE</resource>
+                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
                   <resource>META-INF/io.netty.versions.properties</resource>
                 </transformer>
@@ -1029,6 +1051,112 @@
               <!-- The clients share the processors with the members: see MemberCommand. -->
               <argLine>-Xmx2g -XX:TieredStopAtLevel=1 -Djava.net.preferIPv4Stack=true -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
             </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- A signed bundle for Maven Central, and an archive with the command. It deploys to target/staging, and uploads nothing. -->
+    <profile>
+      <id>release</id>
+      <properties>
+        <maven.install.skip>true</maven.install.skip>
+      </properties>
+      <distributionManagement>
+        <repository>
+          <id>staging</id>
+          <url>${project.baseUri}target/staging</url>
+        </repository>
+      </distributionManagement>
+      <build>
+        <defaultGoal>clean deploy</defaultGoal>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>release</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireReleaseVersion/>
+                    <requireProperty>
+                      <property>repository.url</property>
+                      <regex>https://.+</regex>
+                      <message>repository.url: not set (expected: the https address of the public Git repository)</message>
+                      <regexMessage>repository.url: &quot;${repository.url}&quot; (expected: the https address of the public Git repository)</regexMessage>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- Writes that address into the published POM. -->
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <!-- 1.8.0 fails in this mode, on Maven 3.8. -->
+            <version>1.5.0</version>
+            <executions>
+              <execution>
+                <id>release</id>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>flatten</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <flattenMode>resolveCiFriendliesOnly</flattenMode>
+                  <pomElements>
+                    <url>expand</url>
+                    <scm>expand</scm>
+                  </pomElements>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <id>release</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <version>3.1.4</version>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-assembly-plugin</artifactId>
+            <version>3.8.0</version>
+            <executions>
+              <execution>
+                <id>release</id>
+                <phase>deploy</phase>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <configuration>
+                  <attach>false</attach>
+                  <descriptors>
+                    <descriptor>src/assembly/bin.xml</descriptor>
+                    <descriptor>src/assembly/central.xml</descriptor>
+                  </descriptors>
+                </configuration>
+              </execution>
+            </executions>
           </plugin>
         </plugins>
       </build>

@@ -1,7 +1,7 @@
 # A member in a container. From the project root: docker build -f docker/Dockerfile -t carabiner .
 FROM maven:3.9.16-eclipse-temurin-17 AS build
 WORKDIR /build
-COPY pom.xml ./
+COPY pom.xml LICENSE ./
 COPY .mvn .mvn
 COPY src src
 RUN mvn -q -B -ntp -DskipTests package
