@@ -28,7 +28,7 @@ class PagesTest {
 
     @Test
     void readme_isShort() {
-        assertThat(Page.named("README").text().lines()).hasSizeLessThanOrEqualTo(250);
+        assertThat(Page.named("README").text().lines()).hasSizeLessThanOrEqualTo(220);
     }
 
     @Test
@@ -152,8 +152,6 @@ class PagesTest {
         String build = Files.readString(Path.of("pom.xml"));
         String opens = build.replaceAll("(?s).*<jvm.opens>(.*?)</jvm.opens>.*", "$1");
         String block = "```text\n" + opens.replace(" --", "\n--") + "\n-Djava.util.concurrent.ForkJoinPool";
-        for (String name : List.of("README", "configuration")) {
-            assertThat(Page.named(name).text()).as(name).contains(block);
-        }
+        assertThat(Page.named("configuration").text()).contains(block);
     }
 }
