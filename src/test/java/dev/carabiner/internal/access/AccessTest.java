@@ -27,7 +27,6 @@ class AccessTest {
                 "lock.check    | {'lock':'a/1','token':1}          | lock:read",
                 "lock.names    | {'prefix':'a/'}                   | lock:read",
                 "lock.history  | {'lock':'a/b'}                    | lock:read",
-                "lock.deadlocks | {}                               | admin",
                 "lock.list     | {'prefix':'a/'}                   | lock:read",
                 "watch.start   | {'topics':['lock:a/1']}           | lock:read",
                 "watch.start   | {'topics':['locks:a/']}           | lock:read",
@@ -58,7 +57,8 @@ class AccessTest {
                 "cluster.get   | {}                                | ring:read",
                 "watch.start   | {'topics':['ring','members']}     | ring:read",
                 "lock.break    | {'lock':'a','reason':'r'}         | admin",
-                "members.drain | {'name':'node-1'}                 | admin",
+                "lock.deadlocks | {}                               | admin",
+"members.drain | {'name':'node-1'}                 | admin",
                 "cluster.beginAnew | {'member':'node-1'}           | admin",
             })
     void check_operationOnTheCluster_needsItsRight(String op, String args, String scope) {

@@ -109,7 +109,7 @@ class AcquireArgsTest {
                 "{'lock':'..'} § lock: .. (expected: any name but . and ..)",
                 "{'lock':'a\\u0000'} § lock: a control character (expected: none)",
                 "{'lock':'a\\ud800'} § lock: an unpaired surrogate (expected: valid Unicode)",
-                "{'lock':'a','tll':5} § tll: unknown field (expected: one of lock, ttl, wait, mode, permits, limit, leaseId, holder, metadata, onClose)",
+                "{'lock':'a','tll':5} § tll: unknown field (expected: one of lock, ttl, wait, mode, permits, limit, leaseId, holder, metadata, onClose, otherLimits, holding)",
                 "{'lock':'a','ttl':'30'} § ttl: \"30\" (expected: an integer, milliseconds, 100 to 86400000)",
                 "{'lock':'a','ttl':99} § ttl: 99 (expected: an integer, milliseconds, 100 to 86400000)",
                 "{'lock':'a','ttl':86400001} § ttl: 86400001 (expected: an integer, milliseconds, 100 to 86400000)",

@@ -59,8 +59,7 @@ final class HolderMutants {
                     failing("MembershipReconcilerTest#leaving_whileNoOtherMemberIsActive_staysActiveOrReturns"),
                     edit(
                             "MembershipReconciler",
-                            "relieved ? MemberState.LEAVING : MemberState.ACTIVE",
-                            "MemberState.LEAVING")),
+                            "become(relieved ?", "become(true ?")),
             Mutant.of(
                     "holder closes under a stopping singleton",
                     "The lease of a singleton is renewed for as long as its stop() takes.",

@@ -40,7 +40,7 @@ class SpreadSimulationTest {
     /** Ends at the first violation, which suits the mutants. */
     @Test
     void seeds_thatCatchTheMutants_areClean() {
-        LongStream.of(4, 1, 8, 13, 20, 243)
+        LongStream.of(1, 2, 4, 12, 18, 221)
                 .forEach(seed -> assertThat(failureOf(seed)).isEmpty());
     }
 

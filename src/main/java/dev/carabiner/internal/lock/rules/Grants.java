@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Grants locks: at once, or from the queue in its order. */
 final class Grants {
@@ -145,8 +146,7 @@ final class Grants {
         List<HeldLease> held = batch.held(lock);
         return held.isEmpty()
                 ? soft.waits
-                        .head(lock)
-                        .filter(waiter -> ticket.isEmpty() || waiter.ticket.compareTo(ticket.get()) < 0)
+                        .head(lock).filter(before(ticket))
                         .map(waiter -> waiter.request)
                 : Optional.of(held.get(0).request());
     }
@@ -157,7 +157,9 @@ final class Grants {
                 .findFirst()
                 .or(() -> soft.waits
                         .firstWithFixedLimit(lock)
-                        .filter(waiter -> ticket.isEmpty() || waiter.ticket.compareTo(ticket.get()) < 0)
-                        .map(waiter -> waiter.request.limit()));
-    }
+                        .filter(before(ticket)).map(waiter -> waiter.request.limit())); }
+
+private static Predicate<Waiter> before(Optional<Ticket> ticket) {
+return waiter -> ticket.isEmpty() || waiter.ticket.compareTo(ticket.get()) < 0;
+}
 }

@@ -139,8 +139,7 @@ final class MemberMessageCodecTest {
                 .isThrownBy(() -> MemberMessageCodec.decode(Buffer.buffer(new byte[] {99, 1, 0})))
                 .withMessage("message format: 99 (expected: " + Format.rangeFrom(Format.OLDEST_STORED) + ")");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> MemberMessageCodec.decode(Buffer.buffer(new byte[] {Format.NEWEST, 9, 0})))
-                .withMessage("message: 9 (expected: 1 to 8)");
+                .isThrownBy(() -> MemberMessageCodec.decode(Buffer.buffer(new byte[] {Format.NEWEST, 10, 0}))).withMessage("message: 10 (expected: 1 to 9)");
     }
 
     @Test
