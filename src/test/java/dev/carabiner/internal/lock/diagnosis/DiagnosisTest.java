@@ -25,6 +25,9 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
+import java.util.ArrayList;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import dev.carabiner.internal.lock.rules.LockStep;
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.FencingToken;
@@ -168,12 +171,34 @@ final class DiagnosisTest {
                 .containsExactly("count", "silent", "left", "started");
     }
 
-    @Test
-void quietLock_besideABusyOne_isCopiedToo() {
-for (int i = 0; i <= 400; i++) {
-LeaseRequest request = request(i < 400 ? "busy" : "quiet", "h" + i, "");
-cluster.member("m1").diagnosis().history().confirmed(List.of(new LockStep.Ended(new HeldLease(request, new FencingToken(i + 1L), 0, 0, List.of()), LockChange.Cause.RELEASED, 1)));
+    private void ended(String lock, int count, LockChange.Cause cause) {
+for (int token = 1; token <= count; token++) {
+HeldLease lease = new HeldLease(request(lock, "alice", ""), new FencingToken(token), 0, 0, List.of());
+cluster.member("m1").diagnosis().history().confirmed(List.of(new LockStep.Ended(lease, cause, 7)));
 }
+}
+
+@Test
+void expiries_beyondTheRateOfTheLog_areCounted() {
+Logger log = Logger.getLogger(LossLog.class.getName());
+List<String> lines = new ArrayList<>();
+log.setLevel(Level.INFO);
+log.setFilter(entry -> !lines.add(entry.getMessage()));
+try {
+ended("a", 25, LockChange.Cause.EXPIRED);
+cluster.time.passMillis(1_100);
+} finally {
+log.setFilter(null);
+log.setLevel(null);
+}
+
+assertThat(lines).hasSize(11).startsWith("lease expired: lock=\"a\" holder=\"alice\" token=1 held=7ms").endsWith("15 more leases expired; see carabiner history");
+}
+
+@Test
+void quietLock_besideABusyOne_isCopiedToo() {
+ended("busy", 400, LockChange.Cause.RELEASED);
+ended("quiet", 1, LockChange.Cause.RELEASED);
 cluster.time.passMillis(1_100);
 cluster.kill("m1");
 cluster.ring(2, List.of("m2"), List.of("m3"));
