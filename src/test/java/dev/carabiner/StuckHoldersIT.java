@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -101,7 +100,7 @@ final class StuckHoldersIT {
             BlockingLease next = client.locks().acquire(name, brief);
 
             assertThat(next.remaining()).isLessThanOrEqualTo(Duration.ofMillis(100));
-assertThat(await(hung.lost())).isEqualTo(Lease.Loss.EXPIRED);
+            assertThat(await(hung.lost())).isEqualTo(Lease.Loss.EXPIRED);
             awaitUntil(
                     "a loss",
                     () -> registry.get("carabiner.client.losses")
@@ -117,11 +116,17 @@ assertThat(await(hung.lost())).isEqualTo(Lease.Loss.EXPIRED);
                     .isOne();
             assertThat(registry.get("carabiner.client.hold").timer().count()).isOne();
             assertThat(registry.get("carabiner.client.leases").gauge().value()).isZero();
-try (Lease taken = await(cluster.member(1).locks().acquire(name + "/taken", PATIENT))) {
-assertThat(client.locks().asLock(taken.lock()).tryLock(50, TimeUnit.MILLISECONDS)).isFalse();
-}
-awaitUntil("no wait", () -> registry.get("carabiner.client.waiting").gauge().value() == 0);
-assertThat(registry.find("carabiner.client.wait").tag("outcome", "held").timer()).isNull();
+            try (Lease taken = await(cluster.member(1).locks().acquire(name + "/taken", PATIENT))) {
+                assertThat(client.locks().asLock(taken.lock()).tryLock(50, TimeUnit.MILLISECONDS))
+                        .isFalse();
+            }
+            awaitUntil(
+                    "no wait",
+                    () -> registry.get("carabiner.client.waiting").gauge().value() == 0);
+            assertThat(registry.find("carabiner.client.wait")
+                            .tag("outcome", "held")
+                            .timer())
+                    .isNull();
         }
         Platform.assumeShell();
         assertThat(command(75, "lock " + name + " --at-most 100ms -- sleep 600"))

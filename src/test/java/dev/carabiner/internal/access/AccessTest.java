@@ -58,7 +58,7 @@ class AccessTest {
                 "watch.start   | {'topics':['ring','members']}     | ring:read",
                 "lock.break    | {'lock':'a','reason':'r'}         | admin",
                 "lock.deadlocks | {}                               | admin",
-"members.drain | {'name':'node-1'}                 | admin",
+                "members.drain | {'name':'node-1'}                 | admin",
                 "cluster.beginAnew | {'member':'node-1'}           | admin",
             })
     void check_operationOnTheCluster_needsItsRight(String op, String args, String scope) {

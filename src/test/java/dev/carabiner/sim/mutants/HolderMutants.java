@@ -57,9 +57,7 @@ final class HolderMutants {
                     "holder of the last member has no owner",
                     "A member that leaves stays active while no other member is.",
                     failing("MembershipReconcilerTest#leaving_whileNoOtherMemberIsActive_staysActiveOrReturns"),
-                    edit(
-                            "MembershipReconciler",
-                            "become(relieved ?", "become(true ?")),
+                    edit("MembershipReconciler", "become(relieved ?", "become(true ?")),
             Mutant.of(
                     "holder closes under a stopping singleton",
                     "The lease of a singleton is renewed for as long as its stop() takes.",

@@ -38,11 +38,16 @@ record Deadlock(List<WaitGraph.Blocked> waits, List<HeldLease> toBreak) {
         Map<GrantId, HeldLease> chosen = new LinkedHashMap<>();
         List<WaitGraph.Blocked> left = cycle;
         while (!left.isEmpty()) {
-            List<HeldLease> inTheWay = left.stream().flatMap(wait -> wait.by().stream()).toList();
-Map<GrantId, Long> waiting = inTheWay.stream().collect(Collectors.groupingBy(HeldLease::id, Collectors.counting()));
-inTheWay.stream().distinct()
-.sorted(Comparator.comparingLong((HeldLease lease) -> waiting.getOrDefault(lease.id(), 0L)).thenComparingLong(HeldLease::acquiredMillis).reversed())
-.limit(chosen.size() < CHOICE_LIMIT ? 1 : Long.MAX_VALUE)
+            List<HeldLease> inTheWay =
+                    left.stream().flatMap(wait -> wait.by().stream()).toList();
+            Map<GrantId, Long> waiting =
+                    inTheWay.stream().collect(Collectors.groupingBy(HeldLease::id, Collectors.counting()));
+            inTheWay.stream()
+                    .distinct()
+                    .sorted(Comparator.comparingLong((HeldLease lease) -> waiting.getOrDefault(lease.id(), 0L))
+                            .thenComparingLong(HeldLease::acquiredMillis)
+                            .reversed())
+                    .limit(chosen.size() < CHOICE_LIMIT ? 1 : Long.MAX_VALUE)
                     .forEach(lease -> chosen.put(lease.id(), lease));
             left = without.apply(chosen.keySet()).cycles().stream()
                     .filter(rest -> rest.stream()
@@ -65,7 +70,9 @@ inTheWay.stream().distinct()
     String describe() {
         return waits.stream().limit(SHOWN_LIMIT).map(Deadlock::sentence).collect(Collectors.joining("; "))
                 + "; to end it: "
-                + (toBreak.size() > SHOWN_LIMIT ? "run the " + toBreak.size() + " commands that carabiner deadlocks shows" : commands().stream().map(LogValues::plain).collect(Collectors.joining(" && ")));
+                + (toBreak.size() > SHOWN_LIMIT
+                        ? "run the " + toBreak.size() + " commands that carabiner deadlocks shows"
+                        : commands().stream().map(LogValues::plain).collect(Collectors.joining(" && ")));
     }
 
     private List<String> commands() {

@@ -112,9 +112,14 @@ public final class Deadlocks {
                 suspects.stream().map(NestedWait::lock).distinct().map(read).toList();
         return Future.join(reads).transform(all -> waits.askAll()).map(again -> {
             Set<String> still = again.stream().map(NestedWait::id).collect(Collectors.toSet());
-            Map<LockName, LockView> locks = reads.stream().filter(Future::succeeded).map(Future::result).collect(Collectors.toMap(LockView::lock, view -> view));
-List<NestedWait> lasting = suspects.stream().filter(wait -> still.contains(wait.id()) && locks.containsKey(wait.lock())).toList();
-return new WaitGraph(lasting, locks, Set.of())
+            Map<LockName, LockView> locks = reads.stream()
+                    .filter(Future::succeeded)
+                    .map(Future::result)
+                    .collect(Collectors.toMap(LockView::lock, view -> view));
+            List<NestedWait> lasting = suspects.stream()
+                    .filter(wait -> still.contains(wait.id()) && locks.containsKey(wait.lock()))
+                    .toList();
+            return new WaitGraph(lasting, locks, Set.of())
                     .cycles().stream()
                             .filter(cycle -> reports(cycle, lasting))
                             .limit(REPORT_LIMIT)

@@ -13,10 +13,10 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.HashSet;
 import java.util.stream.Stream;
 
 /**
@@ -28,8 +28,8 @@ public final class LeaseHistory implements EndedLeases {
     private static final Duration COPY_INTERVAL = Duration.ofSeconds(1);
     /** How many leases of each kind are copied in that time. */
     private static final int COPY_LIMIT = 100;
-/** Beyond that, one lease of each of so many locks, for a busy lock would leave a quiet one no room. */
-private static final int LATE_LOCK_LIMIT = 200;
+    /** Beyond that, one lease of each of so many locks, for a busy lock would leave a quiet one no room. */
+    private static final int LATE_LOCK_LIMIT = 200;
 
     private final LockPorts ports;
     private final Surveys surveys;
@@ -42,8 +42,10 @@ private static final int LATE_LOCK_LIMIT = 200;
 
     /** Releases have a memory and a rate of their own, for they would push out all else. */
     private record Kind(PastLeases kept, List<JsonObject> copies, Set<LockName> late) {
-Kind(long bytes) { this(new PastLeases(bytes), new ArrayList<>(), new HashSet<>()); }
-}
+        Kind(long bytes) {
+            this(new PastLeases(bytes), new ArrayList<>(), new HashSet<>());
+        }
+    }
 
     LeaseHistory(LockPorts ports, Surveys surveys, long bytes) {
         this.ports = ports;
@@ -58,7 +60,7 @@ Kind(long bytes) { this(new PastLeases(bytes), new ArrayList<>(), new HashSet<>(
 
     @Override
     public void confirmed(List<LockStep.Ended> leases) {
-        
+
         for (LockStep.Ended ended : leases) {
             LockName lock = ended.lease().key().lock();
             PastLease lease = PastLease.of(ended);
@@ -94,7 +96,8 @@ Kind(long bytes) { this(new PastLeases(bytes), new ArrayList<>(), new HashSet<>(
         if (kind.copies().isEmpty()) {
             var unused = ports.timers().after(COPY_INTERVAL, () -> sendCopies(kind));
         }
-        if (kind.copies().size() < COPY_LIMIT || (kind.late().size() < LATE_LOCK_LIMIT && kind.late().add(lock))) {
+        if (kind.copies().size() < COPY_LIMIT
+                || (kind.late().size() < LATE_LOCK_LIMIT && kind.late().add(lock))) {
             kind.copies().add(JsonObject.of("lock", lock.value(), "lease", lease.toRow()));
         }
     }
@@ -102,7 +105,8 @@ Kind(long bytes) { this(new PastLeases(bytes), new ArrayList<>(), new HashSet<>(
     private void sendCopies(Kind kind) {
         var unused =
                 surveys.askAll(COPIES, JsonObject.of("owner", ports.memberId(), COPIES, new JsonArray(kind.copies())));
-        kind.copies().clear(); kind.late().clear();
+        kind.copies().clear();
+        kind.late().clear();
     }
 
     private JsonObject takeCopies(JsonObject message) {

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 final class PastLeases {
     /** What a lock takes beside its name and its leases. */
     private static final int LOCK_BYTES = 260;
-/** So many leases of a lock outlast a flood of names. */
-private static final int FLOOR = 32;
+    /** So many leases of a lock outlast a flood of names. */
+    private static final int FLOOR = 32;
 
     private final long limitBytes;
     private final Map<LockName, OfLock> byLock = new HashMap<>();
@@ -71,14 +71,15 @@ private static final int FLOOR = 32;
         }
         while (bytes > limitBytes) {
             Set<OfLock> once = bySize.getOrDefault(1, Set.of());
-boolean flood = largest <= FLOOR && once.size() > limitBytes / 8 / LOCK_BYTES;
-OfLock yielding = (flood ? once : bySize.lastEntry().getValue()).iterator().next();
-dropOldest(yielding);
-resized(yielding, yielding.leases.size() + 1);
-}
-}
+            boolean flood = largest <= FLOOR && once.size() > limitBytes / 8 / LOCK_BYTES;
+            OfLock yielding =
+                    (flood ? once : bySize.lastEntry().getValue()).iterator().next();
+            dropOldest(yielding);
+            resized(yielding, yielding.leases.size() + 1);
+        }
+    }
 
-Stream<PastLease> newestFirst(LockName name) {
+    Stream<PastLease> newestFirst(LockName name) {
         return Stream.ofNullable(byLock.get(name)).flatMap(lock -> lock.leases.stream());
     }
 

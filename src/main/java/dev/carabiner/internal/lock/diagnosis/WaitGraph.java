@@ -73,8 +73,8 @@ final class WaitGraph {
     List<List<Blocked>> cycles() {
         List<Blocked> all = blocked();
         Map<LeaseKey, Integer> places = new HashMap<>();
-all.forEach(one -> places.put(one.request().key(), places.size()));
-List<BitSet> reach = new ArrayList<>();
+        all.forEach(one -> places.put(one.request().key(), places.size()));
+        List<BitSet> reach = new ArrayList<>();
         for (Blocked from : all) {
             BitSet next = new BitSet();
             from.waitsFor().stream().map(places::get).filter(Objects::nonNull).forEach(next::set);

@@ -147,8 +147,9 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         AcquireSpan.begin(context, Collections.singletonList(name)).endWith(acquisition.outcome(), List::of);
         context.run(
                 () -> {
-                    observers.forEach(observer -> observer.accept(acquisition.outcome().map(List::of)));
-checkHold(name, options, acquisition::giveUp);
+                    observers.forEach(
+                            observer -> observer.accept(acquisition.outcome().map(List::of)));
+                    checkHold(name, options, acquisition::giveUp);
                     begin(acquisition, scopes.of(caller), use, isStopping(caller));
                 },
                 () -> promise.fail(ServiceErrors.closed()));
@@ -179,7 +180,7 @@ checkHold(name, options, acquisition::giveUp);
     }
 
     private void begin(Acquisition acquisition, CallerScope scope, Use use, boolean whileStopping) {
-        
+
         scope.add(acquisition, whileStopping);
         scope.refusal()
                 .ifPresentOrElse(
@@ -229,7 +230,7 @@ checkHold(name, options, acquisition::giveUp);
         });
         all.outcome().onSuccess(set -> set.linked().forEach(lease -> scope.add(lease, use)));
         observers.forEach(observer -> observer.accept(all.outcome().map(LinkedLeaseSet::linked)));
-names.stream().limit(1).forEach(name -> checkHold(name, options, all::refuse));
+        names.stream().limit(1).forEach(name -> checkHold(name, options, all::refuse));
         all.begin(names);
         return all;
     }
@@ -262,7 +263,8 @@ names.stream().limit(1).forEach(name -> checkHold(name, options, all::refuse));
     }
 
     @Override
-    public void observe(Consumer<Future<List<LinkedLease>>> observer) { context.run(() -> observers.add(observer));
+    public void observe(Consumer<Future<List<LinkedLease>>> observer) {
+        context.run(() -> observers.add(observer));
     }
 
     public PartitionGroups groups() {

@@ -145,9 +145,7 @@ final class Grants {
     Optional<LeaseRequest> inUseBefore(LockName lock, Optional<Ticket> ticket) {
         List<HeldLease> held = batch.held(lock);
         return held.isEmpty()
-                ? soft.waits
-                        .head(lock).filter(before(ticket))
-                        .map(waiter -> waiter.request)
+                ? soft.waits.head(lock).filter(before(ticket)).map(waiter -> waiter.request)
                 : Optional.of(held.get(0).request());
     }
 
@@ -157,9 +155,11 @@ final class Grants {
                 .findFirst()
                 .or(() -> soft.waits
                         .firstWithFixedLimit(lock)
-                        .filter(before(ticket)).map(waiter -> waiter.request.limit())); }
+                        .filter(before(ticket))
+                        .map(waiter -> waiter.request.limit()));
+    }
 
-private static Predicate<Waiter> before(Optional<Ticket> ticket) {
-return waiter -> ticket.isEmpty() || waiter.ticket.compareTo(ticket.get()) < 0;
-}
+    private static Predicate<Waiter> before(Optional<Ticket> ticket) {
+        return waiter -> ticket.isEmpty() || waiter.ticket.compareTo(ticket.get()) < 0;
+    }
 }

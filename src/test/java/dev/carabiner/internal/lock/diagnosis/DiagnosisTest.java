@@ -6,14 +6,18 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.LockOptions;
 import dev.carabiner.Warnings;
 import dev.carabiner.internal.lock.messages.MemberMessage;
+import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.Grant;
+import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LeaseId;
 import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.lock.rules.LockChange;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.LockMode;
 import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.LockReply;
+import dev.carabiner.internal.lock.rules.LockStep;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.operations.LockOperations;
@@ -24,14 +28,10 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import dev.carabiner.internal.lock.rules.LockStep;
-import dev.carabiner.internal.lock.rules.HeldLease;
-import dev.carabiner.internal.lock.rules.FencingToken;
-import dev.carabiner.internal.lock.rules.LockChange;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -172,57 +172,70 @@ final class DiagnosisTest {
     }
 
     private void ended(String lock, int count, LockChange.Cause cause) {
-for (int token = 1; token <= count; token++) {
-HeldLease lease = new HeldLease(request(lock, "alice", ""), new FencingToken(token), 0, 0, List.of());
-cluster.member("m1").diagnosis().history().confirmed(List.of(new LockStep.Ended(lease, cause, 7)));
-}
-}
+        for (int token = 1; token <= count; token++) {
+            HeldLease lease = new HeldLease(request(lock, "alice", ""), new FencingToken(token), 0, 0, List.of());
+            cluster.member("m1").diagnosis().history().confirmed(List.of(new LockStep.Ended(lease, cause, 7)));
+        }
+    }
 
-@Test
-void expiries_beyondTheRateOfTheLog_areCounted() {
-Logger log = Logger.getLogger(LossLog.class.getName());
-List<String> lines = new ArrayList<>();
-log.setLevel(Level.INFO);
-log.setFilter(entry -> !lines.add(entry.getMessage()));
-try {
-ended("a", 25, LockChange.Cause.EXPIRED);
-cluster.time.passMillis(1_100);
-} finally {
-log.setFilter(null);
-log.setLevel(null);
-}
+    @Test
+    void expiries_beyondTheRateOfTheLog_areCounted() {
+        Logger log = Logger.getLogger(LossLog.class.getName());
+        List<String> lines = new ArrayList<>();
+        log.setLevel(Level.INFO);
+        log.setFilter(entry -> !lines.add(entry.getMessage()));
+        try {
+            ended("a", 25, LockChange.Cause.EXPIRED);
+            cluster.time.passMillis(1_100);
+        } finally {
+            log.setFilter(null);
+            log.setLevel(null);
+        }
 
-assertThat(lines).hasSize(11).startsWith("lease expired: lock=\"a\" holder=\"alice\" token=1 held=7ms").endsWith("15 more leases expired; see carabiner history");
-}
+        assertThat(lines)
+                .hasSize(11)
+                .startsWith("lease expired: lock=\"a\" holder=\"alice\" token=1 held=7ms")
+                .endsWith("15 more leases expired; see carabiner history");
+    }
 
-@Test
-void quietLock_besideABusyOne_isCopiedToo() {
-ended("busy", 400, LockChange.Cause.RELEASED);
-ended("quiet", 1, LockChange.Cause.RELEASED);
-cluster.time.passMillis(1_100);
-cluster.kill("m1");
-cluster.ring(2, List.of("m2"), List.of("m3"));
+    @Test
+    void quietLock_besideABusyOne_isCopiedToo() {
+        ended("busy", 400, LockChange.Cause.RELEASED);
+        ended("quiet", 1, LockChange.Cause.RELEASED);
+        cluster.time.passMillis(1_100);
+        cluster.kill("m1");
+        cluster.ring(2, List.of("m2"), List.of("m3"));
 
-JsonObject history = cluster.now(cluster.member("m2").diagnosis().history().of(new HistoryArgs(new LockName("quiet"), 2)));
+        JsonObject history =
+                cluster.now(cluster.member("m2").diagnosis().history().of(new HistoryArgs(new LockName("quiet"), 2)));
 
-assertThat(history.getJsonArray("leases")).hasSize(1);
-}
+        assertThat(history.getJsonArray("leases")).hasSize(1);
+    }
 
-@Test
-void writer_whomManyReadersWaitFor_isTheOneToBreak() {
-List<LockOptions.Held> writer = hold("a", "writer");
-for (int i = 0; i < 30; i++) {
-LeaseRequest wait = request("a", "reader" + i, "");
-LeaseRequest read = new LeaseRequest(request("b", wait.holder(), "").key(), LockMode.SHARED, 1, 1, 60_000, "", "{}", "");
-await("m2", wait, List.of(new LockOptions.Held("b", cluster.now(await("m2", read, List.of())).token().value())));
-}
-await("m2", request("b", "writer", ""), writer);
-cluster.time.passMillis(7_000);
+    @Test
+    void writer_whomManyReadersWaitFor_isTheOneToBreak() {
+        List<LockOptions.Held> writer = hold("a", "writer");
+        for (int i = 0; i < 30; i++) {
+            LeaseRequest wait = request("a", "reader" + i, "");
+            LeaseRequest read = new LeaseRequest(
+                    request("b", wait.holder(), "").key(), LockMode.SHARED, 1, 1, 60_000, "", "{}", "");
+            await(
+                    "m2",
+                    wait,
+                    List.of(new LockOptions.Held(
+                            "b",
+                            cluster.now(await("m2", read, List.of())).token().value())));
+        }
+        await("m2", request("b", "writer", ""), writer);
+        cluster.time.passMillis(7_000);
 
-assertThat(deadlocks().getJsonObject(0).getJsonArray("commands")).singleElement().asString().endsWith("-- a");
-}
+        assertThat(deadlocks().getJsonObject(0).getJsonArray("commands"))
+                .singleElement()
+                .asString()
+                .endsWith("-- a");
+    }
 
-@Test
+    @Test
     void format4_refusesWhatOlderMembersCannotRead_andServesAWaitThatNamesLeases() {
         RingView view = cluster.ringOf("m2").view();
         cluster.ring("m2", new RingView(2, 4, view.members(), view.ring()));

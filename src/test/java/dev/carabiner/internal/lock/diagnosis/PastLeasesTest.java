@@ -32,14 +32,14 @@ final class PastLeasesTest {
     }
 
     @Test
-void floodOfNames_leavesALockThatIsUsedAgainItsLeases() {
-add(QUIET);
-IntStream.range(0, 20_000).forEach(i -> add(i % 1_000 == 0 ? QUIET : new LockName("once-" + i)));
+    void floodOfNames_leavesALockThatIsUsedAgainItsLeases() {
+        add(QUIET);
+        IntStream.range(0, 20_000).forEach(i -> add(i % 1_000 == 0 ? QUIET : new LockName("once-" + i)));
 
-assertThat(past.newestFirst(QUIET)).hasSize(21);
-}
+        assertThat(past.newestFirst(QUIET)).hasSize(21);
+    }
 
-@Test
+    @Test
     void lock_thatAFloodOfNamesHasPushedOut_saysSo() {
         add(QUIET);
         IntStream.range(0, 1_000).forEach(i -> add(new LockName("once-" + i)));

@@ -139,7 +139,8 @@ final class MemberMessageCodecTest {
                 .isThrownBy(() -> MemberMessageCodec.decode(Buffer.buffer(new byte[] {99, 1, 0})))
                 .withMessage("message format: 99 (expected: " + Format.rangeFrom(Format.OLDEST_STORED) + ")");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> MemberMessageCodec.decode(Buffer.buffer(new byte[] {Format.NEWEST, 10, 0}))).withMessage("message: 10 (expected: 1 to 9)");
+                .isThrownBy(() -> MemberMessageCodec.decode(Buffer.buffer(new byte[] {Format.NEWEST, 10, 0})))
+                .withMessage("message: 10 (expected: 1 to 9)");
     }
 
     @Test

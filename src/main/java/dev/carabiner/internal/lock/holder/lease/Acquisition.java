@@ -15,7 +15,6 @@ import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.LockFailures;
 import io.vertx.core.Future;
-import dev.carabiner.OperationFailure;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.Map;
@@ -334,8 +333,8 @@ public final class Acquisition implements LockRequest {
         boolean waiting = context.nanoTime() - deadlineNanos < 0;
         Optional<Duration> retryAfter = LockFailures.retryAfter(failure);
         if (request.otherLimits() && failure instanceof OperationFailure said && LockFailures.isOfFormat(said)) {
-fail(ServiceErrors.forCaller(failure)); // An upgrade is nothing to wait for in silence.
-} else if (code == ErrorCode.UNAVAILABLE) {
+            fail(ServiceErrors.forCaller(failure)); // An upgrade is nothing to wait for in silence.
+        } else if (code == ErrorCode.UNAVAILABLE) {
             unknown = true;
             again(ServiceErrors.forCaller(failure));
         } else if (code == ErrorCode.LOST) {

@@ -64,8 +64,8 @@ public final class LinkedLease implements Lease, Holding {
     /** Until when the lock stays taken although the lease is released. */
     private volatile OptionalLong keptUntilNanos = OptionalLong.empty();
 
-/** The end of the maximum hold. */
-private volatile OptionalLong atMostUntilNanos = OptionalLong.empty();
+    /** The end of the maximum hold. */
+    private volatile OptionalLong atMostUntilNanos = OptionalLong.empty();
 
     // Owned by the holder's context.
     // The grant, or the renewal that lasts longest. As an object, each would burden the collector.
@@ -125,16 +125,18 @@ private volatile OptionalLong atMostUntilNanos = OptionalLong.empty();
 
     @Override
     public boolean isHeld() {
-        return stage == Stage.HELD && leftNanos() > 0; }
+        return stage == Stage.HELD && leftNanos() > 0;
+    }
 
-private long leftNanos() {
-long now = context.nanoTime();
-long until = untilNanos;
-return Math.min(until - now, atMostUntilNanos.orElse(until) - now);
-}
+    private long leftNanos() {
+        long now = context.nanoTime();
+        long until = untilNanos;
+        return Math.min(until - now, atMostUntilNanos.orElse(until) - now);
+    }
 
     @Override
-    public Duration remaining() { long left = leftNanos();
+    public Duration remaining() {
+        long left = leftNanos();
         return stage == Stage.HELD && left > 0 ? Duration.ofNanos(left) : Duration.ZERO;
     }
 
@@ -245,7 +247,8 @@ return Math.min(until - now, atMostUntilNanos.orElse(until) - now);
 
     /** Gives the lease up after so long, unless that is zero. */
     public void holdAtMost(Duration most) {
-        if (!most.isZero()) { atMostUntilNanos = OptionalLong.of(context.nanoTime() + LeaseClock.nanos(most));
+        if (!most.isZero()) {
+            atMostUntilNanos = OptionalLong.of(context.nanoTime() + LeaseClock.nanos(most));
             Timers.Timer end = context.after(
                     Duration.ofNanos(LeaseClock.nanos(most)),
                     () -> lose(Loss.EXPIRED, "it reached its maximum hold of " + most));

@@ -5,10 +5,10 @@ import dev.carabiner.PartitionHandler;
 import dev.carabiner.Partitions;
 import dev.carabiner.internal.lock.holder.lease.Acquisition;
 import dev.carabiner.internal.lock.holder.lease.HolderContext.CallingVerticle;
-import dev.carabiner.internal.lock.holder.scope.CallerScope.Use;
-import java.util.List;
-import io.vertx.core.Future;
 import dev.carabiner.internal.lock.holder.lease.LinkedLease;
+import dev.carabiner.internal.lock.holder.scope.CallerScope.Use;
+import io.vertx.core.Future;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
