@@ -2,6 +2,7 @@ package dev.carabiner.sim.locks;
 
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.LockReply;
@@ -157,7 +158,7 @@ public final class OrderCheck implements LockCheck {
                         .or(() -> reign.former().flatMap(former -> unknownToBoth(here, stand, claim, former)))
                         .filter(entry -> ticket == null || entry.ticket().compareTo(ticket) < 0)
                         .filter(entry -> !cameBehind(entry, granted.key(), stand, claim))
-                        .filter(entry -> isCertain(entry, stand));
+                        .filter(entry -> isCertain(entry, stand) && !wasOusted(entry, stand));
                 if (passed.isPresent()) {
                     return Optional.of(granted.key() + " (" + ticket + ") is granted in " + stand + ", formed at "
                             + LockHistory.seconds(stand.formedNanos()) + ", past " + passed.get() + "; claimed at "
@@ -293,6 +294,25 @@ public final class OrderCheck implements LockCheck {
                             .noneMatch(asked -> isEnding(asked) && asked.sentNanos <= stand.atNanos())
                     && history.stands(entry.key(), 0, stand.atNanos()).stream()
                             .noneMatch(earlier -> earlier.find(entry.key()).isPresent());
+        }
+
+        /** Whether the owner ended the wait, because an older one arrived, and neither allows the other's limit. */
+        private boolean wasOusted(Entry entry, Stand stand) {
+            List<LeaseRequest> own = commands.getOrDefault(entry.key(), List.of()).stream()
+                    .flatMap(asked -> asked.command instanceof LockCommand.Acquire acquire
+                            ? Stream.of(acquire.request())
+                            : Stream.empty())
+                    .filter(request -> !request.otherLimits())
+                    .toList();
+            return history.endPushedNanos(entry.key()) < Long.MAX_VALUE
+                    && reclaims.stream()
+                            .filter(asked -> asked.reached(entry.owner(), stand.formedNanos()))
+                            .flatMap(asked -> ((LockCommand.Reclaim) asked.command).waits().stream())
+                            .filter(wait -> wait.ticket().compareTo(entry.ticket()) < 0)
+                            .map(LockCommand.Wait::request)
+                            .filter(older ->
+                                    older.key().lock().equals(entry.key().lock()) && !older.otherLimits())
+                            .anyMatch(older -> own.stream().anyMatch(request -> request.limit() != older.limit()));
         }
 
         private boolean isClosed(Entry entry) {

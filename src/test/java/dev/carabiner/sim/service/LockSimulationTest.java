@@ -61,6 +61,12 @@ class LockSimulationTest {
     }
 
     @Test
+    void wait_thatAnOlderOneOfAnotherLimitEnds_isNotPassedOver() {
+        assertThat(SimulationTally.of(SimulationTally.Kind.ANY, 1_009_851, 1).failures())
+                .isEmpty();
+    }
+
+    @Test
     void anyFaults_allPromisesHold() {
         Long one = Long.getLong("carabiner.seed");
         if (one != null) {
