@@ -447,7 +447,7 @@ public final class Consensus {
     }
 
     private boolean givesWayTo(Generation other) {
-        return generations.isForeign(other) && storage.isSound() && quorumLoss.givesWayTo(other, view());
+        return generations.isForeign(other) && storage.isSound() && quorumLoss.givesWayTo(other, view(now()));
     }
 
     /** Another group has just committed, and this member's group has to end for it. */
@@ -532,7 +532,7 @@ public final class Consensus {
         generation().ifPresent(floor::look);
         duties.look(seat, now);
         announce();
-        departure.look(isLeaderless());
+        departure.look(isLeaderless(now));
     }
 
     /** After a restart, only their names can prove that voters without a directory are gone. */
@@ -546,19 +546,24 @@ public final class Consensus {
         return storage.copy().filter(kept -> generations.isPresent(kept.generation()));
     }
 
-    private boolean isLeaderless() {
-        return now() - leaderNanos >= QuorumLossPolicy.LEADERLESS_TIMEOUT.toNanos();
+    private boolean isLeaderless(long now) {
+        return now - leaderNanos >= QuorumLossPolicy.LEADERLESS_TIMEOUT.toNanos();
     }
 
-    /** Leaves a group that cannot go on, or goes on alone, where that is allowed. */
+    /**
+     * Leaves a group that cannot go on, or goes on alone, where that is allowed.
+     *
+     * @param now when this look began. By a later clock, a pause of this member would count as silence of its leader
+     */
     private void watch(Generation present, long now) {
         if (leader().isPresent() && seat.isPresent()) {
             leaderNanos = now;
         }
-        leader = leader.filter(known -> !isLeaderless());
-        switch (quorumLoss.decide(view())) {
+        leader = leader.filter(known -> !isLeaderless(now));
+        QuorumLossPolicy.View view = view(now);
+        switch (quorumLoss.decide(view)) {
             case STAYS ->
-                quorumLoss.appeal(view()).ifPresent(lost -> others.survivors().announce(lost, now));
+                quorumLoss.appeal(view).ifPresent(lost -> others.survivors().announce(lost, now));
             case HAS_NOT_BEGUN -> leaveGroup("it never started");
             case HAS_ENDED -> abandon("its voters are gone");
             case GOES_ON_ALONE ->
@@ -571,7 +576,7 @@ public final class Consensus {
         }
     }
 
-    private QuorumLossPolicy.View view() {
+    private QuorumLossPolicy.View view(long now) {
         return new QuorumLossPolicy.View(
                 generation().orElseThrow(),
                 generations.holdsLatest(),
@@ -579,7 +584,7 @@ public final class Consensus {
                 seat,
                 begunNanos,
                 leaderNanos,
-                now());
+                now);
     }
 
     /**

@@ -56,6 +56,9 @@ final class ConsensusTestCluster {
 
     Duration timeout = Seat.TIMEOUT;
 
+    /** How long the next member is paused, in the middle of its periodic check. */
+    long pauseMillis;
+
     /** Whether the addresses of dead members refuse connections. */
     boolean refuses;
 
@@ -115,6 +118,13 @@ final class ConsensusTestCluster {
         OpenContacts contacts = new OpenContacts() {
             @Override
             public int format() {
+                return format;
+            }
+
+            @Override
+            public int writtenFormat() {
+                time.pauseMillis(pauseMillis);
+                pauseMillis = 0;
                 return format;
             }
 

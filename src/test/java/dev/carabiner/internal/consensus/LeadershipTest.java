@@ -1,5 +1,12 @@
 package dev.carabiner.internal.consensus;
 
+import dev.carabiner.internal.consensus.voters.VoterPlan;
+import dev.carabiner.internal.consensus.seat.LogLimits;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import java.util.ArrayList;
+import java.util.stream.Stream;
 import static dev.carabiner.internal.consensus.ConsensusTestCluster.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,6 +28,23 @@ class LeadershipTest {
 
         assertThat(cluster.leader()).isSameAs(cluster.member("b"));
         assertThat(cluster.read("c")).contains(number(5));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "a,b,c"})
+    void voter_pausedInTheMiddleOfItsCheck_keepsItsGroup(String ids) {
+        String[] members = ids.split(",", -1);
+        ConsensusTestCluster paused = new ConsensusTestCluster(new VoterPlan(3, false), LogLimits.DEFAULT, members);
+        List<Optional<String>> groups = new ArrayList<>(List.of(paused.group("a")));
+
+        paused.pauseMillis = 15_000;
+        for (int step = 0; step < 100; step++) {
+            paused.pass(Duration.ofMillis(50));
+            Stream.of(members).map(paused::group).forEach(groups::add);
+        }
+
+        assertThat(paused.pauseMillis).isZero();
+        assertThat(groups).containsOnly(groups.get(0));
     }
 
     @Test

@@ -61,7 +61,7 @@ public final class ManualTasks {
                 throw new AssertionError("it never comes to rest");
             }
         }
-        passedNanos = end;
+        passedNanos = Math.max(passedNanos, end);
     }
 
     /** Lets time pass without running any task. */

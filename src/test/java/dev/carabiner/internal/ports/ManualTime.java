@@ -49,6 +49,11 @@ public final class ManualTime implements Ticker, Timers {
         settle();
     }
 
+    /** Lets time pass inside the task that runs now. */
+    public void pauseMillis(long millis) {
+        tasks.skip(Duration.ofMillis(millis));
+    }
+
     public void passMillis(long millis) {
         pass(Duration.ofMillis(millis));
     }
