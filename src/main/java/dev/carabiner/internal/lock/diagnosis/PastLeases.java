@@ -64,16 +64,14 @@ final class PastLeases {
         int before = lock.leases.size();
         lock.leases.addFirst(lease);
         bytes += lease.bytes();
-        if (before >= HistoryArgs.MAX_COUNT || (bytes > limitBytes && before >= FLOOR && before + 1 >= largest)) {
+        boolean yields = bytes > limitBytes && before + 1 >= largest && (before >= FLOOR || (before > 0 && !isFlooded()));
+        if (before >= HistoryArgs.MAX_COUNT || yields) {
             dropOldest(lock); // What a busy lock does nearly always. Its place stays.
         } else {
             resized(lock, before);
         }
         while (bytes > limitBytes) {
-            Set<OfLock> once = bySize.getOrDefault(1, Set.of());
-            boolean flood = largest <= FLOOR && once.size() > limitBytes / 8 / LOCK_BYTES;
-            OfLock yielding =
-                    (flood ? once : bySize.lastEntry().getValue()).iterator().next();
+            OfLock yielding = (isFlooded() ? usedOnce() : bySize.lastEntry().getValue()).iterator().next();
             dropOldest(yielding);
             resized(yielding, yielding.leases.size() + 1);
         }
@@ -91,6 +89,14 @@ final class PastLeases {
 
     long bytes() {
         return bytes;
+    }
+
+    private Set<OfLock> usedOnce() {
+        return bySize.getOrDefault(1, Set.of());
+    }
+
+    private boolean isFlooded() {
+        return largest <= FLOOR && usedOnce().size() > limitBytes / 8 / LOCK_BYTES;
     }
 
     private void dropOldest(OfLock lock) {
