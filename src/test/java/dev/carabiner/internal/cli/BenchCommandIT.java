@@ -21,7 +21,7 @@ class BenchCommandIT {
     @Tag("slow")
     void bench_withoutPeers_printsEachAim_andEnds() throws Exception {
         // The other loads differ from these only in their clusters, which take long to start.
-        String loads = "--load=cold,crowd,alone,separate,hot,idle,gateways,renewals,waits,table,names";
+        String loads = "--load=cold,crowd,alone,separate,hot,client,production,idle,gateways,renewals,waits,table,names";
         Path disk = Files.createDirectory(directory.resolve("disk"));
         try (ChildProcess bench = ChildProcess.start(
                 directory,
@@ -47,6 +47,7 @@ class BenchCommandIT {
                     .contains("|  | Carabiner | `TreeMap` |", "|  | no TLS | TLS |")
                     .contains("|  | `locks()` with data directories | `locks()` | etcd on the same disk |")
                     .contains("|  | `locks()` with data directories | `locks()` | etcd on the same disk | one sync |")
+                    .contains("|  | production settings | Java client |")
                     .contains("|  | `locks()` | baseline |", "|  | WebSocket | baseline |")
                     .anyMatch(line -> line.startsWith("| waits overtaken by a later one | 0 |"))
                     .anyMatch(line -> line.startsWith("| most holders at once | 1 |"));

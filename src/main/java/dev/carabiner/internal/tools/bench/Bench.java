@@ -100,6 +100,8 @@ public final class Bench implements AutoCloseable {
             case ALONE -> new LockBench(stage).alone();
             case SEPARATE -> new LockBench(stage).separate();
             case HOT -> new HotLockBench(stage).run();
+            case CLIENT -> new ClientBench(stage).besideOthers();
+            case PRODUCTION -> new ClientBench(stage).inProduction();
             case IDLE -> new LockBench(stage).idle();
             case GATEWAYS -> new GatewayBench(stage).run();
             case TLS -> new LockBench(stage).beside(Setup.TLS);

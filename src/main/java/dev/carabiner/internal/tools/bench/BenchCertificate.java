@@ -1,5 +1,9 @@
 package dev.carabiner.internal.tools.bench;
 
+import io.vertx.core.json.JsonObject;
+import dev.carabiner.internal.access.ApiToken;
+import java.util.HashMap;
+import java.security.SecureRandom;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -21,11 +25,14 @@ final class BenchCertificate implements AutoCloseable {
     private final Path directory;
     private final Path store;
     private final Path pem;
+    private final Path tokens;
+    private final String token = ApiToken.generate(new SecureRandom());
 
     private BenchCertificate(Path directory) {
         this.directory = directory;
         this.store = directory.resolve("member.p12");
         this.pem = directory.resolve("member.pem");
+        this.tokens = directory.resolve("tokens.yaml");
     }
 
     static BenchCertificate create() throws IOException, GeneralSecurityException, InterruptedException {
@@ -92,10 +99,29 @@ final class BenchCertificate implements AutoCloseable {
         return Map.of("cluster.tls.certificate", file, "cluster.tls.key", file, "cluster.tls.ca", file);
     }
 
+    /** Returns settings that also secure and limit the gateway, as on a network. */
+    Map<String, String> productionSettings() throws IOException {
+        Files.writeString(tokens, "tokens: [{subject: bench, hash: '%s', scopes: ['lock:write']}]".formatted(ApiToken.hash(token)));
+        Map<String, String> all = new HashMap<>(settings());
+        all.putAll(Map.of(
+                "http.tls.certificate", pem.toString(),
+                "http.tls.key", pem.toString(),
+                "auth.mode", "tokens",
+                "auth.tokens", tokens.toString(),
+                "limits.rate", "10000"));
+        return all;
+    }
+
+    /** Returns what a client of such a gateway needs in its order. */
+    JsonObject access() {
+        return JsonObject.of("ca", pem.toString(), "token", token);
+    }
+
     @Override
     public void close() throws IOException {
         Files.deleteIfExists(store);
         Files.deleteIfExists(pem);
+        Files.deleteIfExists(tokens);
         Files.delete(directory);
     }
 }

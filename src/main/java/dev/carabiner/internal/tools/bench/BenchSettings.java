@@ -47,8 +47,8 @@ final class BenchSettings {
     }
 
     /** Returns the order for each of so many voters, each with a new data directory. */
-    static List<JsonObject> ofDurableCluster(int voters, BenchDisk disk) throws IOException {
-        List<JsonObject> orders = ofCluster(Software.CARABINER, voters, voters, Map.of());
+    static List<JsonObject> ofDurableCluster(int voters, BenchDisk disk, Map<String, String> more) throws IOException {
+        List<JsonObject> orders = ofCluster(Software.CARABINER, voters, voters, more);
         for (JsonObject order : orders) {
             JsonObject settings = order.getJsonObject("settings").copy();
             order.put("settings", settings.put("data.dir", disk.newDirectory().toString()));

@@ -108,7 +108,7 @@ final class Clusters implements AutoCloseable {
         }
     }
 
-    private BenchCertificate certificate() throws Exception {
+    BenchCertificate certificate() throws Exception {
         if (certificate.isEmpty()) {
             certificate = Optional.of(BenchCertificate.create());
         }

@@ -17,12 +17,14 @@ public enum Load {
     ALONE,
     SEPARATE,
     HOT,
+    CLIENT,
     IDLE,
     GATEWAYS,
     TLS,
     MESSAGING,
     PEERS,
     DISK,
+    PRODUCTION,
     GROWTH,
     RENEWALS,
     WAITS,
@@ -33,7 +35,7 @@ public enum Load {
 
     /** Returns the loads of a run without flags: among them are all with an aim. */
     public static Set<Load> usual() {
-        return EnumSet.complementOf(EnumSet.of(RING, TLS, PEERS, DISK, GROWTH, ENTITIES, REGISTERS));
+        return EnumSet.complementOf(EnumSet.of(RING, CLIENT, TLS, PEERS, DISK, PRODUCTION, GROWTH, ENTITIES, REGISTERS));
     }
 
     /** Whether this load measures the lock service. */
@@ -52,7 +54,7 @@ public enum Load {
             case RING, COLD, TABLE, REGISTERS -> List.of();
             case ALONE -> List.of(Setup.CARABINER, Setup.PLAIN);
             case SEPARATE -> List.of(Setup.CARABINER, Setup.PLAIN, Setup.REDISSON, Setup.BASELINE);
-            case HOT -> List.of(Setup.CARABINER, Setup.REDISSON, Setup.BASELINE);
+            case HOT, CLIENT -> List.of(Setup.CARABINER, Setup.REDISSON, Setup.BASELINE);
             case IDLE, GATEWAYS -> List.of(Setup.CARABINER, Setup.BASELINE);
             default -> List.of(Setup.CARABINER);
         };

@@ -15,6 +15,8 @@ enum Setup {
     CARABINER("`locks()`"),
     TLS("`locks()` with TLS"),
     DURABLE("`locks()` with data directories"),
+    /** With data directories, TLS on all links, API tokens, and the rate limit of a member off loopback. */
+    PRODUCTION("production settings"),
     /** With room for 50,000 leases in one shard. */
     LARGE_SHARDS("12 large shards"),
     ONE_MEMBER("1 member"),
@@ -75,7 +77,8 @@ enum Setup {
             case TLS ->
                 BenchSettings.ofCluster(
                         Software.CARABINER, 3, 3, certificate.call().settings());
-            case DURABLE -> BenchSettings.ofDurableCluster(3, disk.call());
+            case DURABLE -> BenchSettings.ofDurableCluster(3, disk.call(), Map.of());
+            case PRODUCTION -> BenchSettings.ofDurableCluster(3, disk.call(), certificate.call().productionSettings());
             case LARGE_SHARDS ->
                 BenchSettings.ofCluster(
                         Software.CARABINER, 3, 3, Map.of("locks.shards", "12", "locks.memory", "128MiB"));

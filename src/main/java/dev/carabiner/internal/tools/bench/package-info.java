@@ -3,7 +3,7 @@
  * same run. This package starts the processes, and tells them what to do and when.
  *
  * <p>May use {@code tools.bench.driver}, {@code tools.bench.member}, {@code tools.bench.report},
- * {@code ring}, the limits of {@code lock.rules}, and the free ports of {@code tools.demo}. Entry
+ * {@code ring}, the tokens of {@code access}, the limits of {@code lock.rules}, and the free ports of {@code tools.demo}. Entry
  * class: {@link Bench}.
  *
  * <p>Invariants: all sides do the same work with the same code and JVM flags, in turns. This is not

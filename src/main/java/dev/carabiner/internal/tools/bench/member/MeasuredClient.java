@@ -1,5 +1,7 @@
 package dev.carabiner.internal.tools.bench.member;
 
+import dev.carabiner.client.ClientOptions;
+import io.vertx.core.net.PemTrustOptions;
 import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.internal.tools.bench.driver.ClosedLoop;
 import dev.carabiner.internal.tools.bench.driver.Driver;
@@ -13,7 +15,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Callers outside the cluster, which use the member whose {@code url} the order names. */
+/** Callers outside the cluster, which use the members in the {@code urls} of the order, or else that at its {@code url}. */
 final class MeasuredClient implements Driver {
     private final Vertx vertx;
     private final Context context;
@@ -29,15 +31,23 @@ final class MeasuredClient implements Driver {
 
     @Override
     public Future<JsonObject> perform(JsonObject order) {
-        return ClosedLoop.on(context, () -> locker(Api.of(order), order.getString("url")))
+        return ClosedLoop.on(context, () -> locker(order))
                 .compose(locker -> LockCallers.run(context, order, caller -> locker));
     }
 
-    private Future<Locker> locker(Api api, String url) {
-        if (api == Api.HTTP) {
+    private Future<Locker> locker(JsonObject order) {
+        String url = order.getString("url");
+        if (Api.of(order) == Api.HTTP) {
             return Future.succeededFuture(pools.computeIfAbsent(url, first -> Lockers.of(HttpLocks.at(vertx, url))));
         }
         return sockets.computeIfAbsent(
-                url, first -> CarabinerClient.connect(vertx, url).map(client -> Lockers.of(client.locks())));
+                order.getString("urls", url), urls -> CarabinerClient.connect(vertx, options(urls, order)).map(client -> Lockers.of(client.locks())));
+    }
+
+    private static ClientOptions options(String urls, JsonObject order) {
+        ClientOptions plain = ClientOptions.of(urls.split(",", -1));
+        return order.containsKey("token")
+                ? plain.withCredential(order.getString("token")).trusting(new PemTrustOptions().addCertPath(order.getString("ca")))
+                : plain;
     }
 }
