@@ -75,6 +75,11 @@ final class AddressRotation {
         return host.last;
     }
 
+    /** Records that the client has gone to this one of its addresses. */
+    void moveTo(Address address) {
+        at = addresses.indexOf(address);
+    }
+
     /** Replaces the addresses. The new ones must include {@link #here}. */
     void replace(List<Address> next) {
         at = next.indexOf(here());

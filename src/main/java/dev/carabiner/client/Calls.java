@@ -143,6 +143,21 @@ final class Calls {
                         && !window.holdsBack(call.getKey().id()));
     }
 
+    /** Whether the current socket has carried a call that is unanswered. */
+    boolean anyInFlight() {
+        return open.size() > window.backlog();
+    }
+
+    /** Whether the calls are few, and none was sent before that time. They are then likely to end soon. */
+    boolean areFewAndNewerThan(long nanos) {
+        return open.size() <= SendWindow.SIZE && open.values().stream().noneMatch(call -> call.wasSentBefore(nanos));
+    }
+
+    /** Whether the next call to send keeps or ends a lease. */
+    boolean isNextUrgent() {
+        return window.hasUrgent();
+    }
+
     /** Puts all calls back into the backlog, for a new socket. */
     void startOver() {
         window.clear();

@@ -44,6 +44,9 @@ import java.util.function.Supplier;
  * do. If the <em>owner</em> of a lock changes, the members deal with it; the client notices a
  * slower answer at most.
  *
+ * <p>A client that releases 100 leases a second moves to the member that owns the locks, if that is among its addresses.
+ * It moves only with no call in flight, and never after a call with {@code onClose: release}.
+ *
  * <p><b>Outage.</b> Without a connection, an acquire fails with {@code unavailable} 2 s after the end
  * of its wait, or after the loss of the connection if that is later. It is cancelled in the background.
  *

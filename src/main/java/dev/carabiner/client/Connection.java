@@ -1,5 +1,6 @@
 package dev.carabiner.client;
 
+import dev.carabiner.internal.protocol.WelcomeDocument;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.AcquireArgs;
@@ -56,6 +57,12 @@ final class Connection implements MemberSocket.Listener {
     // What the member of the current socket has announced.
     private int frame;
     private JsonArray features = JsonArray.of();
+    private JsonObject lastWelcome = JsonObject.of();
+
+    /** The options with the credential of the current socket. */
+    private ClientOptions shown;
+
+    private Optional<OwnerSearch> search = Optional.empty();
     /**
      * The socket that the client has abandoned. When it is cut, its member withdraws the client's
      * waits. If the owner heard of that before the waits arrived through the next member, they
@@ -94,6 +101,7 @@ final class Connection implements MemberSocket.Listener {
     Connection(Vertx vertx, ClientOptions options, Credentials credentials, AddressRotation rotation, User user) {
         this.vertx = vertx;
         this.options = options;
+        this.shown = options;
         this.credentials = credentials;
         this.rotation = rotation;
         this.user = user;
@@ -125,7 +133,6 @@ final class Connection implements MemberSocket.Listener {
     }
 
     private void attempt() {
-        ClientOptions shown;
         try {
             shown = credentials.next();
         } catch (RuntimeException none) {
@@ -237,6 +244,7 @@ final class Connection implements MemberSocket.Listener {
     }
 
     private void welcomed(MemberSocket from, JsonObject welcome) {
+        lastWelcome = welcome;
         features = welcome.getValue("features") instanceof JsonArray announced ? announced : JsonArray.of();
         if (!options.discovering()) {
             return;
@@ -264,6 +272,8 @@ final class Connection implements MemberSocket.Listener {
 
     private void moveOn(MemberSocket gone, CloseReason closeReason) {
         boolean wasUp = up;
+        endSearch();
+        lastWelcome = JsonObject.of();
         up = false;
         features = JsonArray.of();
         offersSubprotocol &= options.discovering() || !closeReason.toString().contains("Invalid subprotocol");
@@ -325,6 +335,31 @@ final class Connection implements MemberSocket.Listener {
         }
     }
 
+    /** Looks for the owner of the locks, and tells if that is another member, to which a spare socket is then open. */
+    void searchOwner(Runnable onFound) {
+        endSearch();
+        if (offers(WelcomeDocument.OWNER) && rotation.hasOthers()) {
+            search = Optional.of(new OwnerSearch(vertx.getOrCreateContext(), sockets, shown, lastWelcome, onFound));
+        }
+    }
+
+    void endSearch() {
+        search.ifPresent(OwnerSearch::close);
+        search = Optional.empty();
+    }
+
+    /** Goes on over the spare socket, if it is still open. No call may be in flight: a wait would lose its place. */
+    void moveToOwner() {
+        search.ifPresent(ended -> ended.take((socket, greetings) -> {
+            current.ifPresent(MemberSocket::cut);
+            current = Optional.of(socket);
+            rotation.moveTo(socket.address());
+            socket.reportTo(this);
+            greetings.forEach(text -> heard(socket, text));
+            use(socket);
+        }));
+    }
+
     /** Leaves the current member for the next one. */
     void leave(String reason) {
         current.ifPresent(socket -> {
@@ -340,6 +375,7 @@ final class Connection implements MemberSocket.Listener {
 
     /** Checks whether the member is silent; called periodically. */
     void tick(long nowNanos) {
+        search.ifPresent(running -> running.tick(nowNanos));
         if (current.filter(socket -> up ? socket.isSilentAt(nowNanos) : isSlowToOpen(socket, nowNanos))
                 .isPresent()) {
             leave("silent for " + options.silence().toMillis() + " ms");
@@ -354,6 +390,7 @@ final class Connection implements MemberSocket.Listener {
 
     /** Closes the connection for good. Completes when the socket is closed, or after a second. */
     Future<Void> close() {
+        endSearch();
         retryTimer.ifPresent(vertx::cancelTimer);
         cutAbandoned();
         up = false;

@@ -25,10 +25,11 @@ final class MemberSocket {
 
     private final Address address;
     private final ClientWebSocket socket;
-    private final Listener listener;
+    
     private final PeerSilence silence;
     private final long begunNanos;
 
+    private Listener listener;
     private boolean open;
     private boolean over;
 
@@ -91,6 +92,10 @@ final class MemberSocket {
         handshake.setAllowOriginHeader(false);
         options.credential().ifPresent(token -> handshake.putHeader("Authorization", "Bearer " + token));
         return handshake;
+    }
+
+    void reportTo(Listener next) {
+        listener = next;
     }
 
     Address address() {

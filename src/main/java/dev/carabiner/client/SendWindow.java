@@ -73,6 +73,14 @@ final class SendWindow {
         return renewals.contains(id) || urgent.contains(id) || ordinary.contains(id);
     }
 
+    int backlog() {
+        return renewals.size() + urgent.size() + ordinary.size();
+    }
+
+    boolean hasUrgent() {
+        return backlog() > ordinary.size();
+    }
+
     /** The oldest call in the backlog that is not urgent. */
     Optional<Long> oldest() {
         return first(ordinary);

@@ -57,6 +57,10 @@ final class SocketLink {
     private final Calls calls;
     private final Watcher watcher;
     private final AddressRotation rotation;
+    private final OwnerPreference preference = new OwnerPreference(System.nanoTime());
+    /** Runs while only urgent calls are sent, before a move to the owner. */
+    private Optional<Long> drainTimer = Optional.empty();
+
     private Optional<Connection> connection = Optional.empty();
     private Optional<OperationFailure> over = Optional.empty();
 
@@ -239,6 +243,9 @@ final class SocketLink {
             request.fail(refused);
             return;
         }
+        if (preference.searchesAfter(request, System.nanoTime())) {
+            connection.ifPresent(current -> current.searchOwner(this::drain));
+        }
         if (isUp()) {
             sendBacklog();
         } else {
@@ -254,10 +261,32 @@ final class SocketLink {
         return connection.filter(Connection::isUp).isPresent();
     }
 
+    private void drain() {
+        Duration timeout = OwnerPreference.DRAIN_TIMEOUT;
+        if (drainTimer.isEmpty() && calls.areFewAndNewerThan(System.nanoTime() - timeout.toNanos())) {
+            drainTimer = Optional.of(vertx.setTimer(timeout.toMillis(), late -> {
+                endDrain();
+                sendBacklog();
+            }));
+        } else {
+            endDrain();
+        }
+        sendBacklog();
+    }
+
+    private void endDrain() {
+        drainTimer.ifPresent(vertx::cancelTimer);
+        drainTimer = Optional.empty();
+        connection.ifPresent(preference.mayMove() && !calls.anyInFlight() ? Connection::moveToOwner : Connection::endSearch);
+    }
+
     /** Sends as many calls as the window has room for. */
     private void sendBacklog() {
+        if (drainTimer.isPresent() && !calls.anyInFlight()) {
+            endDrain();
+        }
         // A refused caller may run at once, and a write may end the socket.
-        while (isUp()) {
+        while (isUp() && (drainTimer.isEmpty() || calls.isNextUrgent())) {
             Optional<Map.Entry<Long, Request>> next = calls.takeNext();
             if (next.isEmpty()) {
                 break;

@@ -22,6 +22,7 @@
  *   <li>A renewal or a release queues behind at most {@value SendWindow#SIZE} calls of other kinds.
  *   <li>TLS and the header {@code Host} use the name in an address, whichever IP address is dialed.
  *   <li>A discovered member is never less safe to talk to than the addresses that the user gave.
+ *   <li>The client leaves a working member only with no call in flight, and over a socket that is open already.
  *   <li>An answer counts only if it comes over the current socket.
  *   <li>{@code waited} in a grant counts from the call, over all sockets. A holder that adds it to
  *       the time of sending never believes in a lease for too long.

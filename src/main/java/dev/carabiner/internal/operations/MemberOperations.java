@@ -194,10 +194,12 @@ public final class MemberOperations implements Operations {
                     .filter(member -> !member.name().equals(here.member()))
                     .flatMap(member -> member.http().stream())
                     .toList();
-            return new WelcomeDocument(
+            JsonObject welcome = new WelcomeDocument(
                             here.cluster(), here.member(), here.raft().voters(), bounds, others)
                     .toJson()
                     .put("features", new JsonArray(WelcomeDocument.FEATURES));
+            ring.view().lockOwner().ifPresent(owner -> welcome.put(WelcomeDocument.OWNER, owner.name()));
+            return welcome;
         }));
     }
 

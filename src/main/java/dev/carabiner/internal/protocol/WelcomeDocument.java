@@ -16,9 +16,12 @@ import java.util.List;
  */
 public record WelcomeDocument(
         String cluster, String member, List<String> voters, LockBounds bounds, List<String> others) {
+    /** The field that names the member that owns all locks, and its feature. It is absent while they are spread. */
+    public static final String OWNER = "owner";
+
     /** What this release serves and older ones do not. A client uses it only where it is announced. */
     public static final List<String> FEATURES =
-            List.of(Op.LOCK_RENEW_ALL.label(), Op.LOCK_NAMES.label(), AcquireArgs.HOLDING);
+            List.of(Op.LOCK_RENEW_ALL.label(), Op.LOCK_NAMES.label(), AcquireArgs.HOLDING, OWNER);
 
     public WelcomeDocument {
         voters = List.copyOf(voters);

@@ -183,10 +183,11 @@ channels:
                   properties:
                     max: {$ref: '#/components/schemas/Millis'}
                 members: {type: array, description: The URLs of the other members., items: {type: string}}
+                owner: {type: string, description: The member that owns all locks. Absent while they are spread.}
                 features:
                   type: array
                   description: |
-                    What this member serves and older ones do not: `lock.renewAll`, `lock.names`, `holding`. Read it anew on each socket, and
+                    What this member serves and older ones do not: `lock.renewAll`, `lock.names`, `holding`, `owner`. Read it anew on each socket, and
                     ignore unknown entries. Members of older releases omit the field.
                   items: {type: string}
       ping.event:

@@ -1,0 +1,50 @@
+package dev.carabiner.client;
+
+import java.time.Duration;
+import dev.carabiner.internal.protocol.Op;
+/**
+ * Decides when a client looks for the member that owns the locks, where a request takes one hop less. Only a busy one
+ * does, so that most connections stay spread over the members. Pure; owned by the context of the link.
+ */
+final class OwnerPreference {
+    /** For how long new calls may be held back, so that those in flight end before a move. */
+    static final Duration DRAIN_TIMEOUT = Duration.ofMillis(100);
+
+    /** A client is busy if it releases so many leases in a period. */
+    private static final int BUSY_RELEASES = 100;
+
+    private static final Duration PERIOD = Duration.ofSeconds(1);
+    private static final Duration SEARCH_INTERVAL = Duration.ofSeconds(10);
+
+    private long periodEndNanos;
+    private long nextSearchNanos;
+    private int releases;
+    private boolean tied;
+
+    OwnerPreference(long nowNanos) {
+        periodEndNanos = nowNanos;
+        nextSearchNanos = nowNanos;
+    }
+
+    /** Notes a call, and returns whether to search now. */
+    boolean searchesAfter(Request request, long nowNanos) {
+        tied |= request.isTiedToItsSocket();
+        if (tied || !request.op().equals(Op.LOCK_RELEASE.label()) || nowNanos - nextSearchNanos < 0) {
+            return false;
+        }
+        if (nowNanos - periodEndNanos >= 0) {
+            periodEndNanos = nowNanos + PERIOD.toNanos();
+            releases = 0;
+        }
+        if (++releases < BUSY_RELEASES) {
+            return false;
+        }
+        nextSearchNanos = nowNanos + SEARCH_INTERVAL.toNanos();
+        return true;
+    }
+
+    /** False once the client has asked for a lease that is to end with its socket. */
+    boolean mayMove() {
+        return !tied;
+    }
+}

@@ -1,0 +1,141 @@
+package dev.carabiner.client;
+
+import dev.carabiner.internal.vertx.HostNames;
+import dev.carabiner.internal.protocol.WelcomeDocument;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Deque;
+import io.vertx.core.json.JsonObject;
+import io.vertx.core.Context;
+import java.util.Optional;
+import java.util.ArrayList;
+import java.util.Objects;
+import java.util.function.BiConsumer;
+/**
+ * Looks for the member that owns all locks, by opening a spare socket to one address after another. It sends no request,
+ * and a failure only takes it to the next address. Owned by the context of the link.
+ */
+final class OwnerSearch implements MemberSocket.Listener {
+    private static final int SOCKET_LIMIT = 16;
+
+    private final Context context;
+    private final SocketClients sockets;
+    private final ClientOptions options;
+    private final JsonObject home;
+    private final Runnable onFound;
+    private final Deque<Address> addresses;
+
+    private final Deque<Runnable> attempts = new ArrayDeque<>();
+    private final List<String> greetings = new ArrayList<>();
+    private Optional<MemberSocket> spare = Optional.empty();
+    private int opened;
+    private boolean found;
+    private boolean closed;
+
+    /**
+     * @param options with the credential of the current socket
+     * @param home the welcome of that socket
+     */
+    OwnerSearch(Context context, SocketClients sockets, ClientOptions options, JsonObject home, Runnable onFound) {
+        this.context = context;
+        this.sockets = sockets;
+        this.options = options;
+        this.home = home;
+        this.onFound = onFound;
+        this.addresses = new ArrayDeque<>(options.addresses().stream().map(Address::parse).toList());
+        next();
+    }
+
+    private void next() {
+        dropSpare();
+        if (closed || opened == SOCKET_LIMIT) {
+            return;
+        }
+        if (!attempts.isEmpty()) {
+            attempts.remove().run();
+        } else if (!addresses.isEmpty()) {
+            Address address = addresses.remove();
+            HostNames.resolveAll(context, address.host()).otherwise(List.of()).onSuccess(resolved -> {
+                resolved.forEach(ip -> attempts.add(() -> open(address, ip)));
+                next();
+            });
+        }
+    }
+
+    private void open(Address address, String ip) {
+        opened++;
+        MemberSocket socket = MemberSocket.begin(sockets.of(address), address, options, this);
+        spare = Optional.of(socket);
+        socket.connect(ip, options, List.of(Discovery.SUBPROTOCOL));
+    }
+
+    @Override
+    public void opened(MemberSocket socket) {}
+
+    @Override
+    public void heard(MemberSocket socket, String text) {
+        if (found) {
+            return;
+        }
+        ServerMessage message;
+        try {
+            message = ServerMessage.parse(text);
+        } catch (IllegalArgumentException garbled) {
+            next();
+            return;
+        }
+        greetings.add(text);
+        if (message instanceof ServerMessage.Event event && event.name().equals(Discovery.WELCOME)) {
+            welcomed(event.data());
+        } else if (greetings.size() > 1) {
+            next(); // Only a hello comes before the welcome.
+        }
+    }
+
+    private void welcomed(JsonObject welcome) {
+        Object owner = welcome.getValue(WelcomeDocument.OWNER);
+        if (!Objects.equals(welcome.getValue("cluster"), home.getValue("cluster"))) {
+            next();
+        } else if (owner == null || owner.equals(home.getValue("member"))) {
+            close();
+        } else if (owner.equals(welcome.getValue("member"))) {
+            found = true;
+            onFound.run();
+        } else {
+            next();
+        }
+    }
+
+    @Override
+    public void ended(MemberSocket socket, CloseReason closeReason) {
+        next();
+    }
+
+    /** Gives up a member that is slow to welcome; called periodically. */
+    void tick(long nowNanos) {
+        if (spare.filter(socket -> socket.age(nowNanos).compareTo(options.silence()) > 0).isPresent()) {
+            next();
+        }
+    }
+
+    /** Hands over the socket to the owner and what it has said, if it is still open. Ends the search. */
+    void take(BiConsumer<MemberSocket, List<String>> taker) {
+        Optional<MemberSocket> taken = spare.filter(socket -> found);
+        List<String> said = List.copyOf(greetings);
+        spare = spare.filter(socket -> !found);
+        close();
+        taken.ifPresent(socket -> taker.accept(socket, said));
+    }
+
+    void close() {
+        closed = true;
+        dropSpare();
+    }
+
+    private void dropSpare() {
+        spare.map(MemberSocket::close).ifPresent(closing -> {});
+        spare = Optional.empty();
+        greetings.clear();
+        found = false;
+    }
+}

@@ -1,0 +1,109 @@
+package dev.carabiner.client;
+
+import io.vertx.core.json.JsonArray;
+import java.util.stream.IntStream;
+import io.vertx.core.Future;
+import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.extension.ExtendWith;
+import dev.carabiner.cluster.TestCluster;
+import org.junit.jupiter.api.BeforeEach;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import io.vertx.core.json.JsonObject;
+import org.junit.jupiter.api.Test;
+import io.vertx.core.Vertx;
+import io.vertx.junit5.VertxExtension;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import java.util.function.BooleanSupplier;
+import static org.assertj.core.api.Assertions.assertThat;
+/** A client begins at the member {@code a}, and {@code b} owns the locks. */
+@ExtendWith(VertxExtension.class)
+final class OwnerPreferenceIT {
+    private static final JsonObject LOCK = JsonObject.of("lock", "x");
+
+    private FakeMember first;
+    private FakeMember owner;
+    private SocketLink link;
+
+    @BeforeEach
+    void start(Vertx vertx) {
+        first = new FakeMember(vertx);
+        owner = new FakeMember(vertx);
+        FakeMember refusing = new FakeMember(vertx);
+        refusing.refuse(401);
+        behave(first, "a", "shop");
+        behave(owner, "b", "shop");
+        ClientOptions options = ClientOptions.of(first.url(), refusing.url(), owner.url())
+                .withSilence(Duration.ofSeconds(30))
+                .connectingFor(Duration.ofSeconds(30));
+        link = new SocketLink(vertx, options, (RandomGenerator) () -> 0L);
+        TestCluster.await(link.open());
+        TestCluster.await(link.call("lock.get", LOCK));
+    }
+
+    @AfterEach
+    void stop() {
+        TestCluster.await(link.close());
+    }
+
+    /** Lets a member answer all requests but waits. */
+    private static void behave(FakeMember member, String name, String cluster) {
+        JsonObject welcome = JsonObject.of("member", name, "cluster", cluster, "owner", "b", "features", JsonArray.of("owner", name));
+        member.greet(socket -> FakeMember.say(socket, JsonObject.of("event", "welcome", "data", welcome)));
+        member.answer((socket, request) -> {
+            if (!request.getJsonObject("args", LOCK).containsKey("wait")) {
+                FakeMember.succeed(socket, request, JsonObject.of("by", name));
+            }
+        });
+    }
+
+    private void burst() {
+        TestCluster.await(Future.all(IntStream.range(0, 150).mapToObj(i -> link.call("lock.release", LOCK)).toList()));
+    }
+
+    private void workUntil(BooleanSupplier condition) {
+        TestCluster.awaitUntil("the end of a search", Duration.ofMinutes(2), () -> {
+            burst();
+            return condition.getAsBoolean();
+        });
+    }
+
+    private String serving() {
+        return TestCluster.await(link.call("lock.get", LOCK)).getString("by");
+    }
+
+    @Test
+    void busyClient_movesToTheOwner_andSendsNothingTwice() {
+        AtomicInteger reconnects = new AtomicInteger();
+        link.onReconnect(reconnects::incrementAndGet);
+
+        workUntil(() -> serving().equals("b"));
+
+        assertThat(Stream.concat(first.asked().stream(), owner.asked().stream()).map(request -> request.getLong("id")))
+                .doesNotHaveDuplicates();
+        assertThat(reconnects).hasValue(1);
+        assertThat(link.offers("b")).isTrue();
+        TestCluster.awaitUntil("the old sockets to end", () -> first.closes().size() == first.sockets().size());
+    }
+
+    @Test
+    void busyClient_withAWait_stays() {
+        Future<JsonObject> waiting = link.call("lock.acquire", LOCK.copy().put("wait", 600_000));
+
+        workUntil(() -> !owner.closes().isEmpty());
+
+        assertThat(serving()).isEqualTo("a");
+        assertThat(owner.asked()).isEmpty();
+        assertThat(waiting.isComplete()).isFalse();
+    }
+
+    @Test
+    void busyClient_besideAnotherCluster_stays() {
+        behave(owner, "b", "other");
+
+        workUntil(() -> !owner.closes().isEmpty());
+
+        assertThat(serving()).isEqualTo("a");
+    }
+}
