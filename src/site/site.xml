@@ -13,8 +13,7 @@
     <menu name="Start">
       <item name="Getting started" href="getting-started.html"/>
       <item name="Drop-in" href="drop-in.html"/>
-      <item name="Comparison" href="comparison.html"/>
-      <item name="Migrating" href="migrating.html"/>
+      <item name="Comparison and migration" href="comparison.html"/>
       <item name="Compatibility" href="compatibility.html"/>
     </menu>
     <menu name="Use">
@@ -51,7 +50,6 @@
       <item name="Architecture" href="architecture.html"/>
       <item name="Consensus" href="consensus.html"/>
       <item name="Journal format" href="journal-format.html"/>
-      <item name="Changelog" href="changelog.html"/>
     </menu>
   </body>
 </site>

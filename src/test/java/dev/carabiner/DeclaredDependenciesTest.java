@@ -1,5 +1,6 @@
 package dev.carabiner;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -33,10 +34,18 @@ final class DeclaredDependenciesTest {
             List<String> shown = Stream.concat(Stream.of(Path.of("README.md")), pages)
                     .flatMap(page -> found(DEPENDENCIES, page))
                     .filter(block -> block.contains("<artifactId>carabiner</artifactId>"))
+                    .flatMap(DeclaredDependenciesTest::choices)
                     .toList();
             assertThat(shown).containsAll(tried);
             assertThat(tried).containsAll(shown);
         }
+    }
+
+    /** A comment between dependencies marks where a simpler application may stop. */
+    private static Stream<String> choices(String block) {
+        String[] parts = block.replace("</dependencies>", "").split("<!--[^>]*-->(?=<dependency>)", -1);
+        return IntStream.rangeClosed(Math.min(2, parts.length), parts.length)
+                .mapToObj(count -> String.join("", List.of(parts).subList(0, count)) + "</dependencies>");
     }
 
     /** Only the applications have Spring, so this is what compiles and runs those samples. */

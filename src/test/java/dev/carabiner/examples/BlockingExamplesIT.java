@@ -40,7 +40,7 @@ final class BlockingExamplesIT {
         "blocking, StockRoom",
         "blocking, MoneyTransfer",
         "blocking, LongExport",
-        "migrating, FixedLease"
+        "comparison, FixedLease"
     })
     void example_isShownUnchanged(String page, String type) throws IOException {
         String source = Files.readString(Path.of("src/test/java/dev/carabiner/examples", type + ".java"));
