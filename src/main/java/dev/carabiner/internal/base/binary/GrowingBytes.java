@@ -45,6 +45,12 @@ public final class GrowingBytes {
         return new GrowingBytes(null, value.length(), value);
     }
 
+    /** Returns a copy of what a continuation has added to a value. {@code Buffer.getBuffer} would copy it twice. */
+    public static Buffer added(Buffer value, Buffer continued) {
+        byte[] more = continued.getBytes(value.length(), continued.length());
+        return Buffers.wrap(more, more.length);
+    }
+
     /** Returns these bytes, followed by more. */
     public GrowingBytes plus(Buffer more) {
         int added = more.length();

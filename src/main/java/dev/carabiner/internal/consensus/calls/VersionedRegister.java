@@ -1,5 +1,6 @@
 package dev.carabiner.internal.consensus.calls;
 
+import dev.carabiner.internal.base.binary.GrowingBytes;
 import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.Registers;
@@ -108,7 +109,7 @@ public final class VersionedRegister implements Register {
         return change(
                 expected,
                 next,
-                version -> send(new Operation.Extend(name, version, next.getBuffer(expected.length(), next.length()))));
+                version -> send(new Operation.Extend(name, version, GrowingBytes.added(expected, next))));
     }
 
     /** Sends an operation in a turn, if the last value shows that all members know those. */

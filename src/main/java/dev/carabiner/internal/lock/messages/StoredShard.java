@@ -14,15 +14,16 @@ import java.util.Set;
  * next commit writes the whole anew.
  *
  * @param wholeBytes how many of the bytes are the whole state
+ * @param format in which the shard is written
  */
-public record StoredShard(ShardState state, GrowingBytes value, int wholeBytes) {
+public record StoredShard(ShardState state, GrowingBytes value, int wholeBytes, int format) {
     /** So many bytes of changes are worth less than writing the whole. */
     private static final int LEAST_CHANGES = 1 << 10;
 
     /** Writes the whole state in this format. */
     public static StoredShard whole(ShardState state, int format) {
         Buffer bytes = ShardStateCodec.encode(state, format);
-        return new StoredShard(state, GrowingBytes.of(bytes), bytes.length());
+        return new StoredShard(state, GrowingBytes.of(bytes), bytes.length(), format);
     }
 
     /**
@@ -31,17 +32,13 @@ public record StoredShard(ShardState state, GrowingBytes value, int wholeBytes) 
      * @throws IllegalArgumentException if the bytes are not a shard of a known format
      */
     public static StoredShard read(Buffer found) {
-        return new StoredShard(ShardStateCodec.decode(found), GrowingBytes.of(found), found.length());
+        return new StoredShard(
+                ShardStateCodec.decode(found), GrowingBytes.of(found), found.length(), ShardStateCodec.formatOf(found));
     }
 
     /** Returns what the register holds. */
     public Buffer bytes() {
         return value.toBuffer();
-    }
-
-    /** Returns the format in which the shard is written. */
-    public int format() {
-        return ShardStateCodec.formatOf(bytes());
     }
 
     /** Whether most of the bytes belong to leases that have ended, so that the whole should be written anew. */
@@ -65,7 +62,7 @@ public record StoredShard(ShardState state, GrowingBytes value, int wholeBytes) 
         if (changes > Math.max(wholeBytes, LEAST_CHANGES)) {
             return Optional.empty();
         }
-        StoredShard extended = new StoredShard(next, value.plus(change), wholeBytes);
+        StoredShard extended = new StoredShard(next, value.plus(change), wholeBytes, format);
         assert ShardStateCodec.decode(extended.bytes()).equals(next) : "a change is missing: " + next;
         return Optional.of(extended);
     }
