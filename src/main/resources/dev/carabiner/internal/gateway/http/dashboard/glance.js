@@ -8,6 +8,8 @@ import { duration, number, rate } from './words.js';
 const SAMPLE_INTERVAL = 2_000;
 /** Grants are counted over so many samples, so that the number does not jump. */
 const SAMPLES_AVERAGED = 3;
+/** Standbys wait for these locks by design. */
+const STANDBY = /^(election|carabiner\.(partitions|shards))\//;
 
 /** What the documents of locks say together. */
 export function sumUp(locks, heardAt) {
@@ -17,7 +19,7 @@ export function sumUp(locks, heardAt) {
     sum.held += lock.state === 'held' ? 1 : 0;
     sum.waiting += lock.waiting;
     const waited = lock.waiters.length > 0 ? lock.waiters[0].waited + since : 0;
-    if (waited > sum.longest) {
+    if (waited > sum.longest && !STANDBY.test(lock.lock)) {
       sum.longest = waited;
       sum.longestLock = lock.lock;
     }
