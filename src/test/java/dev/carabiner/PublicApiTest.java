@@ -22,7 +22,7 @@ class PublicApiTest {
 
     private static final String CHANGED = """
             The public API has changed: what is gone breaks applications, and what is new has to be kept. If that is meant, \
-            run mvn test -Dtest=PublicApiTest -Dcarabiner.api=renew, commit public-api.txt, and say it in the changelog""";
+            run mvn test -Dtest=PublicApiTest -Dcarabiner.api=renew, commit public-api.txt, and say it in upgrading.md""";
 
     @Test
     void publicApi_isAsItIsWrittenDown() throws IOException {

@@ -76,7 +76,11 @@ final class AddressRotation {
     }
 
     /** Records that the client has gone to this one of its addresses. */
-    void moveTo(Address address) {
+    void moveTo(Address address, String ip) {
+        Host host = hosts.computeIfAbsent(address, first -> new Host());
+        host.count = Math.max(1, host.count);
+        host.last = ip;
+        host.tried.add(ip);
         at = addresses.indexOf(address);
     }
 

@@ -9,6 +9,7 @@ import dev.carabiner.Registration;
 import dev.carabiner.internal.lock.holder.LinkedLocks;
 import dev.carabiner.internal.lock.holder.lease.JsonLink;
 import dev.carabiner.internal.lock.holder.lease.OwnContext;
+import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.LibraryVersions;
@@ -45,7 +46,7 @@ import java.util.function.Supplier;
  * slower answer at most.
  *
  * <p>A client that releases 100 leases a second moves to the member that owns the locks, if that is among its addresses.
- * It moves only with no call in flight, and never after a call with {@code onClose: release}.
+ * It moves only with no call in flight, and never once it has acquired without renewal, or by {@link #call}.
  *
  * <p><b>Outage.</b> Without a connection, an acquire fails with {@code unavailable} 2 s after the end
  * of its wait, or after the loss of the connection if that is later. It is cancelled in the background.
@@ -67,6 +68,7 @@ public final class CarabinerClient {
     private CarabinerClient(SocketLink link, LinkedLocks locks) {
         this.link = link;
         this.locks = locks;
+        link.moveOnlyIf(locks::renewsAll);
     }
 
     /**
@@ -194,6 +196,9 @@ public final class CarabinerClient {
      *     out.
      */
     public Future<JsonObject> call(String op, JsonObject args) {
+        if (Op.LOCK_ACQUIRE.label().equals(op)) {
+            link.moveOnlyIf(() -> false);
+        }
         return link.call(op, args);
     }
 

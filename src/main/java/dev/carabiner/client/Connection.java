@@ -1,10 +1,10 @@
 package dev.carabiner.client;
 
-import dev.carabiner.internal.protocol.WelcomeDocument;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.protocol.WelcomeDocument;
 import dev.carabiner.internal.vertx.HostNames;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -353,7 +353,7 @@ final class Connection implements MemberSocket.Listener {
         search.ifPresent(ended -> ended.take((socket, greetings) -> {
             current.ifPresent(MemberSocket::cut);
             current = Optional.of(socket);
-            rotation.moveTo(socket.address());
+            rotation.moveTo(socket.address(), socket.ip());
             socket.reportTo(this);
             greetings.forEach(text -> heard(socket, text));
             use(socket);

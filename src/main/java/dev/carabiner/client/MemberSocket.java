@@ -25,11 +25,12 @@ final class MemberSocket {
 
     private final Address address;
     private final ClientWebSocket socket;
-    
+
     private final PeerSilence silence;
     private final long begunNanos;
 
     private Listener listener;
+    private String dialed = "";
     private boolean open;
     private boolean over;
 
@@ -70,6 +71,7 @@ final class MemberSocket {
 
     /** Begins the handshake with this IP address of the host. */
     void connect(String ip, ClientOptions options, List<String> subprotocols) {
+        dialed = ip;
         WebSocketConnectOptions handshake = handshake(ip, options);
         subprotocols.forEach(handshake::addSubProtocol);
         socket.connect(handshake).onComplete(done -> {
@@ -96,6 +98,11 @@ final class MemberSocket {
 
     void reportTo(Listener next) {
         listener = next;
+    }
+
+    /** The IP address that was dialed. */
+    String ip() {
+        return dialed;
     }
 
     Address address() {

@@ -1,7 +1,8 @@
 package dev.carabiner.client;
 
-import java.time.Duration;
 import dev.carabiner.internal.protocol.Op;
+import java.time.Duration;
+
 /**
  * Decides when a client looks for the member that owns the locks, where a request takes one hop less. Only a busy one
  * does, so that most connections stay spread over the members. Pure; owned by the context of the link.
@@ -19,7 +20,6 @@ final class OwnerPreference {
     private long periodEndNanos;
     private long nextSearchNanos;
     private int releases;
-    private boolean tied;
 
     OwnerPreference(long nowNanos) {
         periodEndNanos = nowNanos;
@@ -28,8 +28,7 @@ final class OwnerPreference {
 
     /** Notes a call, and returns whether to search now. */
     boolean searchesAfter(Request request, long nowNanos) {
-        tied |= request.isTiedToItsSocket();
-        if (tied || !request.op().equals(Op.LOCK_RELEASE.label()) || nowNanos - nextSearchNanos < 0) {
+        if (!request.op().equals(Op.LOCK_RELEASE.label()) || nowNanos - nextSearchNanos < 0) {
             return false;
         }
         if (nowNanos - periodEndNanos >= 0) {
@@ -41,10 +40,5 @@ final class OwnerPreference {
         }
         nextSearchNanos = nowNanos + SEARCH_INTERVAL.toNanos();
         return true;
-    }
-
-    /** False once the client has asked for a lease that is to end with its socket. */
-    boolean mayMove() {
-        return !tied;
     }
 }

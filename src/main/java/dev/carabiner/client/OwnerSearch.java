@@ -1,16 +1,17 @@
 package dev.carabiner.client;
 
-import dev.carabiner.internal.vertx.HostNames;
 import dev.carabiner.internal.protocol.WelcomeDocument;
-import java.util.ArrayDeque;
-import java.util.List;
-import java.util.Deque;
-import io.vertx.core.json.JsonObject;
+import dev.carabiner.internal.vertx.HostNames;
 import io.vertx.core.Context;
-import java.util.Optional;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiConsumer;
+
 /**
  * Looks for the member that owns all locks, by opening a spare socket to one address after another. It sends no request,
  * and a failure only takes it to the next address. Owned by the context of the link.
@@ -42,7 +43,8 @@ final class OwnerSearch implements MemberSocket.Listener {
         this.options = options;
         this.home = home;
         this.onFound = onFound;
-        this.addresses = new ArrayDeque<>(options.addresses().stream().map(Address::parse).toList());
+        this.addresses = new ArrayDeque<>(
+                options.addresses().stream().map(Address::parse).toList());
         next();
     }
 
@@ -113,7 +115,8 @@ final class OwnerSearch implements MemberSocket.Listener {
 
     /** Gives up a member that is slow to welcome; called periodically. */
     void tick(long nowNanos) {
-        if (spare.filter(socket -> socket.age(nowNanos).compareTo(options.silence()) > 0).isPresent()) {
+        if (spare.filter(socket -> socket.age(nowNanos).compareTo(options.silence()) > 0)
+                .isPresent()) {
             next();
         }
     }

@@ -105,10 +105,6 @@ final class Request {
         return op.equals(Op.LOCK_RENEW.label()) || op.equals(Op.LOCK_RENEW_ALL.label());
     }
 
-    boolean isTiedToItsSocket() {
-        return args.getValue("onClose") instanceof String onClose && !onClose.equalsIgnoreCase("keep");
-    }
-
     boolean wasSentBefore(long nanos) {
         return sentNanos.filter(sent -> sent - nanos < 0).isPresent();
     }

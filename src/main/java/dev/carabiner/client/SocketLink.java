@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -72,6 +73,8 @@ final class SocketLink {
 
     /** Written on the context of the link, read from any thread. */
     private volatile Optional<Address> member = Optional.empty();
+
+    private volatile BooleanSupplier mayMove = () -> true;
 
     SocketLink(Vertx vertx, ClientOptions options, RandomGenerator random) {
         this(vertx, options, new Credentials(options, Optional.empty()), random);
@@ -147,6 +150,14 @@ final class SocketLink {
     /** Registers a listener that runs when calls go over another socket than before. */
     void onReconnect(Runnable listener) {
         reconnectListeners.add(listener);
+    }
+
+    /**
+     * Keeps the link from moving to the owner unless this holds. A member tells of a loss, and applies {@code onClose}, only
+     * on the socket that acquired or renewed a lease last. So all leases must be renewed right after a move.
+     */
+    void moveOnlyIf(BooleanSupplier condition) {
+        mayMove = condition;
     }
 
     void onDisconnect(Runnable listener) {
@@ -243,7 +254,7 @@ final class SocketLink {
             request.fail(refused);
             return;
         }
-        if (preference.searchesAfter(request, System.nanoTime())) {
+        if (preference.searchesAfter(request, System.nanoTime()) && mayMove.getAsBoolean()) {
             connection.ifPresent(current -> current.searchOwner(this::drain));
         }
         if (isUp()) {
@@ -277,7 +288,8 @@ final class SocketLink {
     private void endDrain() {
         drainTimer.ifPresent(vertx::cancelTimer);
         drainTimer = Optional.empty();
-        connection.ifPresent(preference.mayMove() && !calls.anyInFlight() ? Connection::moveToOwner : Connection::endSearch);
+        connection.ifPresent(
+                mayMove.getAsBoolean() && !calls.anyInFlight() ? Connection::moveToOwner : Connection::endSearch);
     }
 
     /** Sends as many calls as the window has room for. */

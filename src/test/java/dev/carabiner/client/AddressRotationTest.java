@@ -120,4 +120,17 @@ final class AddressRotationTest {
 
         assertThat(first).hasSize(3);
     }
+
+    @Test
+    void choose_afterAMoveAndItsEnd_takesTheOtherIpAddress() {
+        Address name = Address.parse(Address.uri("ws://locks.test"));
+        AddressRotation moved = new AddressRotation(List.of(name), () -> 0L);
+        List<String> ips = List.of("127.0.0.1", "127.0.0.2");
+        assertThat(moved.choose(ips)).isEqualTo("127.0.0.1");
+
+        moved.moveTo(name, "127.0.0.2");
+        moved.restartRounds();
+
+        assertThat(moved.choose(ips)).isEqualTo("127.0.0.1");
+    }
 }

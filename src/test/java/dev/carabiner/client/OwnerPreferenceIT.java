@@ -1,22 +1,24 @@
 package dev.carabiner.client;
 
-import io.vertx.core.json.JsonArray;
-import java.util.stream.IntStream;
-import io.vertx.core.Future;
-import java.util.random.RandomGenerator;
-import org.junit.jupiter.api.extension.ExtendWith;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.carabiner.cluster.TestCluster;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
-import io.vertx.core.json.JsonObject;
-import org.junit.jupiter.api.Test;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
 import java.time.Duration;
-import org.junit.jupiter.api.AfterEach;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import static org.assertj.core.api.Assertions.assertThat;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
 /** A client begins at the member {@code a}, and {@code b} owns the locks. */
 @ExtendWith(VertxExtension.class)
 final class OwnerPreferenceIT {
@@ -39,7 +41,7 @@ final class OwnerPreferenceIT {
                 .connectingFor(Duration.ofSeconds(30));
         link = new SocketLink(vertx, options, (RandomGenerator) () -> 0L);
         TestCluster.await(link.open());
-        TestCluster.await(link.call("lock.get", LOCK));
+        assertThat(serving()).isEqualTo("a");
     }
 
     @AfterEach
@@ -49,7 +51,8 @@ final class OwnerPreferenceIT {
 
     /** Lets a member answer all requests but waits. */
     private static void behave(FakeMember member, String name, String cluster) {
-        JsonObject welcome = JsonObject.of("member", name, "cluster", cluster, "owner", "b", "features", JsonArray.of("owner", name));
+        JsonObject welcome = JsonObject.of(
+                "member", name, "cluster", cluster, "owner", "b", "features", JsonArray.of("owner", name));
         member.greet(socket -> FakeMember.say(socket, JsonObject.of("event", "welcome", "data", welcome)));
         member.answer((socket, request) -> {
             if (!request.getJsonObject("args", LOCK).containsKey("wait")) {
@@ -59,7 +62,9 @@ final class OwnerPreferenceIT {
     }
 
     private void burst() {
-        TestCluster.await(Future.all(IntStream.range(0, 150).mapToObj(i -> link.call("lock.release", LOCK)).toList()));
+        var unused = TestCluster.await(Future.all(IntStream.range(0, 150)
+                .mapToObj(i -> link.call("lock.release", LOCK))
+                .toList()));
     }
 
     private void workUntil(BooleanSupplier condition) {
@@ -84,7 +89,9 @@ final class OwnerPreferenceIT {
                 .doesNotHaveDuplicates();
         assertThat(reconnects).hasValue(1);
         assertThat(link.offers("b")).isTrue();
-        TestCluster.awaitUntil("the old sockets to end", () -> first.closes().size() == first.sockets().size());
+        TestCluster.awaitUntil(
+                "the old sockets to end",
+                () -> first.closes().size() == first.sockets().size());
     }
 
     @Test
@@ -101,6 +108,15 @@ final class OwnerPreferenceIT {
     @Test
     void busyClient_besideAnotherCluster_stays() {
         behave(owner, "b", "other");
+
+        workUntil(() -> !owner.closes().isEmpty());
+
+        assertThat(serving()).isEqualTo("a");
+    }
+
+    @Test
+    void busyClient_thatIsTiedToItsSocketDuringTheSearch_stays() {
+        link.moveOnlyIf(() -> owner.handshakes() == 0);
 
         workUntil(() -> !owner.closes().isEmpty());
 

@@ -198,7 +198,10 @@ public final class MemberOperations implements Operations {
                             here.cluster(), here.member(), here.raft().voters(), bounds, others)
                     .toJson()
                     .put("features", new JsonArray(WelcomeDocument.FEATURES));
-            ring.view().lockOwner().ifPresent(owner -> welcome.put(WelcomeDocument.OWNER, owner.name()));
+            ring.view()
+                    .lockOwner()
+                    .filter(owner -> ring.view().spreadParts() == 0)
+                    .ifPresent(owner -> welcome.put(WelcomeDocument.OWNER, owner.name()));
             return welcome;
         }));
     }

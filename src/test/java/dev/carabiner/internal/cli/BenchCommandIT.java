@@ -21,7 +21,8 @@ class BenchCommandIT {
     @Tag("slow")
     void bench_withoutPeers_printsEachAim_andEnds() throws Exception {
         // The other loads differ from these only in their clusters, which take long to start.
-        String loads = "--load=cold,crowd,alone,separate,hot,client,production,idle,gateways,renewals,waits,table,names";
+        String loads =
+                "--load=cold,crowd,alone,separate,hot,client,production,idle,gateways,renewals,waits,table,names";
         Path disk = Files.createDirectory(directory.resolve("disk"));
         try (ChildProcess bench = ChildProcess.start(
                 directory,

@@ -1,19 +1,19 @@
 package dev.carabiner.internal.consensus;
 
-import dev.carabiner.internal.consensus.voters.VoterPlan;
-import dev.carabiner.internal.consensus.seat.LogLimits;
-import java.util.List;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.ArrayList;
-import java.util.stream.Stream;
 import static dev.carabiner.internal.consensus.ConsensusTestCluster.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests who leads. At first, {@code a} does. */
 class LeadershipTest {

@@ -34,7 +34,7 @@
  * <ul>
  *   <li>A leader counts acknowledgements of earlier terms. A late append can lower the commit
  *       index. A pre-vote that was never finished blocks later ones. A refused pre-vote does not
- *       teach its term. {@link Seat} mends these four faults from outside.
+ *       teach its term. {@link Seat} fixes these four faults from outside.
  *   <li>It checks the sender of answers, but not of requests. {@link Seat} checks both.
  *   <li>An even group of four or more commits with half of its voters. A {@code Generation} is odd.
  *   <li>It may fail an entry with "not leader" when it cuts its log, although another node can still

@@ -64,14 +64,17 @@ final class PastLeases {
         int before = lock.leases.size();
         lock.leases.addFirst(lease);
         bytes += lease.bytes();
-        boolean yields = bytes > limitBytes && before + 1 >= largest && (before >= FLOOR || (before > 0 && !isFlooded()));
+        boolean yields =
+                bytes > limitBytes && before + 1 >= largest && (before >= FLOOR || (before > 0 && !isFlooded()));
         if (before >= HistoryArgs.MAX_COUNT || yields) {
             dropOldest(lock); // What a busy lock does nearly always. Its place stays.
         } else {
             resized(lock, before);
         }
         while (bytes > limitBytes) {
-            OfLock yielding = (isFlooded() ? usedOnce() : bySize.lastEntry().getValue()).iterator().next();
+            OfLock yielding = (isFlooded() ? usedOnce() : bySize.lastEntry().getValue())
+                    .iterator()
+                    .next();
             dropOldest(yielding);
             resized(yielding, yielding.leases.size() + 1);
         }

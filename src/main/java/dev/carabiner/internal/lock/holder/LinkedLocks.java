@@ -80,6 +80,9 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     private final List<Consumer<Future<List<LinkedLease>>>> observers = new ArrayList<>();
     private Optional<Future<Void>> closed = Optional.empty();
 
+    /** Written by any caller. */
+    private volatile boolean renewsAll = true;
+
     /**
      * @param context the one that serves the link, so that a request wakes one thread and not two
      * @param link used for these locks only
@@ -156,7 +159,15 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         return acquisition;
     }
 
+    /** False once a lease without renewal has been asked for. */
+    public boolean renewsAll() {
+        return renewsAll;
+    }
+
     private Acquisition acquisition(String name, LockOptions options, Promise<Lease> caller) {
+        if (!options.renewing()) {
+            renewsAll = false;
+        }
         LockOptions named = options.holder().isEmpty() ? options.heldBy(holder) : options;
         return new Acquisition(context, link, name, named, flow, caller);
     }

@@ -1,16 +1,16 @@
 package dev.carabiner.internal.tools.bench;
 
-import io.vertx.core.json.JsonObject;
 import dev.carabiner.internal.access.ApiToken;
-import java.util.HashMap;
-import java.security.SecureRandom;
+import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
+import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -101,7 +101,9 @@ final class BenchCertificate implements AutoCloseable {
 
     /** Returns settings that also secure and limit the gateway, as on a network. */
     Map<String, String> productionSettings() throws IOException {
-        Files.writeString(tokens, "tokens: [{subject: bench, hash: '%s', scopes: ['lock:write']}]".formatted(ApiToken.hash(token)));
+        Files.writeString(
+                tokens,
+                "tokens: [{subject: bench, hash: '%s', scopes: ['lock:write']}]".formatted(ApiToken.hash(token)));
         Map<String, String> all = new HashMap<>(settings());
         all.putAll(Map.of(
                 "http.tls.certificate", pem.toString(),

@@ -1,13 +1,14 @@
 package dev.carabiner.internal.tools.bench;
 
-import java.time.Duration;
-import java.util.function.Function;
-import java.util.List;
-import io.vertx.core.json.JsonObject;
-import java.util.Map;
 import dev.carabiner.internal.tools.bench.driver.Order;
-import java.util.ArrayList;
 import dev.carabiner.internal.tools.bench.member.Api;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
 /** Measures the Java client in a fourth process, with the addresses of all members. */
 record ClientBench(Stage stage) {
     private static final int MANY = 64;
@@ -28,24 +29,31 @@ record ClientBench(Stage stage) {
     private void play(Function<JsonObject, List<Side>> sides) throws InterruptedException {
         List<Map.Entry<String, JsonObject>> loads = List.of(
                 Map.entry(LockBench.work(MANY), Api.WEB_SOCKET.separate(MANY)),
-                Map.entry("one lock, " + CONTENDERS + " callers", Api.WEB_SOCKET.hot("bench-hot", CONTENDERS, Duration.ZERO)),
+                Map.entry(
+                        "one lock, " + CONTENDERS + " callers",
+                        Api.WEB_SOCKET.hot("bench-hot", CONTENDERS, Duration.ZERO)),
                 Map.entry(LockBench.work(1), Api.WEB_SOCKET.separate(1)));
         Duration warmUp = stage.rounds().warmUp().multipliedBy(2);
         for (Map.Entry<String, JsonObject> load : loads) {
-            stage.play("clients, " + load.getKey(), warmUp, sides.apply(load.getValue()).toArray(Side[]::new));
+            stage.play(
+                    "clients, " + load.getKey(),
+                    warmUp,
+                    sides.apply(load.getValue()).toArray(Side[]::new));
             warmUp = stage.rounds().warmUp().dividedBy(2);
         }
     }
 
     private Side side(String name, Setup setup, JsonObject order) {
         return new Side(name, turn -> {
-            List<BenchProcess> all = new ArrayList<>(stage.clusters().started(setup).members());
+            List<BenchProcess> all =
+                    new ArrayList<>(stage.clusters().started(setup).members());
             List<String> urls = new ArrayList<>();
             for (BenchProcess member : all) {
                 urls.add(member.ask(Order.DESCRIBE.json()).getString("url"));
             }
             // The baseline's client stays at a random member, so it takes each in turn.
-            JsonObject addressed = order.copy().put("urls", String.join(",", urls)).put("url", urls.get(turn.number() % urls.size()));
+            JsonObject addressed =
+                    order.copy().put("urls", String.join(",", urls)).put("url", urls.get(turn.number() % urls.size()));
             if (setup == Setup.PRODUCTION) {
                 addressed.mergeIn(stage.clusters().certificate().access());
             }

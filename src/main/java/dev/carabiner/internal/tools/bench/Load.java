@@ -35,7 +35,8 @@ public enum Load {
 
     /** Returns the loads of a run without flags: among them are all with an aim. */
     public static Set<Load> usual() {
-        return EnumSet.complementOf(EnumSet.of(RING, CLIENT, TLS, PEERS, DISK, PRODUCTION, GROWTH, ENTITIES, REGISTERS));
+        return EnumSet.complementOf(
+                EnumSet.of(RING, CLIENT, TLS, PEERS, DISK, PRODUCTION, GROWTH, ENTITIES, REGISTERS));
     }
 
     /** Whether this load measures the lock service. */

@@ -78,7 +78,9 @@ enum Setup {
                 BenchSettings.ofCluster(
                         Software.CARABINER, 3, 3, certificate.call().settings());
             case DURABLE -> BenchSettings.ofDurableCluster(3, disk.call(), Map.of());
-            case PRODUCTION -> BenchSettings.ofDurableCluster(3, disk.call(), certificate.call().productionSettings());
+            case PRODUCTION ->
+                BenchSettings.ofDurableCluster(
+                        3, disk.call(), certificate.call().productionSettings());
             case LARGE_SHARDS ->
                 BenchSettings.ofCluster(
                         Software.CARABINER, 3, 3, Map.of("locks.shards", "12", "locks.memory", "128MiB"));

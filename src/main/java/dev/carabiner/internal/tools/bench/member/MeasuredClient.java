@@ -1,8 +1,7 @@
 package dev.carabiner.internal.tools.bench.member;
 
-import dev.carabiner.client.ClientOptions;
-import io.vertx.core.net.PemTrustOptions;
 import dev.carabiner.client.CarabinerClient;
+import dev.carabiner.client.ClientOptions;
 import dev.carabiner.internal.tools.bench.driver.ClosedLoop;
 import dev.carabiner.internal.tools.bench.driver.Driver;
 import dev.carabiner.internal.tools.bench.driver.LockCallers;
@@ -12,6 +11,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import io.vertx.core.net.PemTrustOptions;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -41,13 +41,15 @@ final class MeasuredClient implements Driver {
             return Future.succeededFuture(pools.computeIfAbsent(url, first -> Lockers.of(HttpLocks.at(vertx, url))));
         }
         return sockets.computeIfAbsent(
-                order.getString("urls", url), urls -> CarabinerClient.connect(vertx, options(urls, order)).map(client -> Lockers.of(client.locks())));
+                order.getString("urls", url),
+                urls -> CarabinerClient.connect(vertx, options(urls, order)).map(client -> Lockers.of(client.locks())));
     }
 
     private static ClientOptions options(String urls, JsonObject order) {
         ClientOptions plain = ClientOptions.of(urls.split(",", -1));
         return order.containsKey("token")
-                ? plain.withCredential(order.getString("token")).trusting(new PemTrustOptions().addCertPath(order.getString("ca")))
+                ? plain.withCredential(order.getString("token"))
+                        .trusting(new PemTrustOptions().addCertPath(order.getString("ca")))
                 : plain;
     }
 }
