@@ -1,5 +1,7 @@
 package dev.carabiner.internal.operations;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
@@ -179,6 +181,23 @@ final class BacklogTest {
         assertThat(LockTestCluster.code(last)).isEqualTo(ErrorCode.LOST);
         assertThat(sent(LockCommand.Acquire.class)).isEqualTo(100);
         assertThat(sent(LockCommand.Cancel.class)).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1000, 2500, true", "1000, 3700, false", "100, 2500, false"})
+    void release_whoseOwnerStalls_waitsLongerInACrowd(int acquires, int stallMillis, boolean released) {
+        cluster.now(crowd.acquire(LockTestCluster.request("last", 60_000), 0, false));
+        burst(acquires);
+        cluster.lose((to, message) -> true);
+
+        Future<Released> release = crowd.release(new ReleaseArgs(LAST, Duration.ZERO), Principal.ANYBODY);
+        cluster.time.passMillis(stallMillis);
+        cluster.loseNothing();
+        cluster.time.passMillis(1_000);
+
+        assertThat(release.isComplete()).isTrue();
+        assertThat(release.succeeded()).isEqualTo(released);
+        assertThat(cluster.holders().isEmpty()).isEqualTo(released);
     }
 
     @Test

@@ -62,7 +62,7 @@ public final class LockMember {
      */
     public static final int CALL_LIMIT = 100_000;
 
-    /** With so many calls under way, a release has {@link #FLOOD_TIMEOUT}. */
+    /** With so many calls under way, a release has {@link #FLOOD_TIMEOUT}; with so many acquires in the backlog, twice its time. */
     private static final int FLOOD_CALLS = 500;
 
     private static final Duration FLOOD_TIMEOUT = Duration.ofSeconds(10);
@@ -268,8 +268,11 @@ public final class LockMember {
     public LockRouter.Call call(
             Errand errand, Duration limit, Function<AttemptId, LockCommand> command, BooleanSupplier isWanted) {
         long now = ports.ticker().nanoTime();
-        if (errand.kind() != Errand.Kind.ENDING || router.underWay(errand) < FLOOD_CALLS) {
-            return router.call(errand, command, now + limit.toNanos(), isWanted);
+        boolean ends = errand.kind() == Errand.Kind.ENDING;
+        // A crowd can stall its owner for seconds, and a release that is given up leaves its lock taken for a ttl.
+        Duration patience = ends && coordinator.backlog() >= FLOOD_CALLS ? limit.multipliedBy(2) : limit;
+        if (!ends || router.underWay(errand) < FLOOD_CALLS) {
+            return router.call(errand, command, now + patience.toNanos(), isWanted);
         }
         // While its owner works, a release keeps its place: a failure would only come back as a retry.
         return router.call(
@@ -277,8 +280,8 @@ public final class LockMember {
                 command,
                 now + FLOOD_TIMEOUT.toNanos(),
                 () -> isWanted.getAsBoolean()
-                        && (ports.ticker().nanoTime() - now < limit.toNanos()
-                                || !router.isSilent(errand.shard(), limit)));
+                        && (ports.ticker().nanoTime() - now < patience.toNanos()
+                                || !router.isSilent(errand.shard(), patience)));
     }
 
     /** Handles the end of the connection to a member, or that it could not be made. */
