@@ -82,6 +82,9 @@ final class Connection implements MemberSocket.Listener {
         /** A socket is open, and nothing has been sent over it yet. */
         void up();
 
+        /** The member has said what it offers. */
+        void welcomed();
+
         /** A message has arrived. */
         void heard(ServerMessage message);
 
@@ -161,6 +164,10 @@ final class Connection implements MemberSocket.Listener {
 
     boolean isUp() {
         return up;
+    }
+
+    boolean isWelcomed() {
+        return !lastWelcome.isEmpty();
     }
 
     boolean offers(String feature) {
@@ -246,6 +253,7 @@ final class Connection implements MemberSocket.Listener {
     private void welcomed(MemberSocket from, JsonObject welcome) {
         lastWelcome = welcome;
         features = welcome.getValue("features") instanceof JsonArray announced ? announced : JsonArray.of();
+        user.welcomed();
         if (!options.discovering()) {
             return;
         }

@@ -38,6 +38,9 @@ final class SocketLink {
     /** How long a client connects in the background before it logs why it has no member. */
     private static final Duration WARNING_DELAY = Duration.ofSeconds(5);
 
+    /** Leases are renewed on a new socket when its welcome allows doing so in bulk, or after this time. */
+    private static final Duration WELCOME_TIMEOUT = Duration.ofSeconds(1);
+
     /** The id of the ping of {@link SendWindow}. The ids of calls begin at 1. */
     private static final long PING_ID = 0;
 
@@ -67,6 +70,11 @@ final class SocketLink {
 
     /** When the last socket ended; before the first, when the link began to connect. */
     private long downNanos;
+
+    /** Whether a member has ever sent a welcome. */
+    private boolean expectsWelcome;
+    /** Since when a new socket is open whose listeners have not been told. */
+    private Optional<Long> reconnectedNanos = Optional.empty();
 
     private boolean warned;
     private long tickTimer;
@@ -361,8 +369,17 @@ final class SocketLink {
             sendBacklog();
             watcher.startAgain();
             if (!opened.tryComplete()) {
-                reconnectListeners.forEach(Runnable::run);
+                reconnectedNanos = Optional.of(System.nanoTime());
+                if (!expectsWelcome || connection.filter(Connection::isWelcomed).isPresent()) {
+                    tellReconnect();
+                }
             }
+        }
+
+        @Override
+        public void welcomed() {
+            expectsWelcome = true;
+            tellReconnect();
         }
 
         @Override
@@ -426,7 +443,19 @@ final class SocketLink {
         }
     }
 
+    private void tellReconnect() {
+        if (reconnectedNanos.isPresent() && isUp()) {
+            reconnectedNanos = Optional.empty();
+            reconnectListeners.forEach(Runnable::run);
+        }
+    }
+
     private void tick(long nowNanos) {
+        if (reconnectedNanos
+                .filter(since -> nowNanos - since > WELCOME_TIMEOUT.toNanos())
+                .isPresent()) {
+            tellReconnect();
+        }
         connection.ifPresent(current -> {
             current.tick(nowNanos);
             if (current.isUp() && calls.anyOverdueAt(nowNanos)) {

@@ -1,0 +1,46 @@
+package dev.carabiner.client;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.cluster.TestCluster;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
+import java.time.Duration;
+import java.util.random.RandomGenerator;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Holders renew their leases when they hear of a new socket, and should then know whether they can do so in bulk. */
+@ExtendWith(VertxExtension.class)
+final class ReconnectIT {
+    private static final JsonObject WELCOME =
+            JsonObject.of("event", "welcome", "data", JsonObject.of("features", JsonArray.of("lock.renewAll")));
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void listeners_hearOfANewSocket_afterItsWelcomeOrASecond(boolean welcomesAgain, Vertx vertx) {
+        FakeMember member = new FakeMember(vertx);
+        member.echo();
+        member.greet(socket -> FakeMember.say(socket, WELCOME));
+        SocketLink link = new SocketLink(
+                vertx, ClientOptions.of(member.url()).withSilence(Duration.ofSeconds(30)), (RandomGenerator) () -> 0L);
+        TestCluster.await(link.open());
+        var unused = TestCluster.await(link.call("lock.get", JsonObject.of()));
+        Promise<Boolean> waited = Promise.promise();
+        long beganNanos = System.nanoTime();
+        link.onReconnect(
+                () -> waited.tryComplete(link.offers("lock.renewAll") || System.nanoTime() - beganNanos > 1e9));
+        if (!welcomesAgain) {
+            member.greet(socket -> {});
+        }
+
+        member.close(1001);
+
+        assertThat(TestCluster.await(waited.future())).isTrue();
+        TestCluster.await(link.close());
+    }
+}
