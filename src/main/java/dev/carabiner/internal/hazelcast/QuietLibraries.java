@@ -33,6 +33,10 @@ final class QuietLibraries {
             "com.hazelcast.internal.cluster.impl.MembershipManager", "is suspected to be dead",
             "com.hazelcast.internal.cluster.impl.ClusterHeartbeatManager", "does not have a connection to",
             "com.hazelcast.internal.partition.impl.MigrationManagerImpl", "Migration failed: ",
+            // Responses to or from the member, and its partition table, that were under way when it went.
+            "com.hazelcast.spi.impl.operationservice.impl.OutboundResponseHandler", "Cannot send response: ",
+            "com.hazelcast.spi.impl.operationservice.impl.InboundResponseHandler", "No Invocation found for ",
+            "com.hazelcast.internal.partition.InternalPartitionService", "This is the master node and received ",
             // Both warn of a call to all partitions, which Hazelcast then repeats at their new owners.
             "com.hazelcast.spi.impl.operationservice.OperationService", " has left cluster!",
             "com.hazelcast.spi.impl.operationservice.impl.InvokeOnPartitions", " has left cluster!");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests which warnings of Hazelcast stay. {@code QuietLogIT} shows that Hazelcast words them so. */
 final class QuietLibrariesTest {
@@ -51,10 +51,16 @@ final class QuietLibrariesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"OperationService", "impl.InvokeOnPartitions"})
-    void announcement_lowersTheWarningsOfACallThatTheMemberLeftUnanswered(String source) {
-        Logger calls = Logger.getLogger("com.hazelcast.spi.impl.operationservice." + source);
-        String left = "[10.0.0.1]:5701 [shop] [5.7.0] Member %s - 1 has left cluster!";
+    @CsvSource({
+        "spi.impl.operationservice.OperationService, Member %s - 1 has left cluster!",
+        "spi.impl.operationservice.impl.InvokeOnPartitions, Member %s - 1 has left cluster!",
+        "spi.impl.operationservice.impl.OutboundResponseHandler, Cannot send response: true to %s. Operation{}",
+        "spi.impl.operationservice.impl.InboundResponseHandler, No Invocation found for response sent from %s",
+        "internal.partition.InternalPartitionService, This is the master node and received a table from %s."
+    })
+    void announcement_lowersTheWarningsOfCallsUnderWay(String source, String message) {
+        Logger calls = Logger.getLogger("com.hazelcast." + source);
+        String left = "[10.0.0.1]:5701 [shop] [5.7.0] " + message;
 
         assertThat(calls.getFilter()).isNotNull();
         assertThat(calls.getFilter().isLoggable(new LogRecord(Level.WARNING, left.formatted("[10.0.0.2]:570"))))
