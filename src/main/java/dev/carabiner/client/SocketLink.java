@@ -61,10 +61,7 @@ final class SocketLink {
     private final Calls calls;
     private final Watcher watcher;
     private final AddressRotation rotation;
-    private final OwnerPreference preference = new OwnerPreference(System.nanoTime());
-    /** Runs while only urgent calls are sent, before a move to the owner. */
-    private Optional<Long> drainTimer = Optional.empty();
-
+    private final OwnerMove move;
     private Optional<Connection> connection = Optional.empty();
     private Optional<OperationFailure> over = Optional.empty();
 
@@ -82,8 +79,6 @@ final class SocketLink {
     /** Written on the context of the link, read from any thread. */
     private volatile Optional<Address> member = Optional.empty();
 
-    private volatile BooleanSupplier mayMove = () -> true;
-
     SocketLink(Vertx vertx, ClientOptions options, RandomGenerator random) {
         this(vertx, options, new Credentials(options, Optional.empty()), random);
     }
@@ -97,6 +92,7 @@ final class SocketLink {
         // closes, when the client still has leases to release.
         this.context = Contexts.createLasting(vertx);
         this.calls = new Calls(options.inFlight());
+        this.move = new OwnerMove(vertx, calls, this::sendBacklog);
         this.watcher = new Watcher(
                 vertx,
                 (op, args, outcome) -> admit(new Request(op, args, System.nanoTime(), outcome), false),
@@ -165,7 +161,7 @@ final class SocketLink {
      * on the socket that acquired or renewed a lease last. So all leases must be renewed right after a move.
      */
     void moveOnlyIf(BooleanSupplier condition) {
-        mayMove = condition;
+        move.onlyIf(condition);
     }
 
     void onDisconnect(Runnable listener) {
@@ -262,9 +258,7 @@ final class SocketLink {
             request.fail(refused);
             return;
         }
-        if (preference.searchesAfter(request, System.nanoTime()) && mayMove.getAsBoolean()) {
-            connection.ifPresent(current -> current.searchOwner(this::drain));
-        }
+        connection.ifPresent(current -> move.admitted(request, current));
         if (isUp()) {
             sendBacklog();
         } else {
@@ -280,33 +274,11 @@ final class SocketLink {
         return connection.filter(Connection::isUp).isPresent();
     }
 
-    private void drain() {
-        Duration timeout = OwnerPreference.DRAIN_TIMEOUT;
-        if (drainTimer.isEmpty() && calls.areFewAndNewerThan(System.nanoTime() - timeout.toNanos())) {
-            drainTimer = Optional.of(vertx.setTimer(timeout.toMillis(), late -> {
-                endDrain();
-                sendBacklog();
-            }));
-        } else {
-            endDrain();
-        }
-        sendBacklog();
-    }
-
-    private void endDrain() {
-        drainTimer.ifPresent(vertx::cancelTimer);
-        drainTimer = Optional.empty();
-        connection.ifPresent(
-                mayMove.getAsBoolean() && !calls.anyInFlight() ? Connection::moveToOwner : Connection::endSearch);
-    }
-
     /** Sends as many calls as the window has room for. */
     private void sendBacklog() {
-        if (drainTimer.isPresent() && !calls.anyInFlight()) {
-            endDrain();
-        }
+        move.moveIfDrained();
         // A refused caller may run at once, and a write may end the socket.
-        while (isUp() && (drainTimer.isEmpty() || calls.isNextUrgent())) {
+        while (isUp() && !move.holdsBackNextCall()) {
             Optional<Map.Entry<Long, Request>> next = calls.takeNext();
             if (next.isEmpty()) {
                 break;

@@ -1,0 +1,75 @@
+package dev.carabiner.client;
+
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Moves a busy link to the owner's member. It first drains the calls in flight, so that none is sent twice.
+ * Owned by the context of the link.
+ */
+final class OwnerMove {
+    private final Vertx vertx;
+    private final Calls calls;
+    private final Runnable sendBacklog;
+    private final OwnerPreference preference = new OwnerPreference(System.nanoTime());
+
+    private Optional<Drain> drain = Optional.empty();
+    private volatile BooleanSupplier allowed = () -> true;
+
+    private record Drain(Connection connection, long timer) {}
+
+    OwnerMove(Vertx vertx, Calls calls, Runnable sendBacklog) {
+        this.vertx = vertx;
+        this.calls = calls;
+        this.sendBacklog = sendBacklog;
+    }
+
+    /** May be called from any thread. */
+    void onlyIf(BooleanSupplier condition) {
+        allowed = condition;
+    }
+
+    /** Counts a new call, and looks for the owner if the link is busy enough. */
+    void admitted(Request request, Connection connection) {
+        if (preference.searchesAfter(request, System.nanoTime()) && allowed.getAsBoolean()) {
+            connection.searchOwner(() -> beginDrain(connection));
+        }
+    }
+
+    /** While the link drains, only urgent calls are sent. */
+    boolean holdsBackNextCall() {
+        return drain.isPresent() && !calls.isNextUrgent();
+    }
+
+    void moveIfDrained() {
+        if (drain.isPresent() && !calls.anyInFlight()) {
+            endDrain(drain.get().connection());
+        }
+    }
+
+    private void beginDrain(Connection connection) {
+        Duration timeout = OwnerPreference.DRAIN_TIMEOUT;
+        if (drain.isEmpty() && calls.areFewAndNewerThan(System.nanoTime() - timeout.toNanos())) {
+            long timer = vertx.setTimer(timeout.toMillis(), late -> {
+                endDrain(connection);
+                sendBacklog.run();
+            });
+            drain = Optional.of(new Drain(connection, timer));
+        } else {
+            endDrain(connection);
+        }
+        sendBacklog.run();
+    }
+
+    private void endDrain(Connection connection) {
+        drain.map(Drain::timer).ifPresent(vertx::cancelTimer);
+        drain = Optional.empty();
+        if (allowed.getAsBoolean() && !calls.anyInFlight()) {
+            connection.moveToOwner();
+        } else {
+            connection.endSearch();
+        }
+    }
+}
