@@ -2,8 +2,10 @@ package dev.carabiner.sim.locks;
 
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -11,19 +13,20 @@ import java.util.Set;
 public final class CancelCheck implements LockCheck {
     @Override
     public Optional<String> violation(LockHistory history) {
-        Set<List<?>> queued = new HashSet<>();
+        Map<List<?>, Set<LockCommand.Acquire>> queued = new HashMap<>();
         for (LockHistory.Said said : history.said()) {
             Asked asked = history.asked().get(said.to());
             if (asked == null) {
                 continue; // The refusal of a reclaim.
             }
             List<?> wait = List.of(said.owner(), asked.key());
-            if (said.reply() instanceof LockReply.Queued) {
-                queued.add(wait);
+            if (said.reply() instanceof LockReply.Queued && asked.command instanceof LockCommand.Acquire acquire) {
+                queued.computeIfAbsent(wait, first -> new HashSet<>()).add(acquire);
             } else if (said.reply() instanceof LockReply.Granted || said.reply() instanceof LockReply.Renewed) {
                 queued.remove(wait); // What is cancelled later under that id may be a try.
             } else if (said.reply() instanceof LockReply.Cancelled cancelled
-                    && queued.remove(wait)
+                    && queued.containsKey(wait)
+                    && queued.remove(wait).stream().anyMatch(acquire -> !isWithdrawn(history, acquire, said))
                     && asked.command instanceof LockCommand.Cancel cancel
                     && cancelled.ended()
                     && cancelled.token().isEmpty()
@@ -33,5 +36,14 @@ public final class CancelCheck implements LockCheck {
             }
         }
         return Optional.empty();
+    }
+
+    /** A coordinator brings no wait to the next owner that it has withdrawn. Its id may be that of a later try. */
+    private static boolean isWithdrawn(LockHistory history, LockCommand.Acquire wait, LockHistory.Said cancelled) {
+        return history.asked().values().stream()
+                .anyMatch(asked -> asked.command instanceof LockCommand.Withdraw withdraw
+                        && withdraw.origin().coordinator().equals(wait.origin().coordinator())
+                        && withdraw.invocation() == wait.invocation()
+                        && asked.sentNanos < cancelled.atNanos());
     }
 }

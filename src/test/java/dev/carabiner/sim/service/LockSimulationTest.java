@@ -67,6 +67,12 @@ class LockSimulationTest {
     }
 
     @Test
+    void cancel_ofATryUnderTheIdOfAWithdrawnWait_needsNoPush() {
+        assertThat(SimulationTally.of(SimulationTally.Kind.ANY, 2550, 1).failures())
+                .isEmpty();
+    }
+
+    @Test
     void anyFaults_allPromisesHold() {
         Long one = Long.getLong("carabiner.seed");
         if (one != null) {
