@@ -115,7 +115,8 @@ final class PlannedLeaveIT {
 
             assertThat(answer)
                     .isEqualTo(new JsonObject().put("name", "member-2").put("drained", true));
-            TestClient other = TestClient.bus(cluster.member(0));
+            // Not the event bus, which may pick the gateway that is closing, and then gives no response.
+            TestClient other = clients.socket(cluster.member(0));
             JsonObject ring = other.ask("ring.get", new JsonObject());
             assertThat(ring.getJsonArray("members").size()).isEqualTo(1);
             assertThat(code.get(10, TimeUnit.SECONDS)).isEqualTo((short) 1001);
