@@ -178,6 +178,19 @@ class DashboardBrowserIT {
     }
 
     @Test
+    void longestWait_leavesOutStandbys() throws Exception {
+        open();
+        browser.awaitText("glance", "47");
+
+        assertThat(browser.evaluate("""
+                await import('./dashboard/glance.js').then(({ sumUp }) => {
+                  const names = ['election/a', 'carabiner.partitions/a', 'carabiner.shards/a', 'elections', 'b'];
+                  const locks = names.map((lock, i) => ({ lock, waiting: 1, waiters: [{ waited: 9000 - i }] }));
+                  return sumUp(locks, Date.now()).longestLock;
+                })""")).isEqualTo("elections");
+    }
+
+    @Test
     void pageOpenedInAnOutage_knowsNothing_andHealsByItself() throws Exception {
         member.operations.scripts.remove("watch.start");
         member.refuse(ErrorCode.UNAVAILABLE, "the owner did not answer", new JsonObject(), "lock.list", "watch.start");
