@@ -27,8 +27,10 @@ public final class BreakCheck implements LockCheck {
             Map<Long, Long> grantedNanos = new HashMap<>();
             for (int i = 1; i < stands.size(); i++) {
                 Stand stand = stands.get(i);
-                stand.grantedSince(stands.get(i - 1))
-                        .forEach(lease -> grantedNanos.put(lease.token().value(), stand.atNanos()));
+                // A lease that comes back with a survivor's older copy keeps the time of its grant.
+                for (HeldLease lease : stand.grantedSince(stands.get(i - 1))) {
+                    grantedNanos.putIfAbsent(lease.token().value(), stand.atNanos());
+                }
                 for (HeldLease lease : stands.get(i - 1).grantedSince(stand)) {
                     long granted = grantedNanos.getOrDefault(lease.token().value(), 0L);
                     if (history.isBroken(lease, stand)

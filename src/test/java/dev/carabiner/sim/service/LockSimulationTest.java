@@ -73,6 +73,12 @@ class LockSimulationTest {
     }
 
     @Test
+    void brokenLease_backAfterALostMajority_isNoNewGrant() {
+        assertThat(SimulationTally.of(SimulationTally.Kind.ANY, 1_019_688, 1).failures())
+                .isEmpty();
+    }
+
+    @Test
     void anyFaults_allPromisesHold() {
         Long one = Long.getLong("carabiner.seed");
         if (one != null) {
