@@ -46,6 +46,7 @@
     </menu>
     <menu name="Reference">
       <item name="Guarantees" href="guarantees.html"/>
+      <item name="Glossary" href="glossary.html"/>
       <item name="Benchmarks" href="benchmarks.html"/>
       <item name="Architecture" href="architecture.html"/>
       <item name="Consensus" href="consensus.html"/>
