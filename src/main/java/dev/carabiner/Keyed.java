@@ -1,14 +1,14 @@
 package dev.carabiner;
 
+import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.recipes.ShardAlarm;
+import dev.carabiner.internal.holder.recipes.ShardLoop;
+import dev.carabiner.internal.holder.recipes.ShardLoops;
 import dev.carabiner.internal.keyed.EntityMessaging;
 import dev.carabiner.internal.keyed.KeyedDelivery;
 import dev.carabiner.internal.keyed.KeyedMessaging;
-import dev.carabiner.internal.lock.holder.LinkedLocks;
-import dev.carabiner.internal.lock.holder.recipes.ShardAlarm;
-import dev.carabiner.internal.lock.holder.recipes.ShardLoop;
-import dev.carabiner.internal.lock.holder.recipes.ShardLoops;
-import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.protocol.PartitionLocks;
+import dev.carabiner.internal.values.LockName;
 import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Future;

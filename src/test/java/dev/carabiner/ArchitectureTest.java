@@ -31,9 +31,9 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import com.tngtech.archunit.library.dependencies.SliceAssignment;
 import com.tngtech.archunit.library.dependencies.SliceIdentifier;
-import dev.carabiner.internal.lock.holder.lease.OwnContext;
-import dev.carabiner.internal.lock.holder.recipes.ShardLoops;
-import dev.carabiner.internal.lock.holder.recipes.VertxDeployer;
+import dev.carabiner.internal.holder.lease.OwnContext;
+import dev.carabiner.internal.holder.recipes.ShardLoops;
+import dev.carabiner.internal.holder.recipes.VertxDeployer;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.lock.shareddata.QueueingLockProvider;
 import dev.carabiner.internal.member.GracefulShutdown;
@@ -240,6 +240,23 @@ final class ArchitectureTest {
                     CONSENSUS + "..",
                     ROOT + ".cluster");
 
+    /** The internal packages that a client may load. All others belong to members. */
+    private static final String[] SHARED_WITH_CLIENTS = Stream.of(
+                    "holder..", "protocol", "values", "base..", "vertx", "ports")
+            .map(name -> ROOT + ".internal." + name)
+            .toArray(String[]::new);
+
+    /** Follows each dependency to its end, because a client must also start without these classes. */
+    @ArchTest
+    static final ArchRule THE_CLIENT_NEEDS_NOTHING_OF_A_MEMBER = noClasses()
+            .that()
+            .resideInAnyPackage(ROOT + ".client", ROOT + ".shedlock", ROOT + ".internal.holder..")
+            .should()
+            .transitivelyDependOnClassesThat(resideInAPackage(INTERNAL)
+                    .and(not(resideInAnyPackage(SHARED_WITH_CLIENTS)))
+                    .or(resideInAnyPackage(
+                            ROOT + ".cluster", "io.microraft..", "com.hazelcast..", "org.pcollections..")));
+
     // ---- libraries
 
     /**
@@ -322,7 +339,7 @@ final class ArchitectureTest {
     @ArchTest
     static final ArchRule THE_RULES_KNOW_NO_CLOCK_THREAD_NETWORK_LOG_OR_CHANCE = noClasses()
             .that()
-            .resideInAnyPackage(ROOT + ".ring", ROOT + ".internal.lock.rules")
+            .resideInAnyPackage(ROOT + ".ring", ROOT + ".internal.lock.rules", ROOT + ".internal.values")
             .should()
             .dependOnClassesThat(resideInAnyPackage(
                             "io.vertx..",
@@ -356,10 +373,10 @@ final class ArchitectureTest {
 
     /** The holders and their link to a member, without what adapts them to a real Vert.x or to threads. */
     private static final DescribedPredicate<JavaClass> SIMULATED_HOLDERS = resideInAnyPackage(
-                    ROOT + ".internal.lock.holder..", ROOT + ".internal.lock.shareddata")
+                    ROOT + ".internal.holder..", ROOT + ".internal.lock.shareddata")
             .and(not(
                     belongToAnyOf(OwnContext.class, VertxDeployer.class, ShardLoops.class, QueueingLockProvider.class)))
-            .and(resideOutsideOfPackage(ROOT + ".internal.lock.holder.blocking"))
+            .and(resideOutsideOfPackage(ROOT + ".internal.holder.blocking"))
             .or(belongToAnyOf(CoordinatorLink.class));
 
     /** Simulations run these production classes. Verticles connect them to a real Vert.x. */

@@ -2,9 +2,9 @@ package dev.carabiner;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.carabiner.internal.lock.holder.LinkedLocks;
-import dev.carabiner.internal.lock.holder.ManualHolder;
-import dev.carabiner.internal.lock.holder.lease.JsonLink;
+import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.ManualHolder;
+import dev.carabiner.internal.holder.lease.JsonLink;
 import io.vertx.core.Future;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package dev.carabiner.client;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.lock.holder.lease.Outage;
+import dev.carabiner.internal.holder.lease.Outage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.carabiner.client;
 
-import dev.carabiner.internal.lock.holder.blocking.BlockedThreads;
+import dev.carabiner.internal.holder.blocking.BlockedThreads;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

@@ -1,7 +1,7 @@
 package dev.carabiner.client;
 
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.lock.holder.lease.LockLink;
+import dev.carabiner.internal.holder.lease.LockLink;
 import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.Op;

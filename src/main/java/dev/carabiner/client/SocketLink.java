@@ -3,7 +3,7 @@ package dev.carabiner.client;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.Registration;
-import dev.carabiner.internal.lock.holder.lease.Outage;
+import dev.carabiner.internal.holder.lease.Outage;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;

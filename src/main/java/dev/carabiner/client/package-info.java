@@ -1,8 +1,8 @@
 /**
  * The client: gives applications outside the cluster access to its locks, over a WebSocket.
  *
- * <p>May use {@code dev.carabiner}, {@code base.timing}, {@code lock.holder},
- * {@code lock.holder.blocking}, {@code lock.holder.lease}, {@code vertx} and {@code protocol}. It
+ * <p>May use {@code dev.carabiner}, {@code base.timing}, {@code holder},
+ * {@code holder.blocking}, {@code holder.lease}, {@code vertx} and {@code protocol}. It
  * knows nothing of how members work.
  *
  * <p>Entry class: {@link CarabinerClient}. {@link SocketLink} keeps the calls,

@@ -2,8 +2,8 @@
  * Gives the figures of an application's locks to its own Micrometer registry. The application brings
  * {@code micrometer-core}.
  *
- * <p>May use {@code dev.carabiner}, {@code lock.holder.blocking}, {@code lock.holder.scope} and
- * {@code lock.holder.lease}. Entry class: {@link LockMetrics}.
+ * <p>May use {@code dev.carabiner}, {@code holder.blocking}, {@code holder.scope} and
+ * {@code holder.lease}. Entry class: {@link LockMetrics}.
  */
 @NullMarked
 @CheckReturnValue

@@ -1,6 +1,6 @@
 package dev.carabiner.live;
 
-import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.values.LeaseRequest;
 import dev.carabiner.sim.locks.Hold;
 import java.util.ArrayList;
 import java.util.List;

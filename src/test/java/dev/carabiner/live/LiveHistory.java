@@ -1,7 +1,7 @@
 package dev.carabiner.live;
 
-import dev.carabiner.internal.lock.rules.LeaseKey;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LeaseRequest;
 import dev.carabiner.sim.locks.Call;
 import dev.carabiner.sim.locks.ClientHistory;
 import dev.carabiner.sim.locks.Hold;

@@ -1,8 +1,8 @@
 package dev.carabiner.live;
 
-import dev.carabiner.internal.lock.rules.LeaseKey;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
-import dev.carabiner.internal.lock.rules.LockMode;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LeaseRequest;
+import dev.carabiner.internal.values.LockMode;
 import dev.carabiner.sim.locks.Call;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package dev.carabiner.live;
 
-import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.values.LockName;
 import dev.carabiner.live.StarvationMonitor.Stretch;
 import dev.carabiner.sim.locks.Call;
 import java.time.Duration;

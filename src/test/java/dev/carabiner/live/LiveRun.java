@@ -1,7 +1,7 @@
 package dev.carabiner.live;
 
 import dev.carabiner.Platform;
-import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.values.LockName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package dev.carabiner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.lock.rules.LeaseId;
-import dev.carabiner.internal.lock.rules.LeaseKey;
-import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.values.LeaseId;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LockName;
 import dev.carabiner.sim.locks.Call;
 import dev.carabiner.sim.locks.ClientHistory;
 import java.util.List;

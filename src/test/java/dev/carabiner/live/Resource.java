@@ -1,6 +1,6 @@
 package dev.carabiner.live;
 
-import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.values.LockName;
 import java.util.HashMap;
 import java.util.Map;
 

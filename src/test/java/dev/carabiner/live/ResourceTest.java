@@ -2,7 +2,7 @@ package dev.carabiner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.values.LockName;
 import org.junit.jupiter.api.Test;
 
 class ResourceTest {

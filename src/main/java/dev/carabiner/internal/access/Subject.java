@@ -1,7 +1,7 @@
 package dev.carabiner.internal.access;
 
-import dev.carabiner.internal.lock.rules.LeaseId;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.values.LeaseId;
+import dev.carabiner.internal.values.LeaseRequest;
 import java.nio.charset.StandardCharsets;
 
 /** The identity of a caller, as text. Leases are bound to it. */

@@ -6,7 +6,7 @@
  * {@code cli.process}, {@code tools.bench}, {@code tools.bench.driver}, {@code tools.bench.member},
  * {@code tools.bench.report}, {@code tools.demo}, {@code tools.conform},
  * {@code tools.conform.judge}, {@code consensus.state}, {@code consensus.storage},
- * {@code consensus.host}, {@code consensus.journal}, {@code lock.holder} and picocli.
+ * {@code consensus.host}, {@code consensus.journal}, {@code holder} and picocli.
  *
  * <p>Entry class: {@link Main}, which sets up the process and ends it. Only {@link OrderlyStop}
  * also ends it, after a signal.

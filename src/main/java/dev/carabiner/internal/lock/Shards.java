@@ -2,8 +2,8 @@ package dev.carabiner.internal.lock;
 
 import com.dynatrace.hash4j.hashing.Hashing;
 import dev.carabiner.Member;
-import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.ports.RingView;
+import dev.carabiner.internal.values.LockName;
 import java.util.Optional;
 
 /** Maps each lock to its shard, and each shard to its owner and its register. */

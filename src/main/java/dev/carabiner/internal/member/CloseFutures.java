@@ -1,7 +1,7 @@
 package dev.carabiner.internal.member;
 
-import dev.carabiner.internal.lock.holder.LinkedLocks;
-import dev.carabiner.internal.lock.holder.scope.CallerScopes;
+import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.scope.CallerScopes;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.Verticles;
 import io.vertx.core.Context;

@@ -3,19 +3,16 @@ package dev.carabiner.internal.operations;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Member;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.holder.lease.LockLink;
 import dev.carabiner.internal.lock.Shards;
 import dev.carabiner.internal.lock.coordinator.Errand;
 import dev.carabiner.internal.lock.coordinator.LockCoordinator;
 import dev.carabiner.internal.lock.coordinator.LockRouter;
-import dev.carabiner.internal.lock.holder.lease.LockLink;
+import dev.carabiner.internal.lock.documents.LockDocuments;
+import dev.carabiner.internal.lock.documents.RefusalErrors;
 import dev.carabiner.internal.lock.rules.AttemptId;
-import dev.carabiner.internal.lock.rules.FencingToken;
-import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.HeldLease;
-import dev.carabiner.internal.lock.rules.LeaseId;
-import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LockCommand;
-import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.LockView;
 import dev.carabiner.internal.lock.rules.Principal;
@@ -29,12 +26,16 @@ import dev.carabiner.internal.protocol.Checked;
 import dev.carabiner.internal.protocol.Downgraded;
 import dev.carabiner.internal.protocol.LeaseArgs;
 import dev.carabiner.internal.protocol.LockDocument;
-import dev.carabiner.internal.protocol.LockDocuments;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.ReleaseArgs;
 import dev.carabiner.internal.protocol.Released;
 import dev.carabiner.internal.protocol.RenewArgs;
 import dev.carabiner.internal.protocol.Renewed;
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.GrantId;
+import dev.carabiner.internal.values.LeaseId;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LockName;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
@@ -284,7 +285,7 @@ public final class LockOperations {
         return call.map(answered -> {
             if (answered.reply() instanceof LockReply.Refused refused) {
                 // These callers are not told how the lock stands.
-                throw LockFailures.failure(refused, Principal.ANYBODY);
+                throw RefusalErrors.of(refused, Principal.ANYBODY);
             }
             return result.apply(expected.cast(answered.reply()));
         });

@@ -3,15 +3,16 @@ package dev.carabiner.internal.operations;
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.lock.coordinator.LockCoordinator;
-import dev.carabiner.internal.lock.rules.Grant;
-import dev.carabiner.internal.lock.rules.LeaseId;
-import dev.carabiner.internal.lock.rules.LeaseKey;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.lock.documents.EventDocuments;
 import dev.carabiner.internal.lock.rules.Push;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.LockEvents;
 import dev.carabiner.internal.protocol.LockFailures;
+import dev.carabiner.internal.values.Grant;
+import dev.carabiner.internal.values.LeaseId;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LeaseRequest;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
@@ -174,7 +175,7 @@ final class MemberSession implements Session {
     private void lost(Push.LeaseLost loss) {
         // Bypasses the watches: this event must never be kept back, nor dropped with
         // those that are.
-        events.accept(LockEvents.LOST, LockEvents.lost(loss));
+        events.accept(LockEvents.LOST, EventDocuments.lost(loss));
     }
 
     /** Returns the topics that this session watches. Used on the coordination context. */

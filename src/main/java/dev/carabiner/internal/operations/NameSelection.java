@@ -1,9 +1,9 @@
 package dev.carabiner.internal.operations;
 
 import dev.carabiner.internal.lock.rules.LockCommand;
-import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.protocol.ListArgs;
+import dev.carabiner.internal.values.LockName;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -4,12 +4,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.LockOptions;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.coordinator.LossSubscriptions;
-import dev.carabiner.internal.lock.rules.FencingToken;
-import dev.carabiner.internal.lock.rules.Grant;
-import dev.carabiner.internal.lock.rules.GrantId;
-import dev.carabiner.internal.lock.rules.LeaseKey;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
-import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.lock.documents.RefusalErrors;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockMember;
@@ -22,6 +17,12 @@ import dev.carabiner.internal.protocol.RenewAllArgs;
 import dev.carabiner.internal.protocol.RenewArgs;
 import dev.carabiner.internal.protocol.Renewed;
 import dev.carabiner.internal.protocol.RenewedAll;
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.Grant;
+import dev.carabiner.internal.values.GrantId;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LeaseRequest;
+import dev.carabiner.internal.values.LockName;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -143,7 +144,7 @@ public final class SessionLeases {
             held.renewed(key, renewal.asked(), renewed.token(), renewed.ttlMillis());
             return new RenewedAll.Kept(renewed.ttlMillis());
         }
-        OperationFailure failure = LockFailures.failure((LockReply.Refused) reply, Principal.ANYBODY);
+        OperationFailure failure = RefusalErrors.of((LockReply.Refused) reply, Principal.ANYBODY);
         refused(key, renewal.asked(), failure);
         return failed(failure);
     }

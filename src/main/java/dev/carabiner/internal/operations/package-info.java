@@ -1,10 +1,10 @@
 /**
  * The operations that a member offers, the same behind every gateway.
  *
- * <p>May use {@code lock.diagnosis}, {@code dev.carabiner}, {@code ring}, {@code lock.rules}, {@code protocol},
- * {@code access}, {@code base.timing}, {@code base.trace}, {@code hotkeys}, {@code vertx}, {@code ports}, {@code lock},
- * {@code lock.coordinator}, {@code lock.service}, {@code lock.holder.lease}, {@code keyed} and
- * Vert.x.
+ * <p>May use {@code lock.diagnosis}, {@code lock.documents}, {@code values}, {@code dev.carabiner},
+ * {@code ring}, {@code lock.rules}, {@code protocol}, {@code access}, {@code base.timing},
+ * {@code base.trace}, {@code hotkeys}, {@code vertx}, {@code ports}, {@code lock},
+ * {@code lock.coordinator}, {@code lock.service}, {@code holder.lease}, {@code keyed} and Vert.x.
  *
  * <p>Entry classes: {@link Operations} and {@link Session}, which gateways see.
  * {@link MemberOperations} is the table behind them. Holders in the member's own process need no

@@ -2,11 +2,11 @@ package dev.carabiner.internal.protocol;
 
 import dev.carabiner.LockOptions;
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.lock.rules.LeaseId;
-import dev.carabiner.internal.lock.rules.LeaseKey;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
-import dev.carabiner.internal.lock.rules.LockMode;
-import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.values.LeaseId;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LeaseRequest;
+import dev.carabiner.internal.values.LockMode;
+import dev.carabiner.internal.values.LockName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package dev.carabiner.internal.protocol;
 
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.lock.rules.FencingToken;
-import dev.carabiner.internal.lock.rules.LeaseId;
-import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.LeaseId;
+import dev.carabiner.internal.values.LockName;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;

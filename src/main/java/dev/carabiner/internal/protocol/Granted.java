@@ -1,7 +1,7 @@
 package dev.carabiner.internal.protocol;
 
-import dev.carabiner.internal.lock.rules.Grant;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.values.Grant;
+import dev.carabiner.internal.values.LeaseRequest;
 import io.vertx.core.json.JsonObject;
 
 /** The result of {@code lock.acquire}. */

@@ -1,6 +1,6 @@
 package dev.carabiner.internal.protocol;
 
-import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.values.LockName;
 import io.vertx.core.json.JsonObject;
 
 /**

@@ -2,7 +2,7 @@ package dev.carabiner.internal.protocol;
 
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.rules.LockCommand;
-import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.values.LockName;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 

@@ -2,7 +2,7 @@ package dev.carabiner.internal.protocol;
 
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.text.DurationText;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.values.LeaseRequest;
 import java.time.Duration;
 
 /**

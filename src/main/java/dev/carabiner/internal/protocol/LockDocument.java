@@ -1,8 +1,8 @@
 package dev.carabiner.internal.protocol;
 
-import dev.carabiner.internal.lock.rules.LeaseId;
-import dev.carabiner.internal.lock.rules.LockMode;
-import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.values.LeaseId;
+import dev.carabiner.internal.values.LockMode;
+import dev.carabiner.internal.values.LockName;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.carabiner.internal.protocol;
 
-import dev.carabiner.internal.lock.rules.LeaseId;
-import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.values.LeaseId;
+import dev.carabiner.internal.values.LockName;
 import io.vertx.core.json.JsonObject;
 
 /**

@@ -1,7 +1,7 @@
 package dev.carabiner.internal.protocol;
 
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.values.LockName;
 
 /** A topic that a socket can watch. */
 public sealed interface Topic {

@@ -2,12 +2,11 @@
  * The shared vocabulary of Carabiner: operations with their arguments and results, and events,
  * to and from JSON.
  *
- * <p>May use {@code dev.carabiner}, {@code ring}, {@code base.text}, {@code lock.rules}, and
- * JSON and buffers of Vert.x. It knows no gateway, member or clock.
+ * <p>May use {@code dev.carabiner}, {@code values}, {@code ring}, {@code base.text},
+ * and JSON and buffers of Vert.x. It knows no gateway, member or clock.
  *
  * <p>Entry class: {@link Op}. Each operation has a record of arguments with a static {@code parse},
- * and a record or function for its result. {@link LockFailures} and {@link LockDocuments} translate
- * the answers of the lock rules into this vocabulary.
+ * and a record or function for its result.
  *
  * <p>Invariants:
  *

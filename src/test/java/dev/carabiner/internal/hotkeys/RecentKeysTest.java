@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockCommand;
-import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.ports.Ticker;
+import dev.carabiner.internal.values.LockName;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

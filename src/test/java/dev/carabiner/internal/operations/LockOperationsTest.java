@@ -3,11 +3,11 @@ package dev.carabiner.internal.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.lock.messages.MemberMessage;
-import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.protocol.BreakArgs;
 import dev.carabiner.internal.protocol.Broken;
+import dev.carabiner.internal.values.FencingToken;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;

@@ -3,11 +3,11 @@ package dev.carabiner.internal.operations;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.lock.messages.MemberMessage;
-import dev.carabiner.internal.lock.rules.LeaseId;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.protocol.RenewArgs;
 import dev.carabiner.internal.protocol.Renewed;
+import dev.carabiner.internal.values.LeaseId;
 import io.vertx.core.Future;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.lock.rules.LeaseId;
-import dev.carabiner.internal.lock.rules.LockMode;
-import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.values.LeaseId;
+import dev.carabiner.internal.values.LockMode;
+import dev.carabiner.internal.values.LockName;
 import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
 import java.time.Duration;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.LockOptions;
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.lock.rules.LeaseId;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.values.LeaseId;
+import dev.carabiner.internal.values.LeaseRequest;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.carabiner.sim.locks;
 
-import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LockCommand;
+import dev.carabiner.internal.values.LeaseKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.carabiner.sim.locks;
 
-import dev.carabiner.internal.lock.rules.LeaseKey;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LeaseRequest;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

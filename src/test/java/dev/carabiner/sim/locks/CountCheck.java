@@ -1,8 +1,8 @@
 package dev.carabiner.sim.locks;
 
-import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
+import dev.carabiner.internal.values.LeaseKey;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

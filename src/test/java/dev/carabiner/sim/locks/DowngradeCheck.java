@@ -2,9 +2,9 @@ package dev.carabiner.sim.locks;
 
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LockCommand;
-import dev.carabiner.internal.lock.rules.LockMode;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.LockView;
+import dev.carabiner.internal.values.LockMode;
 import java.util.List;
 import java.util.Optional;
 

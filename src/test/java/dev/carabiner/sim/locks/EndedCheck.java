@@ -1,8 +1,8 @@
 package dev.carabiner.sim.locks;
 
 import dev.carabiner.internal.lock.rules.HeldLease;
-import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LockLimits;
+import dev.carabiner.internal.values.LeaseKey;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

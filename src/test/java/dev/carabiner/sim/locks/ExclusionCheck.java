@@ -1,10 +1,10 @@
 package dev.carabiner.sim.locks;
 
 import dev.carabiner.internal.lock.rules.HeldLease;
-import dev.carabiner.internal.lock.rules.LeaseKey;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
-import dev.carabiner.internal.lock.rules.LockMode;
-import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LeaseRequest;
+import dev.carabiner.internal.values.LockMode;
+import dev.carabiner.internal.values.LockName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

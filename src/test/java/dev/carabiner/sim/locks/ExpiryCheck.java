@@ -1,9 +1,9 @@
 package dev.carabiner.sim.locks;
 
 import dev.carabiner.internal.lock.rules.HeldLease;
-import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockLimits;
+import dev.carabiner.internal.values.LeaseKey;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

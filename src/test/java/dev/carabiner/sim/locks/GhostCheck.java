@@ -1,8 +1,8 @@
 package dev.carabiner.sim.locks;
 
 import dev.carabiner.internal.lock.rules.HeldLease;
-import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LockCommand;
+import dev.carabiner.internal.values.LeaseKey;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.carabiner.sim.locks;
 
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.HeldLease;
-import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
+import dev.carabiner.internal.values.LeaseKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

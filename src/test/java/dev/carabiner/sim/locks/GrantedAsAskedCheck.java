@@ -1,8 +1,8 @@
 package dev.carabiner.sim.locks;
 
 import dev.carabiner.internal.lock.rules.HeldLease;
-import dev.carabiner.internal.lock.rules.LeaseKey;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LeaseRequest;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

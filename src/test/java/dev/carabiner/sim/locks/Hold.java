@@ -1,7 +1,7 @@
 package dev.carabiner.sim.locks;
 
-import dev.carabiner.internal.lock.rules.LeaseRequest;
-import dev.carabiner.internal.lock.rules.LockMode;
+import dev.carabiner.internal.values.LeaseRequest;
+import dev.carabiner.internal.values.LockMode;
 
 /**
  * A span of true time in which a client, by its own clock and what it was told, believed to

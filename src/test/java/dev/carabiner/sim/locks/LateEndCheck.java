@@ -2,7 +2,7 @@ package dev.carabiner.sim.locks;
 
 import static dev.carabiner.sim.locks.HolderLife.NEVER;
 
-import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.values.LeaseKey;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

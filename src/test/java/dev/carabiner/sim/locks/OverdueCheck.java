@@ -1,9 +1,9 @@
 package dev.carabiner.sim.locks;
 
-import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.HeldLease;
-import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.ShardState;
+import dev.carabiner.internal.values.GrantId;
+import dev.carabiner.internal.values.LeaseKey;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.carabiner.sim.locks;
 
-import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.LockCommand;
+import dev.carabiner.internal.values.FencingToken;
 import java.util.Optional;
 
 /** A release reports that its lease had already ended only if that was broken, lost with the registers, or may have expired. */

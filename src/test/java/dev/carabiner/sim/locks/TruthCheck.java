@@ -1,8 +1,8 @@
 package dev.carabiner.sim.locks;
 
-import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.HeldLease;
-import dev.carabiner.internal.lock.rules.LockMode;
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.LockMode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

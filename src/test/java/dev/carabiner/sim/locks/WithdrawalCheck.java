@@ -2,10 +2,10 @@ package dev.carabiner.sim.locks;
 
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.InvocationId;
-import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.LockReply;
+import dev.carabiner.internal.values.LeaseKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.carabiner.sim.locks;
 
 import static dev.carabiner.sim.locks.HolderLife.NEVER;
 
-import dev.carabiner.internal.lock.rules.LeaseKey;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LeaseRequest;
 import java.util.List;
 import java.util.stream.Stream;
 

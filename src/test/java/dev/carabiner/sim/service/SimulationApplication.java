@@ -1,10 +1,10 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.internal.lock.holder.LinkedLocks;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.holder.LinkedLocks;
 import dev.carabiner.internal.lock.shareddata.MemberLocks;
 import dev.carabiner.internal.lock.shareddata.SharedDataLocks;
 import dev.carabiner.internal.protocol.LockBounds;
+import dev.carabiner.internal.values.LeaseRequest;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.locks.Demand;
 import dev.carabiner.sim.locks.HolderLife;

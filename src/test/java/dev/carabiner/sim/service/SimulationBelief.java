@@ -1,7 +1,7 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.internal.lock.rules.Grant;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
+import dev.carabiner.internal.values.Grant;
+import dev.carabiner.internal.values.LeaseRequest;
 import dev.carabiner.sim.locks.Hold;
 import dev.carabiner.sim.locks.Outcome;
 import java.time.Duration;

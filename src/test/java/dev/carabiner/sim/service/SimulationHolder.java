@@ -1,7 +1,7 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.internal.lock.holder.lease.HolderContext;
-import dev.carabiner.internal.lock.rules.LeaseId;
+import dev.carabiner.internal.holder.lease.HolderContext;
+import dev.carabiner.internal.values.LeaseId;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimScheduler;
 import io.vertx.core.Future;

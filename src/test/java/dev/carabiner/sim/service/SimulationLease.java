@@ -1,10 +1,10 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.internal.lock.rules.Grant;
-import dev.carabiner.internal.lock.rules.LeaseKey;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
-import dev.carabiner.internal.lock.rules.LockMode;
 import dev.carabiner.internal.operations.SessionLeases;
+import dev.carabiner.internal.values.Grant;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LeaseRequest;
+import dev.carabiner.internal.values.LockMode;
 import dev.carabiner.sim.locks.Call;
 import dev.carabiner.sim.locks.Outcome;
 import dev.carabiner.sim.service.SimulationProfile.Fault;

@@ -2,7 +2,7 @@ package dev.carabiner.sim.service;
 
 import dev.carabiner.Lease;
 import dev.carabiner.LeaseSet;
-import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.values.LockName;
 import dev.carabiner.sim.locks.Demand;
 import dev.carabiner.sim.locks.Work;
 import io.vertx.core.Future;

@@ -3,7 +3,7 @@ package dev.carabiner.sim.service;
 import dev.carabiner.Leadership;
 import dev.carabiner.SingletonDeployment;
 import dev.carabiner.SingletonOptions;
-import dev.carabiner.internal.lock.holder.recipes.Deployer;
+import dev.carabiner.internal.holder.recipes.Deployer;
 import dev.carabiner.sim.locks.Demand;
 import io.vertx.core.Future;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.internal.lock.holder.lease.LockLink;
-import dev.carabiner.internal.lock.rules.Grant;
+import dev.carabiner.internal.holder.lease.LockLink;
+import dev.carabiner.internal.values.Grant;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimScheduler;
 import dev.carabiner.sim.locks.Call;

@@ -1,9 +1,9 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.internal.lock.rules.LeaseId;
-import dev.carabiner.internal.lock.rules.LeaseKey;
-import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.Push;
+import dev.carabiner.internal.values.LeaseId;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LockName;
 import dev.carabiner.sim.SimGroup;
 import dev.carabiner.sim.SimNetwork.Weather;
 import dev.carabiner.sim.SimRegister;

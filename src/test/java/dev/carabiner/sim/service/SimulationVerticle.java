@@ -1,6 +1,6 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.internal.lock.holder.TestVerticle;
+import dev.carabiner.internal.holder.TestVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;

@@ -1,19 +1,19 @@
 package dev.carabiner.sim.service;
 
 import dev.carabiner.Lease;
+import dev.carabiner.internal.holder.LinkedLocks;
+import dev.carabiner.internal.holder.lease.LinkedLease;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.Shards;
-import dev.carabiner.internal.lock.holder.LinkedLocks;
-import dev.carabiner.internal.lock.holder.lease.LinkedLease;
 import dev.carabiner.internal.lock.rules.LockLimits;
-import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.operations.CoordinatorLink;
 import dev.carabiner.internal.operations.LockOperations;
 import dev.carabiner.internal.protocol.BreakArgs;
 import dev.carabiner.internal.protocol.LockBounds;
+import dev.carabiner.internal.values.LockName;
 import dev.carabiner.sim.SimBus;
 import dev.carabiner.sim.SimContext;
 import dev.carabiner.sim.SimMembers;

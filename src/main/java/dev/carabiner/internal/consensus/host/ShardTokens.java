@@ -3,7 +3,7 @@ package dev.carabiner.internal.consensus.host;
 import dev.carabiner.internal.consensus.state.Tokens;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
 import dev.carabiner.internal.lock.messages.StoredTokens;
-import dev.carabiner.internal.lock.rules.FencingToken;
+import dev.carabiner.internal.values.FencingToken;
 import io.vertx.core.buffer.Buffer;
 import java.util.Map;
 import java.util.Optional;

@@ -1,10 +1,11 @@
 /**
  * The registers of the cluster, as this member reaches them.
  *
- * <p>May use {@code dev.carabiner}, {@code config}, {@code ports}, {@code base.text}, {@code base.binary},
- * {@code consensus}, {@code consensus.group}, {@code consensus.voters}, {@code consensus.seat},
- * {@code consensus.storage}, {@code consensus.state}, {@code consensus.journal}, {@code mesh},
- * {@code lock.rules}, {@code protocol}, {@code lock.messages}, {@code vertx}, and Vert.x.
+ * <p>May use {@code dev.carabiner}, {@code values}, {@code config}, {@code ports},
+ * {@code base.text}, {@code base.binary}, {@code consensus}, {@code consensus.group},
+ * {@code consensus.voters}, {@code consensus.seat}, {@code consensus.storage},
+ * {@code consensus.state}, {@code consensus.journal}, {@code mesh}, {@code protocol}, {@code lock.rules},
+ * {@code lock.messages}, {@code vertx}, and Vert.x.
  *
  * <p>Entry classes: {@link MemberRegisters} runs the part of this member in the consensus, over the
  * mesh. {@link VertxRegisters} opens the registers through Vert.x SharedData, where applications

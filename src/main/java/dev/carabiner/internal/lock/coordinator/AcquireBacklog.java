@@ -1,9 +1,9 @@
 package dev.carabiner.internal.lock.coordinator;
 
 import dev.carabiner.internal.lock.LockSettings;
-import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
+import dev.carabiner.internal.values.LockName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;

@@ -1,6 +1,6 @@
 package dev.carabiner.internal.lock.coordinator;
 
-import dev.carabiner.internal.lock.rules.LeaseKey;
+import dev.carabiner.internal.values.LeaseKey;
 import java.util.List;
 
 /**

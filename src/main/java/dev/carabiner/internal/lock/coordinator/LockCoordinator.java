@@ -7,13 +7,9 @@ import dev.carabiner.internal.lock.LockObserver.WaitEnd;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.Shards;
+import dev.carabiner.internal.lock.documents.RefusalErrors;
 import dev.carabiner.internal.lock.rules.AttemptId;
-import dev.carabiner.internal.lock.rules.FencingToken;
-import dev.carabiner.internal.lock.rules.Grant;
-import dev.carabiner.internal.lock.rules.LeaseKey;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockCommand;
-import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.rules.Push;
@@ -22,6 +18,11 @@ import dev.carabiner.internal.lock.rules.WaitMemory;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.LockFailures;
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.Grant;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LeaseRequest;
+import dev.carabiner.internal.values.LockName;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
@@ -442,7 +443,7 @@ public final class LockCoordinator {
     }
 
     private static OperationFailure refusal(PendingAcquire entry, LockReply.Refused refused) {
-        return LockFailures.failure(refused, new Principal(entry.request.subject(), false));
+        return RefusalErrors.of(refused, new Principal(entry.request.subject(), false));
     }
 
     private boolean isOver(PendingAcquire entry) {
@@ -714,7 +715,7 @@ public final class LockCoordinator {
         }
         if (entry.isAtRest()) {
             remove(entry);
-            fail(entry, LockFailures.failure(push.reason(), push.message()));
+            fail(entry, RefusalErrors.of(push.reason(), push.message()));
         } else {
             ask(entry); // The early confirmation may have met a grant, and its refusal would not tell why not.
         }

@@ -1,9 +1,9 @@
 package dev.carabiner.internal.lock.coordinator;
 
-import dev.carabiner.internal.lock.rules.FencingToken;
-import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.Push;
 import dev.carabiner.internal.ports.Ticker;
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.LeaseKey;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

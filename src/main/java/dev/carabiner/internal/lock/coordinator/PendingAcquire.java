@@ -1,12 +1,12 @@
 package dev.carabiner.internal.lock.coordinator;
 
 import dev.carabiner.internal.lock.rules.AttemptId;
-import dev.carabiner.internal.lock.rules.FencingToken;
-import dev.carabiner.internal.lock.rules.Grant;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.Ticket;
 import dev.carabiner.internal.ports.Timers;
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.Grant;
+import dev.carabiner.internal.values.LeaseRequest;
 import io.vertx.core.Promise;
 import java.util.List;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.carabiner.internal.lock.coordinator;
 
 import dev.carabiner.internal.lock.LockPorts;
+import dev.carabiner.internal.lock.documents.EventDocuments;
 import dev.carabiner.internal.lock.messages.Interest;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.rules.LockChange;
-import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.membership.MembershipChange;
 import dev.carabiner.internal.ports.RingView;
@@ -12,6 +12,7 @@ import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.LockEvents;
 import dev.carabiner.internal.protocol.Topic;
+import dev.carabiner.internal.values.LockName;
 import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -128,7 +129,7 @@ public final class Watches {
             }
         }
         // Each watcher gets its own copy of the event, since it may change it.
-        hearing.forEach(watcher -> tell(watcher, LockEvents.CHANGED, LockEvents.changed(change, watcher.reader())));
+        hearing.forEach(watcher -> tell(watcher, LockEvents.CHANGED, EventDocuments.changed(change, watcher.reader())));
     }
 
     /** Tells watchers what a new ring has changed, and tells its members what is watched here. */

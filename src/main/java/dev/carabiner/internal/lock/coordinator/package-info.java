@@ -2,9 +2,9 @@
  * The callers' side of the lock service: the member that a caller is connected to finds the owner
  * of a lock, asks it, and keeps the caller's wait.
  *
- * <p>May use {@code dev.carabiner}, {@code ring}, {@code lock.rules}, {@code protocol},
- * {@code lock.messages}, {@code base.trace}, {@code ports}, {@code membership} and {@code lock};
- * never {@code lock.owner}.
+ * <p>May use {@code dev.carabiner}, {@code lock.documents}, {@code values}, {@code ring},
+ * {@code lock.rules}, {@code protocol}, {@code lock.messages}, {@code base.trace}, {@code ports},
+ * {@code membership} and {@code lock}; never {@code lock.owner}.
  *
  * <p>Entry class: {@link LockCoordinator}, which keeps the waits. {@link LockRouter} asks owners,
  * {@link WaitReclaimer} reclaims the waits at a new owner, {@link Watches} passes on changes of

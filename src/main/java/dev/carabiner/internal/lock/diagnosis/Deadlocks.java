@@ -2,10 +2,10 @@ package dev.carabiner.internal.lock.diagnosis;
 
 import dev.carabiner.LockOptions;
 import dev.carabiner.internal.lock.LockPorts;
-import dev.carabiner.internal.lock.rules.LeaseKey;
-import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.LockView;
 import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LockName;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,9 +1,9 @@
 package dev.carabiner.internal.lock.diagnosis;
 
 import dev.carabiner.internal.lock.LockPorts;
-import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.LockView;
 import dev.carabiner.internal.protocol.PartitionLocks;
+import dev.carabiner.internal.values.LockName;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Function;

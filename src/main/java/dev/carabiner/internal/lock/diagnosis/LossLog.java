@@ -1,8 +1,8 @@
 package dev.carabiner.internal.lock.diagnosis;
 
 import dev.carabiner.internal.lock.LockPorts;
-import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.protocol.LogValues;
+import dev.carabiner.internal.values.LockName;
 import java.time.Duration;
 
 /** Logs the leases that end for one cause, within a rate, and counts the rest. */

@@ -2,8 +2,8 @@ package dev.carabiner.internal.lock.diagnosis;
 
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LockChange;
-import dev.carabiner.internal.lock.rules.LockMode;
 import dev.carabiner.internal.lock.rules.LockStep;
+import dev.carabiner.internal.values.LockMode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.carabiner.internal.lock.diagnosis;
 
-import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.protocol.HistoryArgs;
+import dev.carabiner.internal.values.LockName;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;

@@ -4,12 +4,12 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
 import dev.carabiner.internal.lock.rules.AttemptId;
-import dev.carabiner.internal.lock.rules.FencingToken;
-import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.LockCommand;
-import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.Part;
 import dev.carabiner.internal.lock.rules.Principal;
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.GrantId;
+import dev.carabiner.internal.values.LockName;
 import java.util.OptionalLong;
 
 /**

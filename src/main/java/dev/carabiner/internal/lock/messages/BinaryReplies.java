@@ -2,13 +2,13 @@ package dev.carabiner.internal.lock.messages;
 
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
-import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.LockChange;
-import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.LockView;
 import dev.carabiner.internal.lock.rules.Push;
 import dev.carabiner.internal.lock.rules.Refusal;
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.LockName;
 
 /** The compact form of {@link LockReply}, {@link Push} and {@link LockChange}. */
 final class BinaryReplies {

@@ -1,6 +1,6 @@
 package dev.carabiner.internal.lock.messages;
 
-import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.values.LockName;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;

@@ -2,11 +2,11 @@ package dev.carabiner.internal.lock.messages;
 
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
-import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.Holders;
-import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.lock.rules.ShardState;
+import dev.carabiner.internal.values.GrantId;
+import dev.carabiner.internal.values.LockName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

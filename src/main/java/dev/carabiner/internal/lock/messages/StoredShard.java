@@ -1,8 +1,8 @@
 package dev.carabiner.internal.lock.messages;
 
 import dev.carabiner.internal.base.binary.GrowingBytes;
-import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.ShardState;
+import dev.carabiner.internal.values.GrantId;
 import io.vertx.core.buffer.Buffer;
 import java.util.Optional;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package dev.carabiner.internal.lock.messages;
 
 import dev.carabiner.internal.base.binary.BinaryReader;
-import dev.carabiner.internal.lock.rules.FencingToken;
 import dev.carabiner.internal.lock.rules.ShardState;
+import dev.carabiner.internal.values.FencingToken;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Map;

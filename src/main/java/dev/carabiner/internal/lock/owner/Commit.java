@@ -1,10 +1,10 @@
 package dev.carabiner.internal.lock.owner;
 
 import dev.carabiner.internal.lock.messages.StoredShard;
-import dev.carabiner.internal.lock.rules.GrantId;
 import dev.carabiner.internal.lock.rules.ShardState;
 import dev.carabiner.internal.ports.Register;
 import dev.carabiner.internal.ports.Timers;
+import dev.carabiner.internal.values.GrantId;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;

@@ -1,7 +1,7 @@
 package dev.carabiner.internal.lock.owner;
 
-import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LockCommand;
+import dev.carabiner.internal.values.LeaseKey;
 
 /** Counts the bytes of the commands that wait in all lanes of a member. */
 final class InboxMemory {

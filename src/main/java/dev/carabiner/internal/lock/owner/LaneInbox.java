@@ -1,10 +1,10 @@
 package dev.carabiner.internal.lock.owner;
 
 import dev.carabiner.internal.lock.rules.AttemptId;
-import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.Refusal;
+import dev.carabiner.internal.values.LeaseKey;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -2,9 +2,9 @@
  * The owner's side of the lock service: the member that owns a shard carries out the commands for
  * its locks.
  *
- * <p>May use {@code dev.carabiner}, {@code ring}, {@code lock.rules}, {@code lock.messages},
- * {@code base.trace}, {@code base.timing}, {@code ports} and {@code lock}; never
- * {@code lock.coordinator}.
+ * <p>May use {@code dev.carabiner}, {@code values}, {@code ring}, {@code lock.rules},
+ * {@code lock.messages}, {@code base.trace}, {@code base.timing}, {@code ports} and {@code lock};
+ * never {@code lock.coordinator}.
  *
  * <p>Entry class: {@link ShardLane}, the sequence of one shard's work at one member.
  * {@link ShardClaim} makes the member its owner, {@link Commit} writes a batch, and {@link Outbox}

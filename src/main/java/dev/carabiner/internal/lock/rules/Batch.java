@@ -1,6 +1,11 @@
 package dev.carabiner.internal.lock.rules;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.GrantId;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LeaseRequest;
+import dev.carabiner.internal.values.LockName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

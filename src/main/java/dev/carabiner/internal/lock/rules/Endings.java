@@ -1,5 +1,9 @@
 package dev.carabiner.internal.lock.rules;
 
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LeaseRequest;
+import dev.carabiner.internal.values.LockName;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;

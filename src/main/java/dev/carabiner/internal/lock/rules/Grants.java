@@ -1,6 +1,9 @@
 package dev.carabiner.internal.lock.rules;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.carabiner.internal.values.LeaseRequest;
+import dev.carabiner.internal.values.LockMode;
+import dev.carabiner.internal.values.LockName;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

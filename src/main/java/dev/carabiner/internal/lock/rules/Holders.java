@@ -1,5 +1,8 @@
 package dev.carabiner.internal.lock.rules;
 
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.LeaseRequest;
+import dev.carabiner.internal.values.LockMode;
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.Iterator;

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.rules;
 
+import dev.carabiner.internal.values.LeaseRequest;
 import java.time.Duration;
 
 /**

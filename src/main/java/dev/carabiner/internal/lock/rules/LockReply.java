@@ -1,6 +1,9 @@
 package dev.carabiner.internal.lock.rules;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LockName;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,5 +1,8 @@
 package dev.carabiner.internal.lock.rules;
 
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.GrantId;
+import dev.carabiner.internal.values.LeaseKey;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;

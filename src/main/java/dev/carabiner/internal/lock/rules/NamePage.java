@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.rules;
 
+import dev.carabiner.internal.values.LockName;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;

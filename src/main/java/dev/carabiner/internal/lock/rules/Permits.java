@@ -1,5 +1,7 @@
 package dev.carabiner.internal.lock.rules;
 
+import dev.carabiner.internal.values.LeaseRequest;
+import dev.carabiner.internal.values.LockMode;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 

@@ -1,6 +1,8 @@
 package dev.carabiner.internal.lock.rules;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.LeaseKey;
 
 /**
  * A message that the owner sends to a coordinator unasked, once the register has confirmed what it

@@ -1,5 +1,11 @@
 package dev.carabiner.internal.lock.rules;
 
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.GrantId;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LeaseRequest;
+import dev.carabiner.internal.values.LockMode;
+import dev.carabiner.internal.values.LockName;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashMap;

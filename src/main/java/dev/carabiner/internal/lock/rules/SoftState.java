@@ -1,5 +1,7 @@
 package dev.carabiner.internal.lock.rules;
 
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LockName;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

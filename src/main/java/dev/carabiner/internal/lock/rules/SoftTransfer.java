@@ -1,5 +1,7 @@
 package dev.carabiner.internal.lock.rules;
 
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.LeaseKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package dev.carabiner.internal.lock.rules;
 
+import dev.carabiner.internal.values.LeaseRequest;
+
 /**
  * Counts the heap that one member spends on waits, as their coordinator and as their owner. Only
  * new requests are refused for it: a wait that follows its shard to this member keeps its place.

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.rules;
 
+import dev.carabiner.internal.values.LeaseRequest;
 import java.util.Optional;
 
 /** A wait in an owner's memory. Owned by the lane of its shard. */

@@ -1,8 +1,8 @@
 /**
  * The rules of locks: how a batch of commands changes one shard of the lock table.
  *
- * <p>May use the JDK and annotations. No Vert.x, clock, thread, log or randomness: time comes in as
- * {@link Now}, and answers and messages go out as values.
+ * <p>May use {@code values}, the JDK and annotations. No Vert.x, clock, thread, log or randomness:
+ * time comes in as {@link Now}, and answers and messages go out as values.
  *
  * <p>Entry class: {@link LockRules}. {@link Ownership} passes a shard from owner to owner. The
  * state in the register ({@link ShardState}) is the authority. What only the owner knows

@@ -1,9 +1,10 @@
 /**
  * The lock service of one member: where the owner's side and the callers' side meet.
  *
- * <p>May use {@code lock.diagnosis}, {@code dev.carabiner}, {@code lock.rules}, {@code lock.messages}, {@code base.trace},
- * {@code hotkeys}, {@code ports}, {@code lock}, {@code lock.owner}, {@code lock.coordinator} and,
- * for its verticle, {@code vertx} and {@code mesh}. No other package may use {@code lock.owner}.
+ * <p>May use {@code lock.diagnosis}, {@code values}, {@code dev.carabiner}, {@code lock.rules},
+ * {@code lock.messages}, {@code base.trace}, {@code hotkeys}, {@code ports}, {@code lock},
+ * {@code lock.owner}, {@code lock.coordinator} and, for its verticle, {@code vertx} and
+ * {@code mesh}. No other package may use {@code lock.owner}.
  *
  * <p>Entry class: {@link LockMember}. It sees Vert.x only through {@code LockPorts}, so that a
  * simulation runs this very class. {@link LockVerticle} runs it on a real Vert.x.

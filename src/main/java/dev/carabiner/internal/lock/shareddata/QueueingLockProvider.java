@@ -2,10 +2,10 @@ package dev.carabiner.internal.lock.shareddata;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.ports.LockProvider;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.LockFailures;
+import dev.carabiner.internal.values.LockName;
 import dev.carabiner.internal.vertx.BatchedPromise;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.VertxTimers;

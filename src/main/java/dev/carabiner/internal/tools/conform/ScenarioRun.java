@@ -1,9 +1,9 @@
 package dev.carabiner.internal.tools.conform;
 
-import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.tools.conform.judge.Entry;
 import dev.carabiner.internal.tools.conform.judge.Entry.Reported;
 import dev.carabiner.internal.tools.conform.judge.Transcript;
+import dev.carabiner.internal.values.LockName;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.json.JsonObject;

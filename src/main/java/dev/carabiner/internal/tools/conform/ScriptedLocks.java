@@ -2,7 +2,6 @@ package dev.carabiner.internal.tools.conform;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.LeaseArgs;
@@ -12,6 +11,7 @@ import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RenewArgs;
 import dev.carabiner.internal.protocol.Topic;
 import dev.carabiner.internal.protocol.WatchArgs;
+import dev.carabiner.internal.values.LockName;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -2,7 +2,7 @@
  * The conformance kit: plays a member that behaves badly, and tells which rules of the page
  * "WebSocket" a client breaks.
  *
- * <p>May use {@code dev.carabiner}, {@code protocol}, {@code lock.rules}, {@code vertx},
+ * <p>May use {@code dev.carabiner}, {@code values}, {@code protocol}, {@code vertx},
  * {@code tools.conform.judge} and Vert.x.
  *
  * <p>Entry class: {@link Conformance}. {@link ScriptedMember} serves the tasks and the sockets.

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.internal.lock.messages.MemberMessage;
-import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.InvocationId;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
@@ -15,6 +14,7 @@ import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.rules.Push;
 import dev.carabiner.internal.lock.rules.Refusal;
 import dev.carabiner.internal.lock.service.LockTestCluster;
+import dev.carabiner.internal.values.Grant;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.Optional;

@@ -6,11 +6,11 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessage.Ask;
-import dev.carabiner.internal.lock.rules.Grant;
-import dev.carabiner.internal.lock.rules.LeaseRequest;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockTestCluster;
+import dev.carabiner.internal.values.Grant;
+import dev.carabiner.internal.values.LeaseRequest;
 import io.vertx.core.Future;
 import org.junit.jupiter.api.Test;
 

@@ -3,8 +3,8 @@ package dev.carabiner.internal.lock.diagnosis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.lock.rules.LockChange;
-import dev.carabiner.internal.lock.rules.LockMode;
-import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.values.LockMode;
+import dev.carabiner.internal.values.LockName;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 

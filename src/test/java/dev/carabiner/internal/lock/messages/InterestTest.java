@@ -3,7 +3,7 @@ package dev.carabiner.internal.lock.messages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
-import dev.carabiner.internal.lock.rules.LockName;
+import dev.carabiner.internal.values.LockName;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -3,12 +3,12 @@ package dev.carabiner.internal.lock.owner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.lock.messages.Interest;
-import dev.carabiner.internal.lock.rules.FencingToken;
-import dev.carabiner.internal.lock.rules.LeaseId;
-import dev.carabiner.internal.lock.rules.LeaseKey;
 import dev.carabiner.internal.lock.rules.LockChange;
-import dev.carabiner.internal.lock.rules.LockName;
 import dev.carabiner.internal.ports.ManualTime;
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.LeaseId;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LockName;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,6 +2,8 @@ package dev.carabiner.internal.lock.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.LeaseKey;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

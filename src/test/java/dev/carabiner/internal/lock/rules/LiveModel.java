@@ -1,5 +1,10 @@
 package dev.carabiner.internal.lock.rules;
 
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LeaseRequest;
+import dev.carabiner.internal.values.LockMode;
+import dev.carabiner.internal.values.LockName;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -15,6 +15,9 @@ import static dev.carabiner.internal.lock.rules.ShardBench.refusal;
 import static dev.carabiner.internal.lock.rules.ShardBench.ticket;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.values.LeaseId;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LockName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -12,6 +12,8 @@ import static dev.carabiner.internal.lock.rules.Commands.waitFor;
 import static dev.carabiner.internal.lock.rules.Commands.waiting;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.values.GrantId;
+import dev.carabiner.internal.values.LockName;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;

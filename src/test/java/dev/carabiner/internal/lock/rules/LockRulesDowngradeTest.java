@@ -12,6 +12,7 @@ import static dev.carabiner.internal.lock.rules.ShardBench.message;
 import static dev.carabiner.internal.lock.rules.ShardBench.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.values.LockMode;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

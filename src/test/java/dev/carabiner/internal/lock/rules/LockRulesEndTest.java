@@ -14,6 +14,7 @@ import static dev.carabiner.internal.lock.rules.ShardBench.message;
 import static dev.carabiner.internal.lock.rules.ShardBench.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.values.LockName;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -10,6 +10,7 @@ import static dev.carabiner.internal.lock.rules.ShardBench.nth;
 import static dev.carabiner.internal.lock.rules.ShardBench.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.values.FencingToken;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -3,6 +3,9 @@ package dev.carabiner.internal.lock.rules;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.carabiner.internal.values.LeaseId;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LockName;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

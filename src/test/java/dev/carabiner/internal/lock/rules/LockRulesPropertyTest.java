@@ -2,6 +2,12 @@ package dev.carabiner.internal.lock.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.LeaseId;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LeaseRequest;
+import dev.carabiner.internal.values.LockMode;
+import dev.carabiner.internal.values.LockName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -7,6 +7,7 @@ import static dev.carabiner.internal.lock.rules.ShardBench.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.carabiner.internal.values.LeaseRequest;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,6 +1,7 @@
 package dev.carabiner.internal.lock.rules;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.carabiner.internal.values.FencingToken;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -3,12 +3,12 @@ package dev.carabiner.internal.lock.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.lock.messages.MemberMessage;
-import dev.carabiner.internal.lock.rules.Grant;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.Push;
 import dev.carabiner.internal.ports.ManualRing;
 import dev.carabiner.internal.protocol.Topic;
+import dev.carabiner.internal.values.Grant;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Predicate;

@@ -2,7 +2,7 @@ package dev.carabiner.internal.lock.shareddata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.lock.holder.TestHolder;
+import dev.carabiner.internal.holder.TestHolder;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;

@@ -1,0 +1,223 @@
+package dev.carabiner.internal.holder.blocking;
+
+import dev.carabiner.BlockingLease;
+import dev.carabiner.BlockingLeaseSet;
+import dev.carabiner.BlockingLocks;
+import dev.carabiner.ErrorCode;
+import dev.carabiner.Lease;
+import dev.carabiner.LockException;
+import dev.carabiner.internal.holder.lease.Holding;
+import dev.carabiner.internal.holder.lease.LinkedLease;
+import dev.carabiner.internal.holder.lease.ServiceErrors;
+import dev.carabiner.internal.holder.scope.LeasedWork;
+import dev.carabiner.internal.holder.scope.LinkedLeaseSet;
+import io.vertx.core.Context;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** A lease or a set of them, for threads that block. */
+abstract sealed class BlockingHolding {
+    private static final Logger LOG = System.getLogger(BlockingHolding.class.getName());
+
+    final Shared shared;
+    private final Holding held;
+
+    /**
+     * What all blocking leases of one holder use.
+     *
+     * @param ofThread the leases that only this thread will release
+     */
+    record Shared(
+            BlockedThreads threads, LeasedWork work, LossListeners listeners, ThreadLocal<Set<LinkedLease>> ofThread) {}
+
+    private BlockingHolding(Shared shared, Holding held) {
+        this.shared = shared;
+        this.held = held;
+    }
+
+    public boolean isHeld() {
+        return held.isHeld();
+    }
+
+    public void checkHeld() {
+        if (!isHeld()) {
+            throw new LockException(ServiceErrors.lost("the lease of " + held.lock() + " is not held any more"));
+        }
+    }
+
+    public void onLost(Consumer<Lease.Loss> listener) {
+        shared.listeners().add(held, listener);
+    }
+
+    public void close() {
+        boolean unused = release();
+    }
+
+    /** Releases, and waits within a bound. Returns whether the leases have lasted until now, as far as is known. */
+    boolean release() {
+        boolean heldToTheEnd = isHeld();
+        CompletableFuture<Boolean> lasted = shared.threads()
+                .begin(() -> {
+                    held.releaseHere().onFailure(failure -> warnUnlessLost("release", failure));
+                    return shared.work().release(held);
+                })
+                .exceptionally(closed -> true);
+        return (Context.isOnEventLoopThread() || BlockedThreads.join(lasted)) && heldToTheEnd;
+    }
+
+    void warnUnlessLost(String request, Throwable failure) {
+        if (!ServiceErrors.is(ErrorCode.LOST, failure)) {
+            LOG.log(
+                    Level.WARNING,
+                    "{0} of lock {1} was not confirmed: {2}",
+                    request,
+                    held.lock(),
+                    failure.getMessage());
+        }
+    }
+
+    abstract List<LinkedLease> linked();
+
+    /** Notes that this thread works under the leases. Run the result on this thread when it has ended. */
+    Runnable enter() {
+        Runnable leave = shared.work().enter();
+        Set<LinkedLease> own = shared.ofThread().get();
+        own.addAll(linked());
+        return () -> {
+            linked().forEach(own::remove);
+            leave.run();
+        };
+    }
+
+    /** Runs work on this thread, and releases. */
+    <L, T extends @Nullable Object, E extends Exception> T run(L self, BlockingLocks.Work<L, T, E> work) throws E {
+        if (!isHeld()) {
+            held.holdAtLeast(Duration.ZERO); // Another caller must be able to do the work.
+            close();
+            throw new LockException(ServiceErrors.lost("the lease of " + held.lock() + " ended before the work began"));
+        }
+        T result;
+        boolean lasted;
+        Runnable leave = enter();
+        try {
+            result = work.run(self);
+        } finally {
+            leave.run();
+            lasted = release();
+        }
+        if (!lasted) {
+            throw new LockException(LeasedWork.overlapped(held));
+        }
+        return result;
+    }
+
+    @Override
+    public String toString() {
+        return held.toString();
+    }
+
+    /** One lease. */
+    static final class One extends BlockingHolding implements BlockingLease {
+        private final LinkedLease lease;
+
+        One(Shared shared, LinkedLease lease) {
+            super(shared, lease);
+            this.lease = lease;
+        }
+
+        @Override
+        List<LinkedLease> linked() {
+            return List.of(lease);
+        }
+
+        @Override
+        public String lock() {
+            return lease.lock();
+        }
+
+        @Override
+        public String leaseId() {
+            return lease.leaseId();
+        }
+
+        @Override
+        public long token() {
+            return lease.token();
+        }
+
+        @Override
+        public Duration remaining() {
+            return lease.remaining();
+        }
+
+        /** Downgrades, and waits as long as a release does. After a failure, readers only wait longer. */
+        void downgradeBriefly() {
+            boolean unused = BlockedThreads.join(shared.threads()
+                    .begin(() -> shared.work()
+                            .briefly(lease.downgradeHere().onFailure(failure -> warnUnlessLost("downgrade", failure)))
+                            .map(true))
+                    .exceptionally(closed -> false));
+        }
+
+        boolean isDowngraded() {
+            return lease.isDowngraded();
+        }
+
+        @Override
+        public void renew(Duration ttl) throws InterruptedException {
+            BlockedThreads.requireMayBlock("Lease.renew");
+            checkHeld();
+            long ttlMillis = TimeUnit.MILLISECONDS.convert(ttl);
+            BlockedThreads.await(shared.threads().begin(() -> lease.renewHere(ttlMillis)));
+        }
+
+        @Override
+        public void holdAtLeast(Duration duration) {
+            if (duration.isNegative()) {
+                throw new IllegalArgumentException("atLeast: " + duration + " (expected: zero or more)");
+            }
+            lease.holdAtLeast(duration);
+        }
+
+        @Override
+        public void downgrade() throws InterruptedException {
+            BlockedThreads.requireMayBlock("Lease.downgrade");
+            checkHeld();
+            BlockedThreads.await(shared.threads().begin(lease::downgradeHere));
+        }
+    }
+
+    /** Leases that were acquired together. */
+    static final class Several extends BlockingHolding implements BlockingLeaseSet {
+        private final LinkedLeaseSet set;
+
+        Several(Shared shared, LinkedLeaseSet set) {
+            super(shared, set);
+            this.set = set;
+        }
+
+        @Override
+        List<LinkedLease> linked() {
+            return set.linked();
+        }
+
+        @Override
+        public BlockingLease get(String name) {
+            return new One(shared, set.get(name));
+        }
+
+        @Override
+        public List<BlockingLease> leases() {
+            return set.linked().stream()
+                    .<BlockingLease>map(lease -> new One(shared, lease))
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package dev.carabiner.internal.holder.blocking;
+
+import dev.carabiner.BlockingLease;
+import dev.carabiner.BlockingLeaseSet;
+import dev.carabiner.BlockingLocks;
+import dev.carabiner.BlockingPartitionHandler;
+import dev.carabiner.ErrorCode;
+import dev.carabiner.LeasedLock;
+import dev.carabiner.LockException;
+import dev.carabiner.LockOptions;
+import dev.carabiner.Partitions;
+import dev.carabiner.internal.holder.lease.AcquireSpan;
+import dev.carabiner.internal.holder.lease.HolderContext;
+import dev.carabiner.internal.holder.lease.HolderContext.CallingVerticle;
+import dev.carabiner.internal.holder.lease.ServiceErrors;
+import dev.carabiner.internal.holder.scope.CallerScope;
+import dev.carabiner.internal.holder.scope.LeasedWork;
+import dev.carabiner.internal.holder.scope.LinkedLeaseSet;
+import dev.carabiner.internal.holder.scope.ScopedLocks;
+import dev.carabiner.internal.holder.scope.SetAcquisition;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** The locks of one holder, for threads that block. One lock is acquired as a set of one. */
+public final class LinkedBlockingLocks implements BlockingLocks {
+    private final HolderContext context;
+    private final ScopedLocks locks;
+    private final BlockingHolding.Shared shared;
+    private final ThreadHolds holds;
+
+    public LinkedBlockingLocks(HolderContext context, ScopedLocks locks, LeasedWork work) {
+        this.context = context;
+        this.locks = locks;
+        this.holds = new ThreadHolds(context);
+        this.shared = new BlockingHolding.Shared(
+                new BlockedThreads(context), work, new LossListeners(), ThreadLocal.withInitial(LinkedHashSet::new));
+    }
+
+    public ScopedLocks locks() {
+        return locks;
+    }
+
+    /** Ends the threads of this object, and the waits of other threads. */
+    public void close() {
+        shared.threads().close();
+        shared.listeners().close();
+    }
+
+    @Override
+    public BlockingHolding.One acquire(String name, LockOptions options) throws InterruptedException {
+        return only(await(Collections.singletonList(name), options));
+    }
+
+    /** As {@link #acquire}, but an interrupt only stays set. */
+    BlockingHolding.One acquireUninterruptibly(String name, LockOptions options) {
+        return only(BlockedThreads.join(new Request(Collections.singletonList(name), options).granted));
+    }
+
+    private BlockingHolding.One only(LinkedLeaseSet set) {
+        return new BlockingHolding.One(shared, set.linked().get(0));
+    }
+
+    @Override
+    public Optional<BlockingLease> tryAcquire(String name, LockOptions options) throws InterruptedException {
+        try {
+            return Optional.of(acquire(name, options));
+        } catch (LockException refused) {
+            requireTaken(refused);
+            return Optional.empty();
+        }
+    }
+
+    /** Throws a failure again, unless it only says that another caller has the lock. */
+    static void requireTaken(LockException refused) {
+        if (!ServiceErrors.is(ErrorCode.HELD, refused) && !ServiceErrors.is(ErrorCode.TIMEOUT, refused)) {
+            throw refused;
+        }
+    }
+
+    @Override
+    public BlockingHolding.Several acquireAll(Collection<String> names, LockOptions options)
+            throws InterruptedException {
+        return new BlockingHolding.Several(shared, await(new ArrayList<>(names), options));
+    }
+
+    @Override
+    public <T extends @Nullable Object, E extends Exception> T withLock(
+            String name, LockOptions options, Work<BlockingLease, T, E> work) throws E, InterruptedException {
+        BlockingHolding.One lease = acquire(name, options);
+        return lease.run(lease, work);
+    }
+
+    @Override
+    public <T extends @Nullable Object, E extends Exception> T withLocks(
+            Collection<String> names, LockOptions options, Work<BlockingLeaseSet, T, E> work)
+            throws E, InterruptedException {
+        BlockingHolding.Several leases = acquireAll(names, options);
+        return leases.run(leases, work);
+    }
+
+    @Override
+    public LeasedLock asLock(String name, LockOptions options) {
+        return new ThreadLock(this, holds, name, options);
+    }
+
+    @Override
+    public Partitions partitions(String name, int count, LockOptions options, BlockingPartitionHandler handler)
+            throws InterruptedException {
+        BlockedThreads.requireMayBlock("Locks.partitions");
+        Partitions joined = locks.partitions(name, count, options, new ThreadedPartitions(shared, handler));
+        try {
+            return BlockedThreads.await(
+                    shared.threads().begin(() -> joined.ready().map(joined)));
+        } catch (InterruptedException interrupt) {
+            Future<Void> unused = joined.close();
+            throw interrupt;
+        }
+    }
+
+    private LinkedLeaseSet await(List<String> names, LockOptions options) throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
+        }
+        Request request = new Request(names, options);
+        try {
+            return BlockedThreads.await(request.granted);
+        } catch (InterruptedException interrupt) {
+            request.cancel();
+            Thread.interrupted(); // The exception stands for a further interrupt too.
+            throw interrupt;
+        }
+    }
+
+    /** The request of one thread. */
+    private final class Request {
+        private final CompletableFuture<LinkedLeaseSet> granted;
+
+        // Owned by the holder's context.
+        private Optional<SetAcquisition> acquisition = Optional.empty();
+
+        Request(List<String> names, LockOptions options) {
+            BlockedThreads.requireMayBlock("Locks.withLock or Locks.acquire");
+            Optional<CallingVerticle> caller = context.verticle();
+            LockOptions holding = options.whileHolding(
+                    SetAcquisition.holding(options, shared.ofThread().get()));
+            AcquireSpan span = AcquireSpan.begin(context, names);
+            granted = shared.threads().begin(() -> {
+                SetAcquisition begun = locks.beginAll(names, holding, CallerScope.Use.WORK, caller);
+                acquisition = Optional.of(begun);
+                span.endWith(begun.outcome(), LinkedLeaseSet::linked);
+                return begun.outcome();
+            });
+        }
+
+        /** Returns when the caller holds nothing, even if the grant came first. */
+        void cancel() {
+            // Locks that have closed have withdrawn the wait themselves.
+            boolean unused = BlockedThreads.join(shared.threads()
+                    .begin(() -> acquisition.orElseThrow().cancel().map(true))
+                    .exceptionally(closed -> false));
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package dev.carabiner.internal.holder.blocking;
+
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/** Makes pools for callbacks that may block. A pool has threads only while it has work. */
+final class SpareThreads {
+    private static final int THREAD_LIMIT = 16;
+
+    private SpareThreads() {}
+
+    static ThreadPoolExecutor named(String name) {
+        ThreadGroup group = Thread.currentThread().getThreadGroup(); // Whoever makes the pool finds its threads here.
+        ThreadPoolExecutor threads = new ThreadPoolExecutor(
+                THREAD_LIMIT, THREAD_LIMIT, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
+                    Thread thread = new Thread(group, task, name, 0, false);
+                    thread.setDaemon(true);
+                    return thread;
+                });
+        threads.allowCoreThreadTimeOut(true);
+        return threads;
+    }
+}

@@ -1,0 +1,56 @@
+package dev.carabiner.internal.holder.blocking;
+
+import dev.carabiner.BlockingPartitionHandler;
+import dev.carabiner.Lease;
+import dev.carabiner.PartitionHandler;
+import dev.carabiner.internal.holder.lease.LinkedLease;
+import dev.carabiner.internal.holder.lease.ServiceErrors;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.Objects;
+import java.util.concurrent.Executor;
+
+/** Runs a handler that may block. Each partition is queued once at most, and no stop waits behind a start. */
+final class ThreadedPartitions implements PartitionHandler {
+    private final BlockingHolding.Shared shared;
+    private final BlockingPartitionHandler handler;
+    private final Executor starts = SpareThreads.named("carabiner-partition-start");
+    private final Executor stops = SpareThreads.named("carabiner-partition-stop");
+
+    private interface Call {
+        void run() throws Exception;
+    }
+
+    ThreadedPartitions(BlockingHolding.Shared shared, BlockingPartitionHandler handler) {
+        this.shared = shared;
+        this.handler = Objects.requireNonNull(handler, "handler: null (expected: a BlockingPartitionHandler)");
+    }
+
+    @Override
+    public Future<Void> start(int partition, Lease lease) {
+        return on(starts, () -> {
+            if (!lease.isHeld()) {
+                throw ServiceErrors.lost(lease + " is not held any more");
+            }
+            handler.start(partition, new BlockingHolding.One(shared, (LinkedLease) lease));
+        });
+    }
+
+    @Override
+    public Future<Void> stop(int partition) {
+        return on(stops, () -> handler.stop(partition));
+    }
+
+    private static Future<Void> on(Executor threads, Call call) {
+        Promise<Void> done = Promise.promise();
+        threads.execute(() -> {
+            try {
+                call.run();
+                done.complete();
+            } catch (Throwable thrown) {
+                done.tryFail(thrown);
+            }
+        });
+        return done.future();
+    }
+}

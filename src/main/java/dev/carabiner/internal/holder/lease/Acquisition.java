@@ -1,0 +1,419 @@
+package dev.carabiner.internal.holder.lease;
+
+import dev.carabiner.ErrorCode;
+import dev.carabiner.Lease;
+import dev.carabiner.LockException;
+import dev.carabiner.LockOptions;
+import dev.carabiner.LockRequest;
+import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.base.timing.Backoff;
+import dev.carabiner.internal.ports.Timers;
+import dev.carabiner.internal.protocol.AcquireArgs;
+import dev.carabiner.internal.protocol.LockFailures;
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.Grant;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LeaseRequest;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Consumer;
+
+/**
+ * One acquire of a lock, from the first request to a lease or a refusal. While the outcome is
+ * unknown, the holder repeats the request under the same lease id; the repeats have the effect of
+ * one request. If it fails in the end and something of it may remain at the service, the holder
+ * cancels it.
+ */
+@SuppressWarnings("NullAway.Init") // Fields are set in begin, before which nothing is sent.
+public final class Acquisition implements LockRequest {
+    /**
+     * How long the holder seeks an answer even if the wait is shorter. A member that leaves or dies
+     * is replaced in less time.
+     */
+    static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
+
+    private final HolderContext context;
+    private final LockLink link;
+    private final String lock;
+    private final LockOptions options;
+    private final HolderFlow flow;
+    private final MaxWait bound;
+    private final long sinceNanos;
+    private final long deadlineNanos;
+    private final long graceNanos;
+    private final Promise<Lease> caller;
+
+    // Owned by the holder's context.
+    private final Promise<LinkedLease> outcome = Promise.promise();
+    private final Promise<Void> settled = Promise.promise();
+    private Map<String, Acquisition> byLeaseId;
+    private LeaseRequest request;
+    /** Counts the requests: only the failure of the last one decides. */
+    private int lastAttempt;
+    /** Whether the outcome of a request under this lease id is unknown. */
+    private boolean unknown;
+
+    private boolean over;
+    private Consumer<LockException> cancelListener = why -> {};
+    private Optional<Timers.Timer> timer = Optional.empty();
+    private Optional<Timers.Timer> outageTimer = Optional.empty();
+
+    /** What the caller is told once the cancel has been tried. */
+    private Optional<LockException> failure = Optional.empty();
+
+    private final Backoff backoff = new Backoff(Duration.ofMillis(25), Duration.ofMillis(500));
+
+    /** Begins the time of the wait. May be called from any thread. */
+    public Acquisition(
+            HolderContext context,
+            LockLink link,
+            String lock,
+            LockOptions options,
+            HolderFlow flow,
+            Promise<Lease> caller) {
+        this.context = context;
+        this.link = link;
+        this.lock = lock;
+        this.options = options;
+        this.flow = flow;
+        this.bound = flow.maxWait();
+        this.caller = caller;
+        long now = context.nanoTime();
+        this.sinceNanos = now;
+        long waitingNanos = LeaseClock.nanos(options.waiting());
+        this.deadlineNanos = now + waitingNanos;
+        this.graceNanos = now + Math.max(waitingNanos, ANSWER_TIMEOUT.toNanos());
+        outcome.future().onFailure(caller::fail);
+    }
+
+    private static Duration min(Duration one, Duration other) {
+        return one.compareTo(other) < 0 ? one : other;
+    }
+
+    @Override
+    public Future<Lease> granted() {
+        return caller.future();
+    }
+
+    @Override
+    public Future<Void> cancel() {
+        Promise<Void> promise = context.promise();
+        context.run(() -> cancelHere().onComplete(promise), promise::complete);
+        return promise.future();
+    }
+
+    /** As {@link #cancel}, on the holder's context, like all methods below. */
+    Future<Void> cancelHere() {
+        giveUp(ServiceErrors.timeout("the request was cancelled"));
+        LinkedLease lease = outcome.future().result();
+        if (lease == null) {
+            return settled.future();
+        }
+        lease.holdAtLeast(Duration.ZERO);
+        lease.revoke();
+        return lease.settled();
+    }
+
+    /** The lease, or a {@link LockException}; then nothing is held. */
+    public Future<LinkedLease> outcome() {
+        return outcome.future();
+    }
+
+    /**
+     * Completes with the outcome. If there was a cancel, it also waits until the service has
+     * answered that, or has not for a time to live.
+     */
+    public Future<Void> settled() {
+        return settled.future();
+    }
+
+    /**
+     * Sends the first request, in its turn.
+     *
+     * @param asking holds this acquire under its current lease id, until it is over
+     * @param keeper gets the lease before the caller does
+     */
+    public void begin(Map<String, Acquisition> asking, Consumer<LinkedLease> keeper) {
+        byLeaseId = asking;
+        flow.start(() -> {
+            if (!over) {
+                askFirst(keeper);
+            }
+        });
+    }
+
+    private void askFirst(Consumer<LinkedLease> keeper) {
+        outcome.future().onSuccess(keeper::accept).onSuccess(this::give);
+        try {
+            drawLeaseId();
+        } catch (OperationFailure refused) {
+            fail(ServiceErrors.forCaller(refused));
+            return;
+        }
+        outcome.future().onComplete(decided -> {
+            forgetLeaseId();
+            outageTimer.ifPresent(Timers.Timer::cancel);
+        });
+        watchOutage();
+        flow.retries().join(sinceNanos, deadlineNanos, this::ask).ifPresentOrElse(this::replaceTimer, this::ask);
+    }
+
+    /** Returns how much longer the caller may be kept waiting; empty while there is a connection. */
+    public Optional<Duration> outageLeft() {
+        return link.outage()
+                .map(outage -> Duration.ofNanos(Math.max(0, outage.giveUpNanos(deadlineNanos) - context.nanoTime())));
+    }
+
+    /** Tells the caller in time if the link has no connection, whatever step the acquire is at. */
+    public void watchOutage() {
+        outageTimer.ifPresent(Timers.Timer::cancel);
+        outageTimer = outageLeft().map(left -> context.after(left, this::endIfCutOff));
+    }
+
+    private void endIfCutOff() {
+        if (outageLeft().filter(Duration::isZero).isEmpty()) {
+            watchOutage();
+            return;
+        }
+        giveUp(ServiceErrors.unavailable(link.outage().orElseThrow().message()));
+        failure.ifPresent(outcome::tryFail); // The cancel goes on.
+    }
+
+    private void drawLeaseId() {
+        request = AcquireArgs.request(lock, context.newLeaseId(), options, link.subject());
+        byLeaseId.put(request.key().leaseId().value(), this);
+        unknown = false;
+    }
+
+    private void forgetLeaseId() {
+        byLeaseId.remove(request.key().leaseId().value());
+    }
+
+    private void give(LinkedLease lease) {
+        lease.begin();
+        lease.holdAtLeast(options.atLeast());
+        lease.holdAtMost(options.atMost());
+        try {
+            caller.complete(lease);
+        } catch (RejectedExecutionException ended) {
+            // The caller's context has ended, as that of a verticle with its own threads does. The
+            // caller cannot release the lease, so the holder does.
+            lease.holdAtLeast(Duration.ZERO);
+            Future<Void> unused = lease.releaseHere();
+        }
+    }
+
+    /** Sends the request. A repeat during the wait prolongs it and keeps its place in the queue. */
+    private void ask() {
+        assert context.isCurrent() : "not on the holder's context";
+        cancelTimer();
+        Duration left = Duration.ofNanos(Math.max(0, deadlineNanos - context.nanoTime()));
+        Duration wait = min(left, bound.longest());
+        long sentNanos = context.nanoTime();
+        int attempt = ++lastAttempt;
+        LeaseKey asked = request.key();
+        if (left.compareTo(wait) > 0) {
+            askAfter(bound.soonerThan(wait));
+        }
+        // At least 1 in a repeat after the end of the wait: with 0 it would be another request.
+        link.acquire(request, options.waiting().isZero() ? 0 : Math.max(1, wait.toMillis()), options.holding())
+                .onComplete(answer -> context.run(() -> {
+                    if (answer.succeeded()) {
+                        granted(asked, sentNanos, answer.result());
+                    } else if (attempt == lastAttempt && !over) {
+                        refused(answer.cause(), wait);
+                    }
+                }));
+    }
+
+    private void granted(LeaseKey granted, long sentNanos, Grant answer) {
+        FencingToken token = answer.token();
+        LinkedLease delivered = outcome.future().result();
+        if (granted.equals(request.key()) && delivered != null && delivered.token() == token.value()) {
+            return; // This answers a repeat, which counts as a renewal; the caller has the lease already.
+        }
+        if (over || !granted.equals(request.key())) {
+            // The acquire is over, or continues under another lease id, so the caller will never
+            // use this lease. Release it, even if it may have ended already.
+            RetriedRelease unused = RetriedRelease.release(
+                    context, link, granted, token, options.ttl().toMillis());
+            return;
+        }
+        cancelTimer();
+        lastAttempt++; // From now on, ignore failures of earlier requests.
+        long from = LeaseClock.grantedNanos(sentNanos, answer.waitedMillis(), context.nanoTime());
+        LinkedLease.Terms terms = new LinkedLease.Terms(token, from, answer.ttlMillis());
+        long ttlNanos = Duration.ofMillis(terms.ttlMillis()).toNanos();
+        if (leftNanos(terms) >= ttlNanos / 2) {
+            deliver(terms);
+        } else {
+            // Little time may be left: another clock measured the wait, and the answer may have
+            // been delayed.
+            confirm(terms.token(), context.nanoTime() + ttlNanos);
+        }
+    }
+
+    private long leftNanos(LinkedLease.Terms terms) {
+        return terms.untilNanos() - context.nanoTime();
+    }
+
+    private void deliver(LinkedLease.Terms terms) {
+        over = true;
+        Optional<RenewalSchedule> renewals = options.renewing() ? Optional.of(flow.renewals()) : Optional.empty();
+        outcome.complete(new LinkedLease(context, link, request.key(), terms, renewals));
+        settled.complete();
+    }
+
+    /**
+     * Renews a lease that may have too little time left, before the caller gets it. The lease then
+     * counts from this renewal.
+     */
+    private void confirm(FencingToken token, long giveUpNanos) {
+        long sentNanos = context.nanoTime();
+        LeaseKey asked = request.key();
+        link.renew(asked, token)
+                .onComplete(answer -> context.run(() -> {
+                    if (over || !asked.equals(request.key())) {
+                        return;
+                    }
+                    if (answer.succeeded()) {
+                        LinkedLease.Terms terms = new LinkedLease.Terms(token, sentNanos, answer.result());
+                        if (leftNanos(terms) > 0) {
+                            deliver(terms);
+                        } else {
+                            confirmAgain(
+                                    token,
+                                    giveUpNanos,
+                                    ServiceErrors.unavailable("responses take longer than the time to live"));
+                        }
+                    } else if (ServiceErrors.code(answer.cause()) == ErrorCode.LOST) {
+                        lapsed();
+                    } else {
+                        confirmAgain(token, giveUpNanos, ServiceErrors.forCaller(answer.cause()));
+                    }
+                }));
+    }
+
+    private void confirmAgain(FencingToken token, long giveUpNanos, LockException otherwise) {
+        if (context.nanoTime() - giveUpNanos < 0) {
+            replaceTimer(context.after(backoff.next(), () -> confirm(token, giveUpNanos)));
+        } else {
+            unknown = true;
+            fail(otherwise);
+        }
+    }
+
+    /**
+     * Continues under a new lease id: the service holds nothing under the old one, and will grant
+     * nothing under it.
+     */
+    private void lapsed() {
+        forgetLeaseId();
+        drawLeaseId();
+        again(ServiceErrors.unavailable("the lease ended before its grant arrived"));
+    }
+
+    /** The service reports that the lease was granted and lost before the grant arrived here. */
+    public void heardLost() {
+        if (!over) {
+            lastAttempt++;
+            cancelTimer();
+            lapsed();
+        }
+    }
+
+    private void refused(Throwable failure, Duration wait) {
+        ErrorCode code = ServiceErrors.code(failure);
+        // The link may have sent the request to another member before, which granted it.
+        unknown |= ServiceErrors.isRepeated(failure);
+        boolean waiting = context.nanoTime() - deadlineNanos < 0;
+        Optional<Duration> retryAfter = LockFailures.retryAfter(failure);
+        if (request.otherLimits() && failure instanceof OperationFailure said && LockFailures.isOfFormat(said)) {
+            fail(ServiceErrors.forCaller(failure)); // An upgrade is nothing to wait for in silence.
+        } else if (code == ErrorCode.UNAVAILABLE) {
+            unknown = true;
+            again(ServiceErrors.forCaller(failure));
+        } else if (code == ErrorCode.LOST) {
+            lapsed();
+        } else if (code == ErrorCode.TIMEOUT && waiting) {
+            // The holder had split the wait, and its request to prolong it came too late. Nothing
+            // is held.
+            forgetLeaseId();
+            drawLeaseId();
+            ask();
+        } else if (code == ErrorCode.BAD_REQUEST && bound.lower(wait, String.valueOf(failure.getMessage()))) {
+            ask();
+        } else if (code == ErrorCode.HELD && !options.waiting().isZero()) {
+            fail(ServiceErrors.timeout("the lock was not granted in time"));
+        } else if (waiting && retryAfter.isPresent()) {
+            replaceTimer(flow.retries()
+                    .add(
+                            retryAfter.get(),
+                            sinceNanos,
+                            deadlineNanos,
+                            this::ask,
+                            () -> fail(ServiceErrors.forCaller(failure))));
+        } else {
+            fail(ServiceErrors.forCaller(failure));
+        }
+    }
+
+    private void again(LockException otherwise) {
+        Duration next = backoff.next();
+        if (context.nanoTime() + next.toNanos() - graceNanos < 0) {
+            askAfter(next);
+        } else {
+            fail(otherwise);
+        }
+    }
+
+    /** Tells of a failure at once, if the {@link #outcome} has to wait for a cancel. */
+    public void onCancel(Consumer<LockException> listener) {
+        cancelListener = listener;
+    }
+
+    /** Gives up the acquire, unless it has ended. */
+    public void giveUp(LockException why) {
+        if (!over) {
+            unknown = lastAttempt > 0;
+            fail(why);
+        }
+    }
+
+    public void fail(LockException why) {
+        assert context.isCurrent() : "not on the holder's context";
+        over = true;
+        cancelTimer();
+        if (unknown) {
+            // The caller is told after the first try to cancel. If the service did not answer that,
+            // the holder repeats the cancel for as long as a lease of this request could live.
+            RetriedRelease cancelling = RetriedRelease.cancel(context, link, request);
+            failure = Optional.of(why);
+            cancelling.firstTry().onSuccess(tried -> outcome.tryFail(why));
+            Future.join(cancelling.answered(), outcome.future()).onComplete(ended -> settled.complete());
+            cancelListener.accept(why);
+        } else {
+            outcome.fail(why);
+            settled.complete();
+        }
+    }
+
+    private void askAfter(Duration delay) {
+        replaceTimer(context.after(delay, this::ask));
+    }
+
+    /** Sets the only timer. An earlier one would go on asking for a lease that has ended. */
+    private void replaceTimer(Timers.Timer next) {
+        cancelTimer();
+        timer = Optional.of(next);
+    }
+
+    private void cancelTimer() {
+        timer.ifPresent(Timers.Timer::cancel);
+        timer = Optional.empty();
+    }
+}

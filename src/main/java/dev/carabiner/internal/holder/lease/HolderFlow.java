@@ -1,0 +1,41 @@
+package dev.carabiner.internal.holder.lease;
+
+import dev.carabiner.internal.base.timing.Pacer;
+import java.time.Duration;
+
+/** What all acquires and leases of one holder share, so that many of them do not flood its link. */
+public final class HolderFlow {
+    /** The longest wait that members accept by default. */
+    private static final Duration MAX_WAIT = Duration.ofHours(1);
+
+    /** How many acquires begin in one turn of the holder's context. */
+    private static final int TURN_LIMIT = 512;
+
+    private final MaxWait maxWait = new MaxWait(MAX_WAIT);
+    private final Pacer starts;
+    private final RenewalSchedule renewals;
+    private final RetryQueue retries;
+
+    public HolderFlow(HolderContext context, LockLink link) {
+        this.starts = new Pacer(context, TURN_LIMIT);
+        this.renewals = new RenewalSchedule(context, link);
+        this.retries = new RetryQueue(context);
+    }
+
+    /** Begins an acquire: now or, in a burst, after those before it. Runs on the holder's context. */
+    public void start(Runnable acquire) {
+        starts.run(1, acquire);
+    }
+
+    public RenewalSchedule renewals() {
+        return renewals;
+    }
+
+    public RetryQueue retries() {
+        return retries;
+    }
+
+    MaxWait maxWait() {
+        return maxWait;
+    }
+}

@@ -1,0 +1,246 @@
+package dev.carabiner.internal.holder.lease;
+
+import dev.carabiner.ErrorCode;
+import dev.carabiner.Leader;
+import dev.carabiner.Lease;
+import dev.carabiner.LockOptions;
+import dev.carabiner.internal.protocol.AcquireArgs;
+import dev.carabiner.internal.protocol.ListArgs;
+import dev.carabiner.internal.protocol.LockBounds;
+import dev.carabiner.internal.protocol.LockEvents;
+import dev.carabiner.internal.protocol.NamesPage;
+import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.protocol.RenewedAll;
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.Grant;
+import dev.carabiner.internal.values.GrantId;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LeaseRequest;
+import dev.carabiner.internal.values.LockMode;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.IntSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** The link of a client: it speaks the public protocol. */
+public final class JsonLink implements LockLink {
+    private static final Pattern TTL_BOUNDS = Pattern.compile("ttl: .* to (\\d{1,18})\\)");
+
+    private final BiFunction<String, JsonObject, Future<JsonObject>> calls;
+    private final IntSupplier bulkBytes;
+    private final Predicate<String> offers;
+    private final Supplier<Optional<Outage>> outage;
+    private volatile long acceptedHoldMillis;
+    private Future<Void> holdCheck = Future.succeededFuture();
+    private long checkedHoldMillis;
+    private volatile Listener listener = (leaseId, token, how, reason) -> {};
+
+    /** @param calls sends an operation with its arguments to a member */
+    public JsonLink(BiFunction<String, JsonObject, Future<JsonObject>> calls) {
+        this(calls, () -> 0, feature -> false, Optional::empty);
+    }
+
+    /** @param bulkBytes tells what {@link #bulkBytes} returns, for the connection of that moment */
+    public JsonLink(
+            BiFunction<String, JsonObject, Future<JsonObject>> calls,
+            IntSupplier bulkBytes,
+            Predicate<String> offers,
+            Supplier<Optional<Outage>> outage) {
+        this.calls = calls;
+        this.offers = offers;
+        this.outage = outage;
+        this.bulkBytes = bulkBytes;
+    }
+
+    @Override
+    public String subject() {
+        return "";
+    }
+
+    @Override
+    public Future<Grant> acquire(LeaseRequest request, long waitMillis, List<LockOptions.Held> holding) {
+        JsonObject args = lease(request.key())
+                .put("ttl", request.ttlMillis())
+                .put("wait", waitMillis)
+                .put("mode", request.mode().label())
+                .put("holder", request.holder());
+        if (request.mode() == LockMode.PERMIT) {
+            args.put("permits", request.permits()).put("limit", request.limit());
+        }
+        if (request.otherLimits()) {
+            args.put("otherLimits", true);
+        }
+        if (waitMillis > 0 && !holding.isEmpty()) {
+            args.put(
+                    AcquireArgs.HOLDING,
+                    new JsonArray(holding.stream()
+                            .map(held -> JsonObject.of("lock", held.lock(), "token", held.token()))
+                            .toList()));
+        }
+        return call(Op.LOCK_ACQUIRE, args)
+                .map(json -> new Grant(
+                        request, new FencingToken(json.getLong("token")), json.getLong("ttl"), json.getLong("waited")));
+    }
+
+    @Override
+    public Future<Long> renew(LeaseKey key, FencingToken token) {
+        return call(Op.LOCK_RENEW, lease(key).put("token", token.value())).map(json -> json.getLong("ttl"));
+    }
+
+    @Override
+    public int bulkBytes() {
+        return bulkBytes.getAsInt();
+    }
+
+    @Override
+    public Future<RenewedAll> renewAll(List<GrantId> grants) {
+        JsonArray leases = new JsonArray();
+        grants.forEach(grant ->
+                leases.add(lease(grant.key()).put("token", grant.token().value())));
+        return call(Op.LOCK_RENEW_ALL, JsonObject.of("leases", leases))
+                .map(json -> RenewedAll.parse(json, grants.size()));
+    }
+
+    @Override
+    public Future<Void> release(LeaseKey key, FencingToken token) {
+        return call(Op.LOCK_RELEASE, lease(key).put("token", token.value())).mapEmpty();
+    }
+
+    @Override
+    public Future<Long> renewFor(LeaseKey key, FencingToken token, long ttlMillis) {
+        return call(Op.LOCK_RENEW, lease(key).put("token", token.value()).put("ttl", ttlMillis))
+                .map(json -> json.getLong("ttl"));
+    }
+
+    @Override
+    public Future<Void> releaseAfter(LeaseKey key, FencingToken token, long afterMillis) {
+        return call(Op.LOCK_RELEASE, lease(key).put("token", token.value()).put("after", afterMillis))
+                .mapEmpty();
+    }
+
+    /** A time to live has the same limit, in all releases. So this asks to renew a lease that does not exist. */
+    @Override
+    public Future<Void> checkHold(LeaseKey unused, long millis) {
+        if (millis <= acceptedHoldMillis) {
+            return Future.succeededFuture();
+        }
+        if (holdCheck.isComplete() || millis != checkedHoldMillis) {
+            checkedHoldMillis = millis;
+            holdCheck = askForHold(unused, millis);
+        }
+        return holdCheck; // A burst of acquires shares one, or these would crowd out the real renewals.
+    }
+
+    private Future<Void> askForHold(LeaseKey unused, long millis) {
+        return call(Op.LOCK_RENEW, lease(unused).put("ttl", millis))
+                .<Void>mapEmpty()
+                .recover(failure -> {
+                    Matcher bounds = TTL_BOUNDS.matcher(String.valueOf(failure.getMessage()));
+                    if (bounds.matches() && Long.parseLong(bounds.group(1)) < millis) {
+                        return Future.failedFuture(LockBounds.holdTooLong(millis, Long.parseLong(bounds.group(1))));
+                    }
+                    if (ServiceErrors.code(failure) == ErrorCode.LOST) {
+                        acceptedHoldMillis = millis;
+                    }
+                    return Future.succeededFuture();
+                });
+    }
+
+    @Override
+    public Future<Void> downgrade(LeaseKey key, FencingToken token) {
+        return call(Op.LOCK_DOWNGRADE, lease(key).put("token", token.value())).mapEmpty();
+    }
+
+    @Override
+    public Future<Void> cancel(LeaseKey key) {
+        return call(Op.LOCK_CANCEL, lease(key)).mapEmpty();
+    }
+
+    @Override
+    public Future<List<Leader>> holders(String lock) {
+        return call(Op.LOCK_GET, JsonObject.of("lock", lock)).map(JsonLink::holdersIn);
+    }
+
+    @Override
+    public Future<List<Leader>> watch(String lock) {
+        return call(Op.WATCH_START, topic(lock))
+                .map(json -> holdersIn(json.getJsonObject("state").getJsonObject("lock:" + lock)));
+    }
+
+    @Override
+    public Future<NamesPage> names(String prefix, String after) {
+        Op op = offers.test(Op.LOCK_NAMES.label()) ? Op.LOCK_NAMES : Op.LOCK_LIST;
+        return call(op, JsonObject.of("prefix", prefix, "after", after, "count", ListArgs.MAX_COUNT))
+                .map(NamesPage::parse);
+    }
+
+    @Override
+    public void unwatch(String lock) {
+        Future<JsonObject> unused = call(Op.WATCH_STOP, topic(lock));
+    }
+
+    @Override
+    public void listen(Listener only) {
+        listener = only;
+    }
+
+    /** Takes an event of the member, on the holder's context. */
+    public void heard(String event, JsonObject data) {
+        if (event.equals(LockEvents.LOST)) {
+            listener.lost(data.getString("leaseId"), data.getLong("token"), loss(data.getString("reason")), "");
+        } else if (event.equals(LockEvents.CHANGED)) {
+            listener.changed(data.getString("lock"));
+        }
+    }
+
+    @Override
+    public Optional<Outage> outage() {
+        return outage.get();
+    }
+
+    /** Notes, on the holder's context, that the socket has ended. */
+    public void disconnected() {
+        listener.disconnected();
+    }
+
+    /** Notes, on the holder's context, that calls go over another socket now. */
+    public void reconnected() {
+        listener.reconnected();
+    }
+
+    private Future<JsonObject> call(Op op, JsonObject args) {
+        return calls.apply(op.label(), args);
+    }
+
+    private static JsonObject lease(LeaseKey key) {
+        return JsonObject.of(
+                "lock", key.lock().value(), "leaseId", key.leaseId().value());
+    }
+
+    private static JsonObject topic(String lock) {
+        return JsonObject.of("topics", JsonArray.of("lock:" + lock));
+    }
+
+    private static List<Leader> holdersIn(JsonObject document) {
+        return document.getJsonArray("holders").stream()
+                .map(JsonObject.class::cast)
+                .filter(holder -> !holder.getBoolean("kept", false))
+                .map(holder -> new Leader(holder.getString("holder"), holder.getLong("token")))
+                .toList();
+    }
+
+    private static Lease.Loss loss(String reason) {
+        return switch (reason) {
+            case "broken" -> Lease.Loss.BROKEN;
+            case "expired" -> Lease.Loss.EXPIRED;
+            default -> Lease.Loss.GONE;
+        };
+    }
+}

@@ -1,0 +1,442 @@
+package dev.carabiner.internal.holder.lease;
+
+import dev.carabiner.ErrorCode;
+import dev.carabiner.Lease;
+import dev.carabiner.LockException;
+import dev.carabiner.internal.base.timing.Deadlines;
+import dev.carabiner.internal.ports.Timers;
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.GrantId;
+import dev.carabiner.internal.values.LeaseKey;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * A lease as its holder keeps it: renewed, lost or released. Each renewal counts from when it
+ * was sent. Only the holder's clock or the service decides that the lease is lost, never a
+ * failed request.
+ */
+public final class LinkedLease implements Lease, Holding {
+    private static final Logger LOG = System.getLogger(LinkedLease.class.getName());
+
+    /** How long the holder waits for the listeners of {@link #lost} on a context that is blocked. */
+    private static final Duration TELLING_TIMEOUT = Duration.ofMillis(500);
+
+    /** Until its end is so near, a lease shares its wake-ups with the others. */
+    private static final long NEAR_NANOS = 40_000_000;
+
+    private final HolderContext context;
+    private final LockLink link;
+    private final LeaseKey key;
+    private final Terms granted;
+    private final Optional<RenewalSchedule.Entry> renewals;
+    private final Promise<Loss> lost = Promise.promise();
+    /**
+     * One future for each calling context, however often it asks: listeners stay registered for as
+     * long as the lease lives.
+     */
+    private final Map<HolderContext.Caller, Future<Loss>> lostThere = new ConcurrentHashMap<>();
+
+    private final Promise<Void> released = Promise.promise();
+    private final Promise<Void> ended = Promise.promise();
+    private final Promise<Void> settled = Promise.promise();
+
+    /** Written on the holder's context only. */
+    private volatile Stage stage = Stage.HELD;
+    /**
+     * The time until which the holder may rely on the lease. Written on the holder's context only.
+     */
+    private volatile long untilNanos;
+
+    /** How many downgrades may have had their effect. Written on the holder's context only. */
+    private volatile int downgrades;
+
+    /** Until when the lock stays taken although the lease is released. */
+    private volatile OptionalLong keptUntilNanos = OptionalLong.empty();
+
+    /** The end of the maximum hold. */
+    private volatile OptionalLong atMostUntilNanos = OptionalLong.empty();
+
+    // Owned by the holder's context.
+    // The grant, or the renewal that lasts longest. As an object, each would burden the collector.
+    private long latestFromNanos;
+    private long latestTtlMillis;
+
+    private boolean renewing;
+
+    /** Whether the lease is lost here, but the service may still keep it. */
+    private boolean lingers;
+
+    private Optional<Timers.Timer> expiry = Optional.empty();
+
+    private enum Stage {
+        HELD,
+        LOST,
+        RELEASED
+    }
+
+    /**
+     * A grant.
+     *
+     * @param countsFromNanos the time from which the holder counts {@code ttlMillis}
+     */
+    record Terms(FencingToken token, long countsFromNanos, long ttlMillis) {
+        long untilNanos() {
+            return LeaseClock.untilNanos(countsFromNanos, ttlMillis);
+        }
+    }
+
+    LinkedLease(HolderContext context, LockLink link, LeaseKey key, Terms terms, Optional<RenewalSchedule> schedule) {
+        this.context = context;
+        this.link = link;
+        this.key = key;
+        this.granted = terms;
+        this.renewals = schedule.map(all -> all.entry(new GrantId(key, terms.token()), new Renewals()));
+        this.latestFromNanos = terms.countsFromNanos();
+        this.latestTtlMillis = terms.ttlMillis();
+        this.renewing = schedule.isPresent();
+        this.untilNanos = terms.untilNanos();
+    }
+
+    @Override
+    public String lock() {
+        return key.lock().value();
+    }
+
+    @Override
+    public String leaseId() {
+        return key.leaseId().value();
+    }
+
+    @Override
+    public long token() {
+        return granted.token().value();
+    }
+
+    @Override
+    public boolean isHeld() {
+        return stage == Stage.HELD && leftNanos() > 0;
+    }
+
+    private long leftNanos() {
+        long now = context.nanoTime();
+        long until = untilNanos;
+        return Math.min(until - now, atMostUntilNanos.orElse(until) - now);
+    }
+
+    @Override
+    public Duration remaining() {
+        long left = leftNanos();
+        return stage == Stage.HELD && left > 0 ? Duration.ofNanos(left) : Duration.ZERO;
+    }
+
+    @Override
+    public Future<Void> renew() {
+        Promise<Void> promise = context.promise();
+        context.run(() -> ifHeld(this::sendRenewal).onComplete(promise), () -> promise.fail(afterTheEnd()));
+        return promise.future();
+    }
+
+    @Override
+    public Future<Void> downgrade() {
+        Promise<Void> promise = context.promise();
+        context.run(() -> downgradeHere().onComplete(promise), () -> promise.fail(afterTheEnd()));
+        return promise.future();
+    }
+
+    /** The failure of a request once Vert.x has closed. */
+    private LockException afterTheEnd() {
+        return isHeld() ? ServiceErrors.closed() : ServiceErrors.lost(this + " is not held any more");
+    }
+
+    /** The outcome of a release once Vert.x has closed: that of an earlier one, if it has one. */
+    public Future<Void> releaseAfterTheEnd() {
+        return released.future().isComplete() ? released.future() : Future.failedFuture(afterTheEnd());
+    }
+
+    @Override
+    public void holdAtLeast(Duration duration) {
+        keptUntilNanos = duration.isZero()
+                ? OptionalLong.empty()
+                : OptionalLong.of(context.nanoTime() + LeaseClock.nanos(duration));
+    }
+
+    /** Whether the lease is downgraded or may be, so that its holder must not write any more. */
+    public boolean isDowngraded() {
+        return downgrades > 0;
+    }
+
+    @Override
+    public Future<Loss> lostHere() {
+        return lost.future();
+    }
+
+    @Override
+    public Future<Void> release() {
+        Promise<Void> promise = context.answer();
+        context.run(() -> releaseHere().onComplete(promise), () -> releaseAfterTheEnd()
+                .onComplete(promise));
+        return promise.future();
+    }
+
+    @Override
+    public void close() {
+        release()
+                .onFailure(failure -> LOG.log(
+                        Level.WARNING, "release of lock {0} was not confirmed: {1}", lock(), failure.getMessage()));
+    }
+
+    @Override
+    public Future<Loss> lost() {
+        return lostThere.computeIfAbsent(context.caller(), caller -> {
+            Promise<Loss> promise = caller.promise();
+            lost.future().onSuccess(promise::complete);
+            return promise.future();
+        });
+    }
+
+    @Override
+    public String toString() {
+        return lock() + " (lease " + leaseId() + ")";
+    }
+
+    /** Completes, on the holder's context, as soon as the lease is lost or its release begins. */
+    public Future<Void> ended() {
+        return ended.future();
+    }
+
+    /** Completes, on the holder's context, when the holder has nothing more to do for this lease. */
+    public Future<Void> settled() {
+        return settled.future();
+    }
+
+    /**
+     * Begins to watch the clock and to renew. Runs on the holder's context, like all methods below.
+     */
+    void begin() {
+        renewals.ifPresent(entry -> entry.renewed(granted.countsFromNanos(), granted.ttlMillis()));
+        watchTheClock();
+    }
+
+    private void watchTheClock() {
+        long left = untilNanos - context.nanoTime();
+        if (left < 1_000_000) { // Timers count in milliseconds.
+            lose(Loss.EXPIRED);
+        } else if (left < 2 * NEAR_NANOS) {
+            expiry = Optional.of(context.after(Duration.ofNanos(left), this::expireIfOver));
+        } else {
+            expiry = Optional.of(context.within(Duration.ofNanos(left - NEAR_NANOS), this::expireIfOver));
+        }
+    }
+
+    private void expireIfOver() {
+        if (stage == Stage.HELD) {
+            watchTheClock();
+        }
+    }
+
+    /** Gives the lease up after so long, unless that is zero. */
+    public void holdAtMost(Duration most) {
+        if (!most.isZero()) {
+            atMostUntilNanos = OptionalLong.of(context.nanoTime() + LeaseClock.nanos(most));
+            Timers.Timer end = context.after(
+                    Duration.ofNanos(LeaseClock.nanos(most)),
+                    () -> lose(Loss.EXPIRED, "it reached its maximum hold of " + most));
+            ended.future().onComplete(now -> end.cancel());
+        }
+    }
+
+    /** Ends the automatic renewal, so that the lease runs out. */
+    public void stopRenewing() {
+        renewing = false;
+        renewals.ifPresent(RenewalSchedule.Entry::stop);
+    }
+
+    public Future<Void> renewHere(long ttlMillis) {
+        // Later renewals keep the new time, and the schedule would find out too late that it is shorter.
+        long asked = renewing ? Math.max(ttlMillis, latestTtlMillis) : ttlMillis;
+        return ifHeld(() -> sendRenewal(() -> link.renewFor(key, granted.token(), asked)));
+    }
+
+    public Future<Void> downgradeHere() {
+        return ifHeld(() -> {
+            countDowngrades(1);
+            Future<Void> request = link.downgrade(key, granted.token());
+            request.onFailure(
+                    failure -> context.run(() -> countDowngrades(ServiceErrors.hadNoEffect(failure) ? -1 : 0)));
+            return answered(request, shared -> {});
+        });
+    }
+
+    @SuppressWarnings("NonAtomicVolatileUpdate") // It has one writer.
+    private void countDowngrades(int more) {
+        downgrades += more;
+    }
+
+    private Future<Void> ifHeld(Supplier<Future<Void>> request) {
+        return stage == Stage.HELD
+                ? request.get()
+                : Future.failedFuture(ServiceErrors.lost(this + " is not held any more"));
+    }
+
+    private Future<Void> sendRenewal() {
+        return sendRenewal(() -> link.renew(key, granted.token()));
+    }
+
+    private Future<Void> sendRenewal(Supplier<Future<Long>> request) {
+        long sentNanos = context.nanoTime();
+        return answered(request.get(), ttl -> renewed(sentNanos, ttl));
+    }
+
+    private <T> Future<Void> answered(Future<T> request, Consumer<T> success) {
+        Promise<Void> promise = Promise.promise();
+        request.onComplete(answer -> context.run(() -> {
+            if (answer.succeeded()) {
+                success.accept(answer.result());
+            } else if (ServiceErrors.code(answer.cause()) == ErrorCode.LOST) {
+                lose(Loss.GONE);
+            }
+            // An answer that arrives after the end changes nothing: callers that know of
+            // the loss may have acted on it.
+            if (stage != Stage.HELD) {
+                promise.fail(ServiceErrors.lost(this + " is not held any more"));
+            } else if (answer.succeeded()) {
+                promise.complete();
+            } else {
+                promise.fail(ServiceErrors.forCaller(answer.cause()));
+            }
+        }));
+        return promise.future();
+    }
+
+    private void renewed(long sentNanos, long ttl) {
+        assert context.isCurrent() : "not on the holder's context";
+        long until = LeaseClock.untilNanos(sentNanos, ttl);
+        // Answers can overtake each other, but none may bring the end nearer.
+        if (stage == Stage.HELD && until - untilNanos > 0) {
+            latestFromNanos = sentNanos;
+            latestTtlMillis = ttl;
+            untilNanos = until;
+            renewals.ifPresent(entry -> entry.renewed(sentNanos, ttl));
+        }
+    }
+
+    /** Requests go over another connection now. So many other leases were told before this one. */
+    public void reconnected(int before) {
+        renewals.ifPresent(entry -> entry.reconnected(before));
+    }
+
+    /** The lease has expired, or the service reports that it has ended. */
+    public void lose(Loss how) {
+        lose(how, how.name());
+    }
+
+    private void lose(Loss how, String reason) {
+        if (stage == Stage.HELD) {
+            LOG.log(Level.WARNING, "lock {0} was lost while held: {1}", lock(), reason);
+            // An unanswered renewal may have reached the service.
+            lingers = how == Loss.EXPIRED;
+            stop(Stage.LOST);
+            lost.complete(how);
+            settled.complete();
+        }
+    }
+
+    /** Tells the holder, whose work may still run, and leaves the lease to expire after its minimum hold. */
+    public void abandon() {
+        if (stage == Stage.HELD) {
+            LOG.log(Level.WARNING, "work under lock {0} did not end in time; its lease is left to expire", lock());
+            lingers = true;
+            Future<Void> prolonged =
+                    minimumHold().map(MinimumHold::leaveToExpire).orElseGet(Future::succeededFuture);
+            tellGone().onComplete(heard -> prolonged.onComplete(answered -> context.run(settled::complete)));
+        }
+    }
+
+    /** Tells the holder, and releases the lease when its listeners have run. */
+    public void revoke() {
+        if (stage == Stage.HELD) {
+            tellGone().transform(heard -> sendRelease()).onComplete(answered -> settled.complete());
+        }
+    }
+
+    private Future<Void> tellGone() {
+        stop(Stage.LOST);
+        Promise<Void> told = Promise.promise();
+        // A context runs the listeners of a future in order, so this one comes last.
+        Future.join(List.copyOf(lostThere.values())).onComplete(heard -> context.run(told::complete));
+        lost.complete(Loss.GONE);
+        return new Deadlines(context).within(TELLING_TIMEOUT, "lost()", told.future());
+    }
+
+    private void stop(Stage next) {
+        assert context.isCurrent() : "not on the holder's context";
+        stage = next;
+        renewals.ifPresent(RenewalSchedule.Entry::stop);
+        expiry.ifPresent(Timers.Timer::cancel);
+        ended.complete();
+    }
+
+    @Override
+    public Future<Void> releaseHere() {
+        if (stage == Stage.HELD && !isHeld()) {
+            lose(Loss.EXPIRED); // The expiry timer is late.
+        }
+        if (stage == Stage.HELD) {
+            stop(Stage.RELEASED);
+            sendRelease().onComplete(answer -> {
+                if (answer.succeeded() && answer.result()) {
+                    released.complete();
+                } else {
+                    released.fail(answer.failed() ? answer.cause() : ServiceErrors.lost(this + " had already ended"));
+                }
+                settled.complete();
+            });
+        } else if (stage == Stage.LOST
+                && released.tryFail(ServiceErrors.lost(this + " was lost before it was released"))
+                && lingers) {
+            Future<Boolean> unused = sendRelease(); // Other clients may be waiting.
+        }
+        return released.future();
+    }
+
+    private Future<Boolean> sendRelease() {
+        RetriedRelease release = minimumHold()
+                .map(RetriedRelease::release)
+                .orElseGet(() -> RetriedRelease.release(context, link, key, granted.token(), latestTtlMillis));
+        return release.answered();
+    }
+
+    private Optional<MinimumHold> minimumHold() {
+        OptionalLong kept = keptUntilNanos;
+        if (kept.isEmpty()) {
+            return Optional.empty();
+        }
+        Terms latest = new Terms(granted.token(), latestFromNanos, latestTtlMillis);
+        return Optional.of(new MinimumHold(context, link, key, latest, kept.getAsLong()));
+    }
+
+    private final class Renewals implements RenewalSchedule.Listener {
+        @Override
+        public void renewed(long sentNanos, long ttlMillis) {
+            LinkedLease.this.renewed(sentNanos, ttlMillis);
+        }
+
+        @Override
+        public void notRenewed(Throwable failure) {
+            if (ServiceErrors.code(failure) == ErrorCode.LOST) {
+                lose(Loss.GONE);
+            }
+        }
+    }
+}

@@ -1,0 +1,50 @@
+package dev.carabiner.internal.holder.lease;
+
+import java.time.Duration;
+
+/**
+ * The longest wait that the service accepts in one request. The holder splits longer waits. It
+ * learns a lower limit when the service refuses a wait as too long.
+ */
+public final class MaxWait {
+    private static final Duration MIN_WAIT = Duration.ofSeconds(1);
+    /**
+     * How long before the end of a wait the holder asks to prolong it: enough time to replace a
+     * lost connection.
+     */
+    private static final Duration PROLONG_LEAD_TIME = Duration.ofSeconds(10);
+
+    // Owned by the holder's context.
+    private Duration longest;
+
+    public MaxWait(Duration longest) {
+        this.longest = longest;
+    }
+
+    Duration longest() {
+        return longest;
+    }
+
+    /**
+     * Lowers the limit if the service refused a wait as too long.
+     *
+     * @return whether the holder should ask again, with a shorter wait
+     */
+    boolean lower(Duration refused, String message) {
+        if (!message.startsWith("wait:") || refused.compareTo(MIN_WAIT) <= 0) {
+            return false;
+        }
+        Duration half = refused.dividedBy(2);
+        longest = half.compareTo(longest) < 0 ? half : longest;
+        return true;
+    }
+
+    /**
+     * How long after the start of a wait the holder must ask to prolong it, so that it keeps its
+     * place in the queue.
+     */
+    Duration soonerThan(Duration wait) {
+        Duration tenth = wait.dividedBy(10);
+        return wait.minus(tenth.compareTo(PROLONG_LEAD_TIME) < 0 ? tenth : PROLONG_LEAD_TIME);
+    }
+}

@@ -1,0 +1,297 @@
+package dev.carabiner.internal.holder.lease;
+
+import dev.carabiner.internal.ports.Timers;
+import dev.carabiner.internal.protocol.RenewAllArgs;
+import dev.carabiner.internal.protocol.RenewedAll;
+import dev.carabiner.internal.values.Ascii;
+import dev.carabiner.internal.values.GrantId;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Renews the leases of one holder, with one timer: each a third into its time to live, and soon again
+ * if that fails or is not answered. Leases that are due at about the same time share a request, and
+ * so stay together. Each lease decides for itself what an answer means. Runs on the holder's context.
+ */
+public final class RenewalSchedule {
+    /** Shorter leases go alone and at once: the response for several takes 2 s if one owner is silent. */
+    private static final long BULK_TTL_MILLIS = 5_000;
+
+    /** A lease joins others up to this part of its time to live before it is due. */
+    private static final int EARLY_PART = 30;
+
+    // What may be unanswered at once. Beyond it, renewals wait here, the most pressing first.
+    private static final int LEAST_WINDOW = 256;
+    private static final int MOST_WINDOW = 4_096;
+    private static final int REQUEST_LIMIT = 512;
+
+    /** A slower response halves the window: members give up after 1.8 s, and the work is then wasted. */
+    private static final Duration SLOW_RESPONSE = Duration.ofSeconds(1);
+
+    /** The time between two leases that are renewed only because the connection is new. */
+    private static final Duration RECONNECT_INTERVAL = Duration.ofMillis(2);
+
+    /** What a lease takes in a request beside its two texts. */
+    private static final int LEASE_BYTES = 56;
+
+    private final HolderContext context;
+    private final LockLink link;
+
+    // Owned by the holder's context.
+    private final TreeSet<Entry> scheduled = new TreeSet<>(RenewalSchedule::byTime);
+    private final TreeSet<Entry> due = new TreeSet<>(RenewalSchedule::byTime);
+    private Optional<Timers.Timer> timer = Optional.empty();
+    private long timerNanos;
+    private long lastSerial;
+    private int window = 1_024;
+    private int leasesInFlight;
+    private int requestsInFlight;
+
+    /** Hears what came of the renewals of one lease. */
+    public interface Listener {
+        /** Calls {@link Entry#renewed} if this answer extends the lease. */
+        void renewed(long sentNanos, long ttlMillis);
+
+        void notRenewed(Throwable failure);
+    }
+
+    RenewalSchedule(HolderContext context, LockLink link) {
+        this.context = context;
+        this.link = link;
+    }
+
+    /** Returns the entry of a lease. Its renewals begin with the first call of {@link Entry#renewed}. */
+    public Entry entry(GrantId grant, Listener listener) {
+        return new Entry(grant, listener);
+    }
+
+    /** One lease: scheduled, due, or part of a request. */
+    public final class Entry {
+        private final GrantId grant;
+        private final Listener listener;
+        private final long serial = ++lastSerial;
+        private long ttlMillis;
+        private long endNanos;
+        private boolean stopped;
+
+        /** The set that holds it, sorted by {@link #atNanos}. */
+        private @Nullable Set<Entry> place;
+
+        private long atNanos;
+
+        /** The request that has to schedule it again. */
+        private @Nullable Request request;
+
+        private Entry(GrantId grant, Listener listener) {
+            this.grant = grant;
+            this.listener = listener;
+        }
+
+        /**
+         * The lease was granted or renewed.
+         *
+         * @param countsFromNanos the time from which the holder counts {@code ttl}
+         */
+        public void renewed(long countsFromNanos, long ttl) {
+            ttlMillis = ttl;
+            endNanos = countsFromNanos + ttl * 1_000_000;
+            schedule(countsFromNanos + ttl * 1_000_000 / 3);
+        }
+
+        /**
+         * Renews ahead of time, because requests go over another connection. Many leases take their time:
+         * a member has just failed, and the others are busy with that.
+         *
+         * @param before how many leases have done so before this one
+         */
+        @SuppressWarnings("ReferenceEquality") // Which set it is, not what it holds.
+        void reconnected(int before) {
+            long nanos = context.nanoTime() + Math.max(0, before - LEAST_WINDOW) * RECONNECT_INTERVAL.toNanos();
+            if (before < LEAST_WINDOW || (place == scheduled && nanos - atNanos < 0)) {
+                schedule(nanos);
+            }
+        }
+
+        private void renew() {
+            schedule(context.nanoTime());
+        }
+
+        /** Ends the renewals: the lease is not held any more. */
+        public void stop() {
+            stopped = true;
+            leave();
+            if (scheduled.isEmpty()) {
+                cancelTimer();
+            }
+        }
+
+        private void schedule(long nanos) {
+            if (!stopped) {
+                enter(scheduled, nanos);
+                wakeAt(nanos);
+            }
+        }
+
+        private void enter(Set<Entry> set, long nanos) {
+            leave();
+            atNanos = nanos;
+            place = set;
+            set.add(this);
+        }
+
+        private void leave() {
+            if (place != null) {
+                place.remove(this);
+            }
+            if (request != null && --request.open == 0) {
+                request.repeat.cancel();
+            }
+            place = null;
+            request = null;
+        }
+
+        private boolean goesAlone() {
+            return ttlMillis < BULK_TTL_MILLIS;
+        }
+
+        /** Returns a fraction of the time to live, within bounds. */
+        private Duration part(int divisor, long leastMillis, long mostMillis) {
+            return Duration.ofMillis(Math.min(Math.max(ttlMillis / divisor, leastMillis), mostMillis));
+        }
+    }
+
+    /** JSON escapes quotes and backslashes. No other UTF-16 unit of a name takes more than three bytes. */
+    private static int bytesOf(String text) {
+        boolean plain = Ascii.isPrintable(text) && text.indexOf('"') < 0 && text.indexOf('\\') < 0;
+        return plain ? text.length() : 3 * text.length();
+    }
+
+    private static int byTime(Entry a, Entry b) {
+        return a.atNanos == b.atNanos ? Long.compare(a.serial, b.serial) : Long.signum(a.atNanos - b.atNanos);
+    }
+
+    private void wakeAt(long nanos) {
+        if (timer.isEmpty() || nanos - timerNanos < 0) {
+            cancelTimer();
+            timerNanos = nanos;
+            timer = Optional.of(context.within(Duration.ofNanos(Math.max(0, nanos - context.nanoTime())), this::wake));
+        }
+    }
+
+    private void cancelTimer() {
+        timer.ifPresent(Timers.Timer::cancel);
+        timer = Optional.empty();
+    }
+
+    private void wake() {
+        timer = Optional.empty();
+        long now = timerNanos + Math.max(0, context.nanoTime() - timerNanos); // The timer may be early.
+        while (!scheduled.isEmpty()) {
+            Entry first = scheduled.first();
+            if (first.atNanos - now > first.part(EARLY_PART, 0, 1_000).toNanos()) {
+                wakeAt(first.atNanos);
+                break;
+            } else if (first.goesAlone()) {
+                new Request(List.of(first)).send();
+            } else {
+                first.enter(due, first.endNanos);
+            }
+        }
+        sendDue();
+    }
+
+    private void sendDue() {
+        while (!due.isEmpty() && leasesInFlight < window && requestsInFlight < REQUEST_LIMIT) {
+            List<Entry> entries = new ArrayList<>();
+            long room = link.bulkBytes();
+            for (Entry entry : due) {
+                room -= LEASE_BYTES
+                        + bytesOf(entry.grant.key().lock().value())
+                        + bytesOf(entry.grant.key().leaseId().value());
+                if ((room < 0 && !entries.isEmpty()) || entries.size() == Math.min(window, RenewAllArgs.LEASE_LIMIT)) {
+                    break;
+                }
+                entries.add(entry);
+            }
+            new Request(entries).send();
+        }
+    }
+
+    /** One request for one or more leases. */
+    private final class Request {
+        private final List<Entry> entries;
+        private final long sentNanos = context.nanoTime();
+        private final boolean counted;
+
+        /** The answer may be lost on the way. */
+        private final Timers.Timer repeat;
+
+        private int open;
+
+        Request(List<Entry> entries) {
+            this.entries = entries;
+            this.counted = !entries.get(0).goesAlone();
+            this.open = entries.size();
+            this.repeat = context.after(entries.get(0).part(6, 20, 3_000), this::repeat);
+        }
+
+        private void repeat() {
+            entries.stream().filter(entry -> entry.request == this).forEach(Entry::renew);
+        }
+
+        void send() {
+            for (Entry entry : entries) {
+                entry.leave();
+                entry.request = this;
+            }
+            count(1);
+            GrantId first = entries.get(0).grant;
+            Future<RenewedAll> answer = entries.size() == 1
+                    ? link.renew(first.key(), first.token())
+                            .map(ttl -> new RenewedAll(List.of(new RenewedAll.Kept(ttl))))
+                    : link.renewAll(entries.stream().map(entry -> entry.grant).toList());
+            answer.onComplete(outcome -> context.run(() -> answered(outcome)));
+        }
+
+        private void answered(AsyncResult<RenewedAll> answer) {
+            count(-1);
+            if (context.nanoTime() - sentNanos > SLOW_RESPONSE.toNanos()) {
+                window = Math.max(LEAST_WINDOW, window / 2);
+            } else if (answer.succeeded() && !due.isEmpty()) {
+                window = Math.min(MOST_WINDOW, window + 1 + entries.size() / 4);
+            }
+            for (int i = 0; i < entries.size(); i++) {
+                Entry entry = entries.get(i);
+                if (answer.failed()) {
+                    failed(entry, answer.cause());
+                } else if (answer.result().outcomes().get(i) instanceof RenewedAll.Kept kept) {
+                    entry.listener.renewed(sentNanos, kept.ttlMillis());
+                } else if (answer.result().outcomes().get(i) instanceof RenewedAll.Failed failed) {
+                    failed(entry, failed.why());
+                }
+            }
+            sendDue();
+        }
+
+        private void failed(Entry entry, Throwable failure) {
+            entry.listener.notRenewed(failure);
+            if (entry.request == this) {
+                entry.schedule(context.nanoTime() + entry.part(20, 10, 500).toNanos());
+            }
+        }
+
+        private void count(int sign) {
+            if (counted) {
+                leasesInFlight += sign * entries.size();
+                requestsInFlight += sign;
+            }
+        }
+    }
+}

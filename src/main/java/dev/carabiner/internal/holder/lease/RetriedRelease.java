@@ -1,0 +1,97 @@
+package dev.carabiner.internal.holder.lease;
+
+import dev.carabiner.ErrorCode;
+import dev.carabiner.internal.base.timing.Backoff;
+import dev.carabiner.internal.ports.Timers;
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LeaseRequest;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.function.Supplier;
+
+/**
+ * Ends a lease, or the wait for it: repeats the request until the service has answered, or until
+ * the lease must have ended by itself.
+ */
+public final class RetriedRelease {
+    private final HolderContext context;
+    private final Supplier<Future<Void>> request;
+    private final long giveUpNanos;
+
+    // Owned by the holder's context.
+    private final Promise<Void> first = Promise.promise();
+    private final Promise<Boolean> answered = Promise.promise();
+    private final Backoff backoff = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(5));
+    private boolean repeated; // An earlier request may have been carried out.
+
+    private RetriedRelease(HolderContext context, long ttlMillis, Supplier<Future<Void>> request) {
+        this.context = context;
+        this.request = request;
+        this.giveUpNanos = context.nanoTime() + Duration.ofMillis(ttlMillis).toNanos();
+        ask();
+    }
+
+    /** Begins to release a lease. Runs on the holder's context. */
+    public static RetriedRelease release(
+            HolderContext context, LockLink link, LeaseKey key, FencingToken token, long ttlMillis) {
+        return new RetriedRelease(context, ttlMillis, () -> link.release(key, token));
+    }
+
+    /** Begins to release a lease whose lock is to stay taken. */
+    static RetriedRelease release(MinimumHold hold) {
+        return new RetriedRelease(hold.context(), hold.terms().ttlMillis(), hold::release);
+    }
+
+    /**
+     * Begins to cancel an acquire. Afterwards nothing is held, even if the cancel raced with
+     * the grant.
+     */
+    public static RetriedRelease cancel(HolderContext context, LockLink link, LeaseRequest request) {
+        return new RetriedRelease(context, request.ttlMillis(), () -> link.cancel(request.key()));
+    }
+
+    /**
+     * Completes when the first request has succeeded or failed, for callers that cannot wait long.
+     */
+    Future<Void> firstTry() {
+        return first.future();
+    }
+
+    /**
+     * Whether this request ended the lease, as far as can be told. Fails with {@code unavailable}
+     * if the service did not answer in time.
+     */
+    public Future<Boolean> answered() {
+        return answered.future();
+    }
+
+    private void ask() {
+        request.get()
+                .onComplete(answer -> context.run(() -> {
+                    if (answer.succeeded()) {
+                        answered.complete(true);
+                    } else {
+                        failed(answer.cause());
+                    }
+                    first.tryComplete();
+                }));
+    }
+
+    private void failed(Throwable failure) {
+        ErrorCode code = ServiceErrors.code(failure);
+        if (code == ErrorCode.LOST) {
+            // The service may answer a repeat with "lost" because an earlier request, whose answer
+            // did not arrive, ended the lease.
+            answered.complete(repeated || ServiceErrors.isRepeated(failure));
+        } else if (code != ErrorCode.UNAVAILABLE && code != ErrorCode.TOO_MANY) {
+            answered.fail(ServiceErrors.forCaller(failure));
+        } else if (context.nanoTime() + backoff.peek().toNanos() - giveUpNanos >= 0) {
+            answered.fail(ServiceErrors.unavailable("the lease may or may not have ended: " + failure.getMessage()));
+        } else {
+            repeated |= code == ErrorCode.UNAVAILABLE;
+            Timers.Timer unused = context.after(backoff.next(), this::ask);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package dev.carabiner.internal.holder.lease;
+
+import dev.carabiner.ErrorCode;
+import dev.carabiner.LockException;
+import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.protocol.LockFailures;
+import org.jspecify.annotations.Nullable;
+
+/** Translates failures of the service for a holder and its callers. */
+public final class ServiceErrors {
+    private ServiceErrors() {}
+
+    /**
+     * The code of a failure. Counts as {@code unavailable}: a failure that is not an answer of the
+     * service, because nothing is known then, and an internal error, because the holder cannot rely
+     * on it.
+     */
+    static ErrorCode code(Throwable failure) {
+        if (failure instanceof OperationFailure answer && answer.code() != ErrorCode.INTERNAL) {
+            return answer.code();
+        }
+        return ErrorCode.UNAVAILABLE;
+    }
+
+    /** Whether a failure, as the caller gets it, has this code. */
+    public static boolean is(ErrorCode code, @Nullable Throwable failure) {
+        return failure instanceof LockException said && said.code().equals(code.label());
+    }
+
+    /** Whether the link had sent the request before, over another connection. */
+    static boolean isRepeated(Throwable failure) {
+        return failure instanceof OperationFailure refused && refused.details().getBoolean(LockLink.REPEATED, false);
+    }
+
+    /** Whether the service has refused a request for certain, so that it changed nothing. */
+    static boolean hadNoEffect(Throwable failure) {
+        return failure instanceof OperationFailure refused
+                && !isRepeated(refused)
+                && (code(refused) != ErrorCode.UNAVAILABLE || LockFailures.isOfFormat(refused));
+    }
+
+    /** The failure as the caller gets it. */
+    public static LockException forCaller(Throwable failure) {
+        if (failure instanceof LockException said) {
+            return said;
+        }
+        return new LockException(code(failure).label(), String.valueOf(failure.getMessage()));
+    }
+
+    public static LockException unavailable(String message) {
+        return new LockException(ErrorCode.UNAVAILABLE.label(), message);
+    }
+
+    public static LockException closed() {
+        return unavailable("these locks were closed");
+    }
+
+    public static LockException timeout(String message) {
+        return new LockException(ErrorCode.TIMEOUT.label(), message);
+    }
+
+    public static LockException lost(String message) {
+        return new LockException(ErrorCode.LOST.label(), message);
+    }
+}

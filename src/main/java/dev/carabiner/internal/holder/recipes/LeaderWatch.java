@@ -1,0 +1,128 @@
+package dev.carabiner.internal.holder.recipes;
+
+import dev.carabiner.Leader;
+import dev.carabiner.internal.holder.lease.HolderContext;
+import dev.carabiner.internal.holder.lease.LockLink;
+import dev.carabiner.internal.ports.Timers;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Reads who holds a lock, and tells its observer about changes. Events only tell it when to
+ * read: they may be lost, doubled or late, and a new connection does not know what the old one
+ * watched. So whenever it reads without having received an event, it also subscribes anew. It reads
+ * once at a time, so that an older answer never follows a newer one.
+ */
+final class LeaderWatch {
+
+    private static final Duration RETRY_DELAY = Duration.ofSeconds(1);
+
+    private final HolderContext context;
+    private final LockLink link;
+    private final String lock;
+    private final Kind kind;
+    private final Consumer<List<Leader>> observer;
+    private final Promise<Void> ended = Promise.promise();
+
+    // Owned by the holder's context.
+    private Optional<Timers.Timer> timer = Optional.empty();
+    private Optional<List<Leader>> told = Optional.empty();
+    private boolean looking;
+    private boolean hinted;
+    private boolean over;
+
+    /** How many of the first holders are of interest, and how long a lost event may hide a change. */
+    enum Kind {
+        ELECTION(1, Duration.ofSeconds(5)),
+        GROUP(Integer.MAX_VALUE, Duration.ofSeconds(2));
+
+        private final int holders;
+        private final Duration pollInterval;
+
+        Kind(int holders, Duration pollInterval) {
+            this.holders = holders;
+            this.pollInterval = pollInterval;
+        }
+    }
+
+    LeaderWatch(HolderContext context, LockLink link, String lock, Kind kind, Consumer<List<Leader>> observer) {
+        this.context = context;
+        this.link = link;
+        this.lock = lock;
+        this.kind = kind;
+        this.observer = observer;
+    }
+
+    String lock() {
+        return lock;
+    }
+
+    /** Returns a future that completes when this watch has ended. */
+    Future<Void> begin() {
+        if (!over) {
+            subscribe();
+        }
+        return ended.future();
+    }
+
+    private void subscribe() {
+        look(() -> link.watch(lock));
+    }
+
+    /** An event reports that the lock has changed. */
+    void hint() {
+        if (looking) {
+            hinted = true; // The answer under way may be older than this change.
+        } else if (!over) {
+            look(this::get);
+        }
+    }
+
+    private Future<List<Leader>> get() {
+        return link.holders(lock);
+    }
+
+    private void look(Supplier<Future<List<Leader>>> read) {
+        timer.ifPresent(Timers.Timer::cancel);
+        looking = true;
+        hinted = false;
+        read.get()
+                // A client that may not watch, or has too many topics already, can still read.
+                .recover(unwatched -> get())
+                .onComplete(leader -> context.run(() -> {
+                    looking = false;
+                    if (over) {
+                        return;
+                    }
+                    if (leader.succeeded()) {
+                        tell(leader.result().stream().limit(kind.holders).toList());
+                    }
+                    if (hinted) {
+                        look(this::get);
+                    } else {
+                        timer = Optional.of(
+                                context.after(leader.succeeded() ? kind.pollInterval : RETRY_DELAY, this::subscribe));
+                    }
+                }));
+    }
+
+    private void tell(List<Leader> leader) {
+        if (!told.equals(Optional.of(leader))) {
+            told = Optional.of(leader);
+            observer.accept(leader);
+        }
+    }
+
+    void end() {
+        if (!over) {
+            over = true;
+            timer.ifPresent(Timers.Timer::cancel);
+            ended.complete();
+        }
+    }
+}

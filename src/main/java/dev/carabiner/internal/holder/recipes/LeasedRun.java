@@ -1,0 +1,185 @@
+package dev.carabiner.internal.holder.recipes;
+
+import dev.carabiner.Lease;
+import dev.carabiner.PartitionHandler;
+import dev.carabiner.internal.base.timing.Backoff;
+import dev.carabiner.internal.base.timing.UserCode;
+import dev.carabiner.internal.ports.Timers;
+import io.vertx.core.AsyncResult;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Starts and stops one shard or partition under one lease. It takes one step at a time, and looks at
+ * changes when the step has ended. Only the loss of the lease stops the work at once.
+ */
+final class LeasedRun {
+    private static final System.Logger LOG = System.getLogger(LeasedRun.class.getName());
+    private static final Duration FIRST_DELAY = Duration.ofMillis(100);
+
+    private final Ports ports;
+    private final int number;
+    private final Lease lease;
+    private final BooleanSupplier wanted;
+    private final Promise<Outcome> ended = Promise.promise();
+
+    // Owned by the context of the ports, except that any thread may read the phase.
+    private volatile Phase phase = Phase.STARTING;
+    private boolean lost;
+    private boolean starting;
+    private Runnable afterStart = () -> {};
+    private final Backoff backoff = backoff();
+
+    /**
+     * @param kind {@code shard} or {@code partition}, for the log
+     * @param attempts how often in a row a method of the handler may fail
+     * @param context runs tasks on the context of the timers, from any thread
+     */
+    record Ports(String kind, PartitionHandler handler, int attempts, Consumer<Runnable> context, Timers timers) {}
+
+    enum Outcome {
+        /** Nothing of the work runs any more. */
+        STOPPED,
+        /** All attempts to start have failed. */
+        NOT_STARTED,
+        /** All attempts to stop have failed, so the work may still run. */
+        NOT_STOPPED
+    }
+
+    private enum Phase {
+        STARTING,
+        RUNNING,
+        STOPPING,
+        ENDED
+    }
+
+    LeasedRun(Ports ports, int number, Lease lease, BooleanSupplier wanted) {
+        this.ports = ports;
+        this.number = number;
+        this.lease = lease;
+        this.wanted = wanted;
+    }
+
+    static Backoff backoff() {
+        return new Backoff(FIRST_DELAY, Duration.ofSeconds(10));
+    }
+
+    /** Starts the work. The caller releases the lease after the outcome. */
+    Future<Outcome> begin(Future<?> loss) {
+        loss.onComplete(now -> ports.context().accept(this::leaseLost));
+        start();
+        return ended.future();
+    }
+
+    boolean isRunning() {
+        return phase == Phase.RUNNING;
+    }
+
+    boolean isLost() {
+        return lost;
+    }
+
+    /** Stops the work if it is no longer wanted. */
+    void look() {
+        if (phase == Phase.RUNNING && !wanted.getAsBoolean()) {
+            stop();
+        }
+    }
+
+    private void start() {
+        if (phase != Phase.STARTING) {
+            return;
+        }
+        if (!wanted.getAsBoolean()) {
+            end(Outcome.STOPPED);
+            return;
+        }
+        starting = true;
+        attempt(() -> ports.handler().start(number, lease), outcome -> {
+            starting = false;
+            if (phase != Phase.STARTING) {
+                afterStart.run(); // The lease was lost.
+                return;
+            }
+            if (outcome.succeeded()) {
+                backoff.reset();
+                phase = Phase.RUNNING;
+                look();
+            } else {
+                LOG.log(System.Logger.Level.WARNING, this + " did not start", outcome.cause());
+                retry(this::start, Outcome.NOT_STARTED);
+            }
+        });
+    }
+
+    private void leaseLost() {
+        lost = true;
+        if (phase == Phase.RUNNING || (phase == Phase.STARTING && starting)) {
+            LOG.log(System.Logger.Level.WARNING, "{0}: the lease is lost; stopping at once", this);
+            backoff.reset();
+            stop();
+        } else if (phase == Phase.STARTING) {
+            end(Outcome.STOPPED);
+        }
+    }
+
+    private void stop() {
+        phase = Phase.STOPPING;
+        boolean overtaking = starting;
+        attempt(() -> ports.handler().stop(number), outcome -> {
+            if (outcome.failed()) {
+                LOG.log(System.Logger.Level.WARNING, this + " did not stop", outcome.cause());
+            }
+            if (overtaking && (outcome.succeeded() || isLastAttempt())) {
+                stopOnceStarted();
+            } else if (outcome.failed()) {
+                // Keep the lease meanwhile: while the work may continue here, nobody else may start it.
+                retry(this::stop, Outcome.NOT_STOPPED);
+            } else {
+                end(Outcome.STOPPED);
+            }
+        });
+    }
+
+    /**
+     * Stops the work once more after a start that was still under way during the first stop: it may
+     * have begun the work again.
+     */
+    private void stopOnceStarted() {
+        if (starting) {
+            afterStart = this::stop;
+        } else {
+            stop();
+        }
+    }
+
+    private void attempt(Supplier<Future<Void>> call, Consumer<AsyncResult<Void>> next) {
+        UserCode.call("the handler", call).onComplete(outcome -> ports.context().accept(() -> next.accept(outcome)));
+    }
+
+    private boolean isLastAttempt() {
+        return backoff.failures() + 1 >= ports.attempts();
+    }
+
+    private void retry(Runnable step, Outcome otherwise) {
+        if (isLastAttempt()) {
+            end(otherwise);
+        } else {
+            var unused = ports.timers().after(backoff.next(), step);
+        }
+    }
+
+    private void end(Outcome outcome) {
+        phase = Phase.ENDED;
+        ended.complete(outcome);
+    }
+
+    @Override
+    public String toString() {
+        return ports.kind() + " " + lease.lock();
+    }
+}

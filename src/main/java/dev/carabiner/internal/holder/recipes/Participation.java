@@ -1,0 +1,307 @@
+package dev.carabiner.internal.holder.recipes;
+
+import dev.carabiner.ErrorCode;
+import dev.carabiner.LockException;
+import dev.carabiner.Participant;
+import dev.carabiner.internal.base.timing.Backoff;
+import dev.carabiner.internal.holder.lease.HolderContext;
+import dev.carabiner.internal.holder.lease.LinkedLease;
+import dev.carabiner.internal.holder.lease.ServiceErrors;
+import dev.carabiner.internal.ports.Timers;
+import dev.carabiner.internal.protocol.PartitionLocks;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * Keeps one participant in its group, and at its share. It works in rounds, one at a time: take a place
+ * in the group, list the partitions that are held, try for free ones, confirm the place, start them.
+ *
+ * <p>Two counts never run at once, because of the order of those steps. A newcomer takes its place
+ * and then lists the partitions. Who takes a partition confirms its place afterwards. Places of two
+ * counts exclude each other, so either the newcomer sees the partition, or the confirmation fails.
+ */
+final class Participation {
+    private static final System.Logger LOG = System.getLogger(Participation.class.getName());
+    /** How often a participant that has its share looks for partitions that run nowhere. */
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
+
+    private static final Duration WAKE_DELAY = Duration.ofMillis(10);
+    private static final Pattern OTHER_LIMIT = Pattern.compile("mode permit and limit (\\d{5})$");
+    private static final List<ErrorCode> REFUSALS =
+            List.of(ErrorCode.CONFLICT, ErrorCode.BAD_REQUEST, ErrorCode.FORBIDDEN, ErrorCode.UNAUTHENTICATED);
+
+    private final HolderContext context;
+    private final PartitionLocks locks;
+    private final PartitionRuns runs;
+    private final Ports ports;
+    private final Promise<Void> ready = Promise.promise();
+    private final Promise<Void> closed = Promise.promise();
+
+    // Owned by the holder's context.
+    private final PartitionShare share;
+    private final Backoff backoff = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1));
+    private List<Participant> group = List.of();
+    private Optional<LinkedLease> place = Optional.empty();
+    /** Whether no partition of another count was held after the place was granted. */
+    private boolean admitted;
+
+    private Future<Void> placeReleased = Future.succeededFuture();
+    private Timers.Timer timer = () -> {};
+    private boolean busy;
+    private boolean stale;
+    private boolean warned;
+    private Optional<LockException> end = Optional.empty();
+
+    /** What a participant asks of the service. The futures complete on any thread. */
+    interface Ports {
+        Future<LinkedLease> takePlace();
+
+        Future<LinkedLease> take(int partition);
+
+        Future<List<String>> heldNames();
+
+        /** Has the group read again. */
+        void readGroup();
+    }
+
+    Participation(HolderContext context, PartitionLocks locks, PartitionRuns runs, Ports ports) {
+        this.context = context;
+        this.locks = locks;
+        this.runs = runs;
+        this.ports = ports;
+        this.share = new PartitionShare(locks.count());
+    }
+
+    Future<Void> ready() {
+        return ready.future();
+    }
+
+    Future<Void> closed() {
+        return closed.future();
+    }
+
+    void close() {
+        close(ServiceErrors.unavailable("the partitions of " + locks.name() + " were closed"));
+    }
+
+    private void close(LockException why) {
+        end = end.or(() -> Optional.of(why));
+        leave(); // The place goes first, so that the others take each partition as soon as it has stopped.
+        wake();
+    }
+
+    /** Takes the participants, in the order of their tokens. */
+    void regrouped(List<Participant> now) {
+        group = now;
+        adaptShare();
+        wake();
+    }
+
+    private void adaptShare() {
+        rank().ifPresent(rank -> {
+            share.regrouped(rank, group.size());
+            runs.keepAtMost(share.limit());
+        });
+    }
+
+    private OptionalInt rank() {
+        return IntStream.range(0, group.size())
+                .filter(rank -> place.filter(
+                                own -> own.token() == group.get(rank).token())
+                        .isPresent())
+                .findFirst();
+    }
+
+    /** Has a round begin soon. Changes that come together share it. */
+    void wake() {
+        backoff.reset();
+        // A refused participant changes the group with each attempt, and must not wake itself.
+        if (!busy && (end.isPresent() || !(stale || warned))) {
+            schedule(WAKE_DELAY);
+        }
+        stale = true;
+    }
+
+    private void schedule(Duration delay) {
+        timer.cancel();
+        timer = context.after(delay, this::round);
+    }
+
+    private void round() {
+        stale = false;
+        if (end.isPresent()) {
+            finish(end.get());
+            return;
+        }
+        busy = true;
+        place.map(this::look).orElseGet(this::join).onComplete(outcome -> {
+            if (outcome.failed()) {
+                failed(ServiceErrors.forCaller(outcome.cause()));
+            }
+            busy = false;
+            if (outcome.failed() && end.isEmpty()) {
+                schedule(warned ? POLL_INTERVAL : backoff.next());
+                stale = false;
+            } else {
+                schedule(stale ? WAKE_DELAY : outcome.result());
+            }
+        });
+    }
+
+    private void finish(LockException why) {
+        if (runs.holdsNothing()) {
+            placeReleased.onComplete(released -> {
+                ready.tryFail(why);
+                closed.tryComplete();
+            });
+        }
+    }
+
+    /** Like the other steps of a round, this returns the pause before the next round. */
+    private Future<Duration> join() {
+        return here(ports.takePlace())
+                .recover(refused -> Future.failedFuture(explained(refused)))
+                .map(granted -> {
+                    place = Optional.of(granted);
+                    admitted = false;
+                    granted.lostHere()
+                            .onComplete(lost -> context.run(() -> {
+                                if (isAt(granted)) {
+                                    leave();
+                                    wake();
+                                }
+                            }));
+                    adaptShare();
+                    if (end.isPresent()) {
+                        leave();
+                    }
+                    return Duration.ZERO;
+                });
+    }
+
+    private boolean isAt(LinkedLease own) {
+        return place.equals(Optional.of(own));
+    }
+
+    private void leave() {
+        place.ifPresent(own -> placeReleased = own.releaseHere());
+        place = Optional.empty();
+        runs.keepAtMost(0);
+    }
+
+    private Future<Duration> look(LinkedLease own) {
+        if (rank().isEmpty()) {
+            ports.readGroup();
+        }
+        return here(ports.heldNames()).compose(names -> {
+            if (!isAt(own) || rank().isEmpty()) {
+                return Future.succeededFuture(backoff.next());
+            }
+            List<Integer> free = freeBeside(names);
+            admitted = true;
+            warned = false;
+            ready.tryComplete();
+            List<Integer> chosen = share.choose(free, runs.kept(), context.nanoTime());
+            runs.keepAtMost(share.limit());
+            boolean rests = free.isEmpty() && runs.kept() >= share.quota();
+            return chosen.isEmpty()
+                    ? Future.succeededFuture(rests ? POLL_INTERVAL : backoff.next())
+                    : take(chosen, own);
+        });
+    }
+
+    private List<Integer> freeBeside(List<String> heldNames) {
+        BitSet held = new BitSet();
+        heldNames.stream().flatMap(name -> PartitionLocks.parse(name).stream()).forEach(partition -> {
+            if (partition.group().equals(locks)) {
+                held.set(partition.number());
+            } else if (!admitted && partition.group().name().equals(locks.name())) {
+                throw conflict(partition.group().count());
+            }
+        });
+        return IntStream.range(0, locks.count())
+                .filter(partition -> !held.get(partition) && !runs.has(partition))
+                .boxed()
+                .toList();
+    }
+
+    private Future<Duration> take(List<Integer> chosen, LinkedLease own) {
+        Map<Integer, LinkedLease> taken = new LinkedHashMap<>();
+        List<Future<LinkedLease>> tries = chosen.stream()
+                .map(partition -> here(ports.take(partition)).onSuccess(lease -> taken.put(partition, lease)))
+                .toList();
+        return Future.join(tries).transform(tried -> here(own.renew())).transform(confirmed -> {
+            List<Future<Void>> releases = new ArrayList<>();
+            taken.forEach((partition, lease) -> {
+                if (confirmed.succeeded() && isAt(own) && runs.kept() < share.limit()) {
+                    backoff.reset();
+                    run(partition, lease);
+                } else {
+                    releases.add(lease.releaseHere());
+                }
+            });
+            return Future.join(releases).otherwiseEmpty().map(released -> backoff.next());
+        });
+    }
+
+    private void run(int partition, LinkedLease lease) {
+        lease.lostHere().onComplete(lost -> wake());
+        runs.run(partition, lease).onSuccess(outcome -> {
+            if (outcome != LeasedRun.Outcome.STOPPED) {
+                share.failed(partition, context.nanoTime());
+            }
+            if (end.isPresent() || runs.kept() < share.limit()) {
+                wake();
+            }
+        });
+    }
+
+    private void failed(LockException why) {
+        if (REFUSALS.stream().noneMatch(code -> ServiceErrors.is(code, why))) {
+            return;
+        }
+        if (!ready.future().isComplete()) {
+            close(why);
+        } else if (!admitted) {
+            leave();
+        }
+        if (!warned) {
+            warned = true;
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "cannot take part in the partitions of {0}: {1}",
+                    locks.name(),
+                    why.getMessage());
+        }
+    }
+
+    private Throwable explained(Throwable refused) {
+        Matcher limit = OTHER_LIMIT.matcher(String.valueOf(refused.getMessage()));
+        return ServiceErrors.is(ErrorCode.CONFLICT, refused) && limit.find()
+                ? conflict(Integer.parseInt(limit.group(1)) - PartitionLocks.LIMIT_BASE)
+                : refused;
+    }
+
+    private LockException conflict(int other) {
+        return new LockException(
+                ErrorCode.CONFLICT.label(),
+                "count: " + locks.count() + " (expected: " + other + ", with which " + locks.name() + " runs now)");
+    }
+
+    private <T> Future<T> here(Future<T> answer) {
+        Promise<T> promise = Promise.promise();
+        answer.onComplete(outcome -> context.run(() -> promise.handle(outcome)));
+        return promise.future();
+    }
+}

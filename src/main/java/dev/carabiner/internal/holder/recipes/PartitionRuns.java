@@ -1,0 +1,122 @@
+package dev.carabiner.internal.holder.recipes;
+
+import dev.carabiner.Lease;
+import dev.carabiner.PartitionHandler;
+import dev.carabiner.internal.base.timing.UserCode;
+import dev.carabiner.internal.holder.lease.HolderContext;
+import dev.carabiner.internal.holder.lease.LinkedLease;
+import dev.carabiner.internal.holder.lease.ServiceErrors;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** The partitions of one participant, each from the grant of its lease to the release. */
+final class PartitionRuns {
+    private static final int ATTEMPT_LIMIT = 6;
+
+    private final LeasedRun.Ports ports;
+
+    // Owned by the holder's context, except that any thread may read the runs.
+    private final Map<Integer, Run> runs = new ConcurrentHashMap<>();
+    /** Those that are not being given up, oldest first. */
+    private final Map<Integer, LeasedRun> kept = new LinkedHashMap<>();
+
+    private record Run(LeasedRun work, LinkedLease lease) {}
+
+    /** Called on the context on which the handler is to run. */
+    PartitionRuns(HolderContext context, PartitionHandler handler) {
+        this.ports = new LeasedRun.Ports(
+                "partition", new AtCaller(context.here(Runnable::run), handler), ATTEMPT_LIMIT, context::run, context);
+    }
+
+    /** May be called from any thread. */
+    Set<Integer> running() {
+        Set<Integer> running = new TreeSet<>();
+        runs.forEach((partition, run) -> {
+            if (run.work().isRunning() && run.lease().isHeld()) {
+                running.add(partition);
+            }
+        });
+        return Collections.unmodifiableSet(running);
+    }
+
+    int kept() {
+        return kept.size();
+    }
+
+    /** Whether anything of this partition is left here, even under a lost lease. */
+    boolean has(int partition) {
+        return runs.containsKey(partition);
+    }
+
+    /** Whether all leases are given back or lost. Work under a lost one may never end. */
+    boolean holdsNothing() {
+        return runs.values().stream().allMatch(run -> run.lease().lostHere().isComplete());
+    }
+
+    /** Runs a partition until it is given up, or its lease ends. Completes when the lease is given back. */
+    Future<LeasedRun.Outcome> run(int partition, LinkedLease lease) {
+        LeasedRun work = new LeasedRun(ports, partition, lease, () -> kept.containsKey(partition));
+        runs.put(partition, new Run(work, lease));
+        kept.put(partition, work);
+        // The handler may release the lease, and that counts as a loss.
+        lease.ended().onComplete(ended -> kept.remove(partition, work));
+        return work.begin(lease.ended()).compose(outcome -> {
+            if (outcome == LeasedRun.Outcome.NOT_STOPPED) {
+                lease.abandon();
+            } else if (!lease.lostHere().isComplete()) {
+                Future<Void> unused = lease.releaseHere();
+            }
+            return lease.settled().map(settled -> {
+                runs.remove(partition);
+                return outcome;
+            });
+        });
+    }
+
+    /**
+     * Gives up all beyond the limit: first those that do not run yet, then the oldest. One that was
+     * adopted lately may be one that the others cannot start.
+     */
+    void keepAtMost(int limit) {
+        List<Map.Entry<Integer, LeasedRun>> surplus = kept.entrySet().stream()
+                .sorted(Comparator.comparing(entry -> entry.getValue().isRunning()))
+                .limit(Math.max(0, kept.size() - limit))
+                .map(Map.Entry::copyOf)
+                .toList();
+        surplus.forEach(entry -> kept.remove(entry.getKey()));
+        surplus.forEach(entry -> entry.getValue().look());
+    }
+
+    /** Calls a handler on its own context, which may be busy for longer than a lease lasts. */
+    private record AtCaller(Consumer<Runnable> caller, PartitionHandler handler) implements PartitionHandler {
+        @Override
+        public Future<Void> start(int partition, Lease lease) {
+            return call(
+                    "start",
+                    () -> lease.isHeld()
+                            ? handler.start(partition, lease)
+                            : Future.failedFuture(ServiceErrors.lost(lease + " is not held any more")));
+        }
+
+        @Override
+        public Future<Void> stop(int partition) {
+            return call("stop", () -> handler.stop(partition));
+        }
+
+        private Future<Void> call(String method, Supplier<Future<Void>> code) {
+            Promise<Void> done = Promise.promise();
+            caller.accept(() -> UserCode.call(method, code).onComplete(done));
+            return done.future();
+        }
+    }
+}

@@ -1,0 +1,94 @@
+package dev.carabiner.internal.holder.recipes;
+
+import dev.carabiner.internal.base.timing.Backoff;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Decides how many partitions one participant runs, and which free ones it tries to take. Pure.
+ *
+ * <p>The older participants get the remainder of the division. So a join raises no quota and a leave
+ * lowers none, and no partition moves between two participants that stay.
+ */
+final class PartitionShare {
+    /** How long a partition is free before it is taken above quota. */
+    static final Duration ADOPTION_DELAY = Duration.ofSeconds(5);
+    /** How long a partition that did not start is left to the others: enough to notice and adopt it. */
+    static final Duration RETRY_DELAY = Duration.ofSeconds(15);
+    /** How many partitions are asked for at once. */
+    private static final int BATCH_LIMIT = 128;
+
+    private final int count;
+    private final Map<Integer, Long> freeSinceNanos = new HashMap<>();
+    private final Map<Integer, Long> failedNanos = new HashMap<>();
+    /** What is run above quota is offered again, ever more rarely: the others may have recovered. */
+    private final Backoff offers = new Backoff(Duration.ofSeconds(30), Duration.ofMinutes(10));
+
+    private int rank;
+    private int participants = 1;
+    private int adopted;
+    private long offerNanos;
+
+    PartitionShare(int count) {
+        this.count = count;
+    }
+
+    /** Notes a new group, in which so many participants are older than this one. */
+    void regrouped(int older, int all) {
+        rank = older;
+        participants = all;
+        adopted = 0;
+        offers.reset();
+        freeSinceNanos.clear();
+    }
+
+    int quota() {
+        return count / participants + (rank < count % participants ? 1 : 0);
+    }
+
+    /** Returns how many partitions may run here. */
+    int limit() {
+        return quota() + adopted;
+    }
+
+    void failed(int partition, long nowNanos) {
+        failedNanos.put(partition, nowNanos);
+    }
+
+    /** Returns those of the free partitions that this participant should try to take, and adapts the limit. */
+    List<Integer> choose(List<Integer> free, int running, long nowNanos) {
+        freeSinceNanos.keySet().retainAll(new HashSet<>(free));
+        free.forEach(partition -> freeSinceNanos.putIfAbsent(partition, nowNanos));
+        failedNanos.values().removeIf(since -> participants == 1 || nowNanos - since >= RETRY_DELAY.toNanos());
+        adopted = Math.max(0, Math.min(adopted, running - quota()));
+        if (adopted > 0 && nowNanos - offerNanos >= 0) {
+            adopted = 0;
+            Duration unused = offers.next();
+            return List.of();
+        }
+        // Each participant begins at another place, so that few ask for the same partition.
+        List<Integer> candidates = new ArrayList<>(free);
+        Collections.rotate(candidates, -rank * free.size() / participants);
+        candidates.removeIf(failedNanos::containsKey);
+        if (running < quota()) {
+            return first(candidates, quota() - running);
+        }
+        candidates.removeIf(
+                partition -> nowNanos - freeSinceNanos.getOrDefault(partition, nowNanos) < ADOPTION_DELAY.toNanos());
+        List<Integer> chosen = first(candidates, (candidates.size() + participants - 1) / participants);
+        if (adopted == 0) {
+            offerNanos = nowNanos + offers.peek().toNanos();
+        }
+        adopted += chosen.size();
+        return chosen;
+    }
+
+    private static List<Integer> first(List<Integer> partitions, int most) {
+        return partitions.stream().limit(Math.min(most, BATCH_LIMIT)).toList();
+    }
+}

@@ -1,0 +1,74 @@
+package dev.carabiner.internal.holder.recipes;
+
+import dev.carabiner.ShardWork;
+import dev.carabiner.internal.ports.Timers;
+import dev.carabiner.internal.vertx.ContextTimers;
+import dev.carabiner.internal.vertx.Contexts;
+import io.vertx.core.Closeable;
+import io.vertx.core.Completable;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Runs all shards of one work on one member, on the context of their handler. */
+public final class ShardLoops implements ShardWork, Closeable {
+    private final Context context;
+    private final List<ShardLoop> loops;
+    private final AtomicBoolean closing = new AtomicBoolean();
+    private final Promise<Void> closed = Promise.promise();
+
+    /** @param loop creates the loop of a shard, given the timers of this work */
+    public ShardLoops(Context context, int count, BiFunction<Integer, Timers, ShardLoop> loop) {
+        this.context = context;
+        Timers timers = new ContextTimers(context);
+        this.loops = IntStream.range(0, count)
+                .mapToObj(shard -> loop.apply(shard, timers))
+                .toList();
+        Contexts.onUndeploy(context, this);
+    }
+
+    public void onClosed(Runnable listener) {
+        closed.future().onComplete(end -> listener.run());
+    }
+
+    /** Starts and stops shards as the ring now requires. From any thread. */
+    public void look() {
+        Contexts.run(context, () -> loops.forEach(ShardLoop::look), () -> {});
+    }
+
+    @Override
+    public Set<Integer> running() {
+        return IntStream.range(0, loops.size())
+                .filter(shard -> loops.get(shard).isRunning())
+                .boxed()
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    @Override
+    public Future<Void> close() {
+        if (closing.compareAndSet(false, true)) {
+            Contexts.forget(context, this);
+            Contexts.run(
+                    context,
+                    () -> {
+                        List<Future<Void>> ends = new ArrayList<>();
+                        loops.forEach(loop -> ends.add(loop.end()));
+                        Future.join(ends).<Void>mapEmpty().onComplete(closed);
+                    },
+                    closed::complete);
+        }
+        return closed.future();
+    }
+
+    @Override
+    public void close(Completable<Void> completion) {
+        close().onComplete(completion);
+    }
+}

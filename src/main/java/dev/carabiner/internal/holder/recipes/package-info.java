@@ -1,0 +1,15 @@
+/**
+ * What is built on leases: elections, singletons, and work that is spread over the ring.
+ *
+ * <p>May use {@code dev.carabiner}, {@code holder.scope}, {@code holder.lease},
+ * {@code base.timing}, {@code protocol}, {@code vertx}, {@code ports} and Vert.x.
+ *
+ * <p>Entry classes: {@link LinkedElection}, {@link SingletonVerticle}, {@link PartitionGroups}, and {@link ShardLoops},
+ * which runs the shards of one work on one member, each under a lease.
+ */
+@NullMarked
+@CheckReturnValue
+package dev.carabiner.internal.holder.recipes;
+
+import com.google.errorprone.annotations.CheckReturnValue;
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,127 @@
+package dev.carabiner.internal.holder.scope;
+
+import dev.carabiner.LockException;
+import dev.carabiner.internal.holder.lease.Acquisition;
+import dev.carabiner.internal.holder.lease.LinkedLease;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What one verticle, or all callers outside verticles, have begun and not ended: waits, leases,
+ * observers and singletons. Owned by the holder's context.
+ */
+public final class CallerScope {
+    /** Each with whether the verticle asked for it while it was stopping. */
+    private final Map<Acquisition, Boolean> asking = new LinkedHashMap<>();
+
+    private final Map<LinkedLease, Use> leases = new LinkedHashMap<>();
+    private final Set<Runnable> endings = new LinkedHashSet<>();
+    private Optional<LockException> refusal = Optional.empty();
+
+    /** What the holder knows of the use of a lease. */
+    public enum Use {
+        /** Nothing. The caller may have handed the lease on, so it outlasts the verticle. */
+        UNKNOWN,
+        /** The lease is of use to its verticle only. */
+        VERTICLE,
+        /** Work runs under the lease until it is released. */
+        WORK
+    }
+
+    /** Why this scope takes no more requests; empty while it does. */
+    public Optional<LockException> refusal() {
+        return refusal;
+    }
+
+    public void add(Acquisition acquisition, boolean whileStopping) {
+        asking.put(acquisition, whileStopping);
+        acquisition.settled().onComplete(settled -> asking.remove(acquisition));
+    }
+
+    public void add(LinkedLease lease, Use use) {
+        leases.put(lease, use);
+        lease.settled().onComplete(settled -> leases.remove(lease));
+    }
+
+    /**
+     * Runs a task when this scope closes; at once if it has.
+     *
+     * @return cancels the task
+     */
+    public Runnable onClose(Runnable ending) {
+        if (refusal.isPresent()) {
+            ending.run();
+        } else {
+            endings.add(ending);
+        }
+        return () -> endings.remove(ending);
+    }
+
+    /** Completes when the work that runs now has ended, or has lost its leases. */
+    public Future<Void> workEnded() {
+        return Future.join(held(Use.WORK).stream().map(LinkedLease::ended).toList())
+                .mapEmpty();
+    }
+
+    List<LinkedLease> held(Use use) {
+        return leases.keySet().stream()
+                .filter(lease -> leases.get(lease) == use && !lease.ended().isComplete())
+                .toList();
+    }
+
+    /** Withdraws all waits. */
+    void withdraw(LockException why) {
+        List.copyOf(asking.keySet()).forEach(acquisition -> acquisition.giveUp(why));
+    }
+
+    /** Withdraws the waits that had begun before the verticle began to stop. */
+    void withdrawEarlier(LockException why) {
+        new LinkedHashMap<>(asking).forEach((acquisition, whileStopping) -> {
+            if (!whileStopping) {
+                acquisition.giveUp(why);
+            }
+        });
+    }
+
+    /**
+     * Refuses further requests, withdraws the waits, and ends the observers and singletons.
+     *
+     * @return completes when the service has confirmed the withdrawals
+     */
+    Future<Void> close(LockException why) {
+        if (refusal.isEmpty()) {
+            refusal = Optional.of(why);
+            withdraw(why);
+            List.copyOf(endings).forEach(Runnable::run);
+        }
+        return Future.join(asking.keySet().stream().map(Acquisition::settled).toList())
+                .mapEmpty();
+    }
+
+    /**
+     * Ends the leases with these uses, and tells their holders first. A lease under which work
+     * still runs is left to expire; the others are released.
+     *
+     * @return completes when the service has confirmed the releases
+     */
+    Future<Void> revoke(Set<Use> uses) {
+        List<Future<Void>> settled = new ArrayList<>();
+        new LinkedHashMap<>(leases).forEach((lease, use) -> {
+            if (uses.contains(use)) {
+                settled.add(lease.settled());
+                if (use == Use.WORK) {
+                    lease.abandon();
+                } else {
+                    lease.revoke();
+                }
+            }
+        });
+        return Future.join(settled).mapEmpty();
+    }
+}

@@ -1,0 +1,176 @@
+package dev.carabiner.internal.holder.scope;
+
+import dev.carabiner.LockException;
+import dev.carabiner.internal.base.timing.Deadlines;
+import dev.carabiner.internal.holder.lease.HolderContext;
+import dev.carabiner.internal.holder.lease.HolderContext.CallingVerticle;
+import dev.carabiner.internal.holder.lease.ServiceErrors;
+import dev.carabiner.internal.holder.scope.CallerScope.Use;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Ends what callers have begun, when their verticle is gone or the locks close. Both take the same
+ * steps: withdraw the waits, wait for the work with its leases renewed, tell the holders of what is
+ * still held, and release what no work runs under. Owned by the holder's context.
+ */
+public final class CallerScopes {
+    /** How long work under a lease may go on after its verticle is gone, or after {@link #close}. */
+    public static final Duration WORK_TIMEOUT = Duration.ofSeconds(10);
+
+    /** How long to wait for the service to confirm releases and withdrawals. */
+    static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Logger LOG = System.getLogger(CallerScopes.class.getName());
+
+    private final HolderContext context;
+    private final Deadlines deadlines;
+    private final CallerScope outside = new CallerScope();
+    private final Map<CallingVerticle, Entry> verticles = new LinkedHashMap<>();
+    private boolean ending;
+    private boolean closing;
+
+    private record Entry(CallerScope scope, Runnable removeHook) {}
+
+    public CallerScopes(HolderContext context) {
+        this.context = context;
+        this.deadlines = new Deadlines(context);
+    }
+
+    /** The scope of a caller. It is closed if the caller is gone, or came too late. */
+    public CallerScope of(Optional<CallingVerticle> caller) {
+        assert context.isCurrent() : "not on the holder's context";
+        return caller.map(this::of).orElse(outside);
+    }
+
+    private CallerScope of(CallingVerticle verticle) {
+        Entry known = verticles.get(verticle);
+        if (known != null) {
+            return known.scope();
+        }
+        CallerScope scope = new CallerScope();
+        String name = verticle.name(); // Vert.x forgets it with the verticle.
+        Optional<Runnable> hook = closing ? Optional.empty() : verticle.whenGone(() -> gone(verticle, scope, name));
+        if (hook.isPresent()) {
+            verticles.put(verticle, new Entry(scope, hook.get()));
+        } else {
+            Future<Void> unused = scope.close(closing ? ServiceErrors.closed() : undeployed(name));
+        }
+        return scope;
+    }
+
+    /** Notes that a shutdown has begun, so that all leases are about to end. */
+    public void beginToEnd() {
+        if (!ending) {
+            ending = true;
+            withdrawWaitsOfStoppingVerticles();
+        }
+    }
+
+    /**
+     * A {@code stop()} that waits for its {@code withLock} would never end while another holder keeps
+     * the lock. Vert.x has no event for the beginning of an undeployment, so this polls.
+     */
+    private void withdrawWaitsOfStoppingVerticles() {
+        if (!closing) {
+            new LinkedHashMap<>(verticles).forEach((verticle, entry) -> {
+                if (verticle.isStopping()) {
+                    entry.scope().withdrawEarlier(ServiceErrors.unavailable("the verticle is stopping"));
+                }
+            });
+            var unused = context.after(POLL_INTERVAL, this::withdrawWaitsOfStoppingVerticles);
+        }
+    }
+
+    public boolean isEnding() {
+        return ending || context.isEnding();
+    }
+
+    /**
+     * From any thread. The undeployment waits for the service. It waits for work, which may be dead,
+     * only if it would end the threads on which that work has to finish, or to hear of its loss.
+     */
+    private Future<Void> gone(CallingVerticle verticle, CallerScope scope, String name) {
+        Promise<Void> done = Promise.promise();
+        context.run(
+                () -> {
+                    Future<Void> withdrawn = scope.close(undeployed(name));
+                    Future<Void> worked = within(WORK_TIMEOUT, scope.workEnded());
+                    Future<Void> released = worked.compose(over -> {
+                        warnOfLeasesThatStay(scope, name);
+                        return scope.revoke(EnumSet.of(Use.VERTICLE, Use.WORK));
+                    });
+                    if (worked.isComplete() || verticle.endsItsThreads()) {
+                        worked.compose(over -> within(RELEASE_TIMEOUT, Future.join(withdrawn, released)))
+                                .onComplete(done);
+                    } else {
+                        within(RELEASE_TIMEOUT, withdrawn).onComplete(done);
+                    }
+                    // Closing must still find the leases that stay.
+                    released.onComplete(
+                                    over -> scope.held(Use.UNKNOWN).forEach(lease -> outside.add(lease, Use.UNKNOWN)))
+                            .compose(over -> withdrawn)
+                            .onComplete(over -> verticles.remove(verticle));
+                },
+                done::complete);
+        return done.future();
+    }
+
+    private void warnOfLeasesThatStay(CallerScope scope, String verticle) {
+        if (!isEnding()) {
+            scope.held(Use.UNKNOWN)
+                    .forEach(lease -> LOG.log(
+                            Level.WARNING,
+                            "lock {0} stays held although verticle {1}, which acquired it, is undeployed;"
+                                    + " release it in stop(), or acquire it with endingWithVerticle()",
+                            lease.lock(),
+                            verticle));
+        }
+    }
+
+    /**
+     * Closes all scopes and ends all leases. A scope takes new requests until the work that runs in it
+     * now has ended, because that work may need further locks.
+     */
+    public Future<Void> close() {
+        assert context.isCurrent() : "not on the holder's context";
+        closing = true;
+        ending = true;
+        List<CallerScope> all = new ArrayList<>(List.of(outside));
+        verticles.values().forEach(entry -> all.add(entry.scope()));
+        all.forEach(scope -> scope.withdraw(ServiceErrors.closed()));
+        List<Future<Void>> worked = all.stream()
+                .map(scope -> scope.workEnded().compose(earlierWork -> {
+                    Future<Void> unused = scope.close(ServiceErrors.closed());
+                    return scope.workEnded();
+                }))
+                .toList();
+        return within(WORK_TIMEOUT, Future.join(worked)).compose(over -> {
+            List<Future<Void>> settled = new ArrayList<>();
+            // Waits first: otherwise the next caller here would get what the last one gives back.
+            all.forEach(scope -> settled.add(scope.close(ServiceErrors.closed())));
+            all.forEach(scope -> settled.add(scope.revoke(EnumSet.allOf(Use.class))));
+            verticles.values().forEach(entry -> entry.removeHook().run());
+            return within(RELEASE_TIMEOUT, Future.join(settled));
+        });
+    }
+
+    /** Succeeds when the step has ended, or after the time limit. */
+    public Future<Void> within(Duration limit, Future<?> step) {
+        return deadlines.within(limit, "step", step).transform(over -> Future.succeededFuture());
+    }
+
+    static LockException undeployed(String verticle) {
+        return ServiceErrors.unavailable("verticle " + verticle + " is undeployed");
+    }
+}

@@ -1,0 +1,200 @@
+package dev.carabiner.internal.holder.scope;
+
+import dev.carabiner.ErrorCode;
+import dev.carabiner.LockException;
+import dev.carabiner.LockOptions;
+import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.base.timing.Deadlines;
+import dev.carabiner.internal.holder.lease.Acquisition;
+import dev.carabiner.internal.holder.lease.HolderContext;
+import dev.carabiner.internal.holder.lease.LeaseClock;
+import dev.carabiner.internal.holder.lease.LinkedLease;
+import dev.carabiner.internal.holder.lease.ServiceErrors;
+import dev.carabiner.internal.protocol.LockNames;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.stream.Stream;
+
+/**
+ * One acquire of several locks, all or none. It asks for a lock only when it holds all those before
+ * it in the order of {@link LockNames}. So a caller only ever waits for callers that are further on,
+ * or ahead of it in the same queue, and no cycle can form. Runs on the holder's context.
+ */
+public final class SetAcquisition {
+    private static final Duration SHORTEST_WAIT = Duration.ofMillis(1);
+
+    private final HolderContext context;
+    private final LockOptions options;
+    private final BiFunction<String, LockOptions, Acquisition> begin;
+    private final long deadlineNanos;
+    private final Promise<LinkedLeaseSet> outcome = Promise.promise();
+
+    // Owned by the holder's context.
+    private final List<LinkedLease> taken = new ArrayList<>();
+    private List<String> names = List.of();
+    private Optional<Acquisition> current = Optional.empty();
+    private boolean over;
+
+    /**
+     * Begins the time of the wait.
+     *
+     * @param begin begins to acquire one lock
+     */
+    public SetAcquisition(
+            HolderContext context, LockOptions options, BiFunction<String, LockOptions, Acquisition> begin) {
+        this.context = context;
+        this.options = options;
+        this.begin = begin;
+        this.deadlineNanos = context.nanoTime() + LeaseClock.nanos(options.waiting());
+    }
+
+    /** The leases, or a {@link LockException} once what was taken has been given back. */
+    public Future<LinkedLeaseSet> outcome() {
+        return outcome.future();
+    }
+
+    public void begin(Collection<String> wanted) {
+        try {
+            names = LockNames.inOrder(wanted);
+        } catch (OperationFailure refused) {
+            giveUp(ServiceErrors.forCaller(refused));
+            return;
+        }
+        next();
+    }
+
+    private void next() {
+        if (taken.size() < names.size()) {
+            Duration left = Duration.ofNanos(deadlineNanos - context.nanoTime());
+            ask(left.compareTo(SHORTEST_WAIT) < 0 ? Duration.ZERO : left);
+            return;
+        }
+        // A timer may be late, or the lease may have run out as it arrived.
+        taken.stream().filter(lease -> !lease.isHeld()).findFirst().ifPresentOrElse(this::lost, this::deliver);
+    }
+
+    private void ask(Duration wait) {
+        String name = names.get(taken.size());
+        // What is given back must be free at once, so the minimum hold begins with the delivery. Until
+        // then the caller cannot renew a lease either.
+        LockOptions one = new LockOptions(
+                options.mode(),
+                options.permits(),
+                options.limit(),
+                options.ttl(),
+                wait,
+                true,
+                options.holder(),
+                false,
+                Duration.ZERO,
+                Duration.ZERO,
+                holding(options, taken),
+                options.otherLimits());
+        Acquisition asking = begin.apply(name, one);
+        current = Optional.of(asking);
+        // Others wait for the locks before this one, and a cancel can take seconds.
+        asking.onCancel(why -> {
+            if (!over && !ServiceErrors.is(ErrorCode.TIMEOUT, why)) {
+                refused(name, wait, why);
+            }
+        });
+        asking.outcome().onComplete(answer -> {
+            if (over) {
+                return;
+            }
+            if (answer.succeeded()) {
+                LinkedLease lease = answer.result();
+                taken.add(lease);
+                lease.ended().onComplete(ended -> lost(lease));
+                if (!over) {
+                    next();
+                }
+            } else {
+                refused(name, wait, ServiceErrors.forCaller(answer.cause()));
+            }
+        });
+    }
+
+    /** Returns the leases that the options name and then these, as many as a request may name. */
+    public static List<LockOptions.Held> holding(LockOptions options, Collection<LinkedLease> more) {
+        return more.isEmpty()
+                ? options.holding()
+                : Stream.concat(
+                                options.holding().stream(),
+                                more.stream().map(lease -> new LockOptions.Held(lease.lock(), lease.token())))
+                        .distinct()
+                        .limit(LockOptions.MAX_HOLDING)
+                        .toList();
+    }
+
+    private void refused(String name, Duration wait, LockException why) {
+        if (ServiceErrors.is(ErrorCode.TIMEOUT, why)
+                && !wait.isZero()
+                && current.flatMap(Acquisition::outageLeft).isEmpty()) {
+            ask(Duration.ZERO); // The wait may have been shorter than a round trip, with the lock free.
+        } else if (ServiceErrors.is(ErrorCode.HELD, why) && !options.waiting().isZero()) {
+            giveUp(ServiceErrors.timeout(name + ": the lock was not granted in time"));
+        } else {
+            giveUp(new LockException(why.code(), name + ": " + why.getMessage()));
+        }
+    }
+
+    private void lost(LinkedLease lease) {
+        refuse(ServiceErrors.lost("the lease of " + lease.lock() + " ended before all locks were granted"));
+    }
+
+    private void deliver() {
+        over = true;
+        if (!options.renewing()) {
+            taken.forEach(LinkedLease::stopRenewing);
+        }
+        LinkedLeaseSet set = new LinkedLeaseSet(context, taken);
+        set.holdAtLeast(options.atLeast());
+        taken.forEach(lease -> lease.holdAtMost(options.atMost()));
+        outcome.complete(set);
+    }
+
+    /**
+     * Gives back all that is held, even if it was delivered, to a caller that will not use it.
+     *
+     * @return completes when the service has confirmed that, or after 2 s; never fails
+     */
+    public Future<Void> cancel() {
+        if (outcome.future().succeeded()) {
+            outcome.future().result().holdAtLeast(Duration.ZERO);
+            return giveBack(List.of());
+        }
+        refuse(ServiceErrors.timeout("the request was cancelled"));
+        return outcome.future().otherwiseEmpty().mapEmpty();
+    }
+
+    /** Gives up the acquire, unless it has ended. */
+    public void refuse(LockException why) {
+        if (!over) {
+            giveUp(why);
+        }
+    }
+
+    private void giveUp(LockException why) {
+        over = true;
+        current.ifPresent(asking -> asking.giveUp(why));
+        giveBack(current.map(Acquisition::outcome).stream().toList()).onComplete(given -> outcome.fail(why));
+    }
+
+    private Future<Void> giveBack(List<? extends Future<?>> withdrawals) {
+        List<Future<?>> steps = new ArrayList<>(withdrawals);
+        taken.forEach(lease -> steps.add(lease.releaseHere()));
+        Duration limit = current.flatMap(Acquisition::outageLeft)
+                .filter(left -> left.compareTo(CallerScopes.RELEASE_TIMEOUT) < 0)
+                .orElse(CallerScopes.RELEASE_TIMEOUT);
+        return new Deadlines(context)
+                .within(limit, "release", Future.join(steps))
+                .transform(ended -> Future.succeededFuture());
+    }
+}

@@ -1,0 +1,16 @@
+package dev.carabiner.internal.values;
+
+/** Recognizes the texts that most names are, which need none of the slower checks of Unicode. */
+public final class Ascii {
+    private Ascii() {}
+
+    /** Whether all characters lie between the space and the tilde. */
+    public static boolean isPrintable(String text) {
+        for (int at = 0; at < text.length(); at++) {
+            if (text.charAt(at) < ' ' || text.charAt(at) > '~') {
+                return false;
+            }
+        }
+        return true;
+    }
+}

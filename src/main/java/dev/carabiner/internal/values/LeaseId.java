@@ -1,0 +1,39 @@
+package dev.carabiner.internal.values;
+
+/**
+ * The id that a holder chooses for its lease: 1 to 128 printable characters. By it, the owner
+ * recognizes a repeated request.
+ */
+public record LeaseId(String value) {
+    /** The longest id, in UTF-16 units. */
+    public static final int MAX_LENGTH = 128;
+
+    public LeaseId {
+        if (value.isEmpty() || value.length() > MAX_LENGTH) {
+            throw new IllegalArgumentException(
+                    "leaseId: " + value.length() + " characters (expected: 1 to " + MAX_LENGTH + ")");
+        }
+        if (!Ascii.isPrintable(value) && !value.codePoints().allMatch(LeaseId::isPrintable)) {
+            throw new IllegalArgumentException("leaseId: a non-printable character (expected: printable only)");
+        }
+    }
+
+    /** Whether the character prints, and no terminal or log takes it for a control code. */
+    public static boolean isPrintable(int codePoint) {
+        return switch (Character.getType(codePoint)) {
+            case Character.CONTROL,
+                    Character.FORMAT,
+                    Character.SURROGATE,
+                    Character.PRIVATE_USE,
+                    Character.UNASSIGNED,
+                    Character.LINE_SEPARATOR,
+                    Character.PARAGRAPH_SEPARATOR -> false;
+            default -> true;
+        };
+    }
+
+    @Override
+    public String toString() {
+        return value;
+    }
+}

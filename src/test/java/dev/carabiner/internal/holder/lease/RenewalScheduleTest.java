@@ -1,0 +1,95 @@
+package dev.carabiner.internal.holder.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.internal.holder.ManualHolder;
+import dev.carabiner.internal.values.FencingToken;
+import dev.carabiner.internal.values.GrantId;
+import dev.carabiner.internal.values.LeaseId;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LockName;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Tests that a holder of 10,000 leases does not flood members that are in trouble. */
+final class RenewalScheduleTest {
+    private final ManualHolder time = new ManualHolder();
+    private final RenewalSchedule schedule = new RenewalSchedule(
+            time, new JsonLink((op, args) -> respond(args), () -> 64_000, feature -> true, Optional::empty));
+    private final List<RenewalSchedule.Entry> entries = new ArrayList<>();
+    private Duration delay = Duration.ofMillis(10);
+    private int inFlight;
+    private int renewals;
+
+    private Future<JsonObject> respond(JsonObject args) {
+        int leases = args.getJsonArray("leases", JsonArray.of(args)).size();
+        Promise<JsonObject> response = Promise.promise();
+        inFlight += leases;
+        var unused = time.after(delay, () -> {
+            inFlight -= leases;
+            response.complete(JsonObject.of("ttl", 90_000, "otherTtl", JsonArray.of(), "failed", JsonArray.of()));
+        });
+        return response.future();
+    }
+
+    @BeforeEach
+    void hold() {
+        IntStream.range(0, 10_000).forEach(i -> {
+            GrantId grant = new GrantId(new LeaseKey(new LockName("l" + i), new LeaseId("a")), new FencingToken(1));
+            entries.add(schedule.entry(grant, new RenewalSchedule.Listener() {
+                @Override
+                public void renewed(long sentNanos, long ttlMillis) {
+                    renewals++;
+                    entries.get(i).renewed(sentNanos, ttlMillis);
+                }
+
+                @Override
+                public void notRenewed(Throwable failure) {
+                    throw new AssertionError(failure);
+                }
+            }));
+            entries.get(i).renewed(time.nanoTime(), 90_000);
+        });
+    }
+
+    @Test
+    void slowResponses_shrinkTheWindow_untilTheyAreQuickAgain() {
+        delay = Duration.ofMillis(1_500);
+        time.passMillis(35_000);
+        assertThat(inFlight).isEqualTo(256);
+
+        delay = Duration.ofMillis(100);
+        time.passMillis(2_500);
+        assertThat(renewals).isEqualTo(10_000);
+    }
+
+    @Test
+    void reconnection_renewsAllAheadOfTime_butNotAtOnce() {
+        IntStream.range(0, entries.size()).forEach(i -> entries.get(i).reconnected(i));
+
+        time.passMillis(500);
+        assertThat(renewals).isBetween(256, 1_000);
+
+        time.passMillis(20_000);
+        assertThat(renewals).isEqualTo(10_000);
+    }
+
+    @Test
+    void holdChecks_ofABurst_shareOneRenewal() {
+        JsonLink link = new JsonLink((op, args) -> respond(args));
+        for (int i = 0; i < 100; i++) {
+            var unused = link.checkHold(new LeaseKey(new LockName("l" + i), new LeaseId("a")), 60_000);
+        }
+
+        assertThat(inFlight).isOne();
+    }
+}
