@@ -14,21 +14,19 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Logs who took something away from others: one line for each {@code lock.break},
- * {@code members.drain} and {@code cluster.beginAnew}, including those that were refused. The log
- * has a name of its own, {@value #NAME}, so that it can be kept apart and for longer.
+ * Logs the operations with which an operator affects other callers: one line for each
+ * {@code lock.break}, {@code members.drain} and {@code cluster.beginAnew}, even if it is refused.
+ * The logger has its own name, {@value #NAME}, so that its lines can be stored apart and longer.
  *
- * <p>Each line tells who asked, through
- * which gateway and from which address, for what, and with what outcome. It does so as
- * {@code name=value}, with values in the form of JSON; text from a caller cannot add a second line
- * or a second value.
+ * <p>Each line names the subject, its gateway and address, the arguments and the outcome, as
+ * {@code name=value}. Values are JSON, so text from a caller cannot add a line or a value.
  */
 final class AuditLog {
     static final String NAME = "dev.carabiner.audit";
 
     private static final Logger LOG = System.getLogger(NAME);
 
-    /** The operations that are logged, with their arguments. */
+    /** The audited operations, each with the arguments that are logged. */
     private static final Map<Op, List<String>> FIELDS = Map.of(
             Op.LOCK_BREAK,
             List.of("lock", "leaseId", "tokens", "reason"),
@@ -39,14 +37,12 @@ final class AuditLog {
 
     private AuditLog() {}
 
-    /**
-     * Carries out an operation, and logs it if it is one of those.
-     */
+    /** Runs an operation, and logs its outcome if the operation is audited. */
     static Future<JsonObject> noted(Caller caller, Op op, JsonObject args, Supplier<Future<JsonObject>> operation) {
         if (!FIELDS.containsKey(op)) {
             return operation.get();
         }
-        String asked = line(caller, op, args); // Made first: the arguments belong to the caller, and may change.
+        String asked = line(caller, op, args); // Built first: the caller may change its arguments later.
         Future<JsonObject> done;
         try {
             done = operation.get();

@@ -11,8 +11,9 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Lets the calls of the gateways onto the coordination context in pieces, in their order. Calls that
- * keep or end a lease pass the others, but none for the same lease id.
+ * Paces the requests of the gateways on the coordination context: only {@link #TURN_LIMIT} begin in
+ * one iteration, and the others queue. It follows the ordering rule (see the page Architecture).
+ * Renewals and releases that pass the queue do not count toward the limit.
  */
 final class CallIntake {
     private static final int TURN_LIMIT = 512;
@@ -24,16 +25,16 @@ final class CallIntake {
     private final Pacer pacer;
     private final Map<String, Integer> waitingByLease = new HashMap<>();
 
-    /** @param refusal makes the error for a call that finds no room */
+    /** @param refusal creates the error for a request that finds the queue full */
     CallIntake(Timers timers, Function<String, OperationFailure> refusal) {
         this.refusal = refusal;
         this.pacer = new Pacer(timers, TURN_LIMIT);
     }
 
     /**
-     * Runs a call now, or in its turn.
+     * Runs a request now, or queues it for a later iteration.
      *
-     * @throws OperationFailure {@code too_many}
+     * @throws OperationFailure {@code too_many} if the queue is full
      */
     void take(String op, JsonObject args, Runnable call) {
         if (pacer.isFree()) {
@@ -57,7 +58,7 @@ final class CallIntake {
         });
     }
 
-    /** Runs a task after all calls that have arrived. */
+    /** Runs a task after all requests that are queued now. */
     void afterCalls(Runnable task) {
         pacer.run(0, task);
     }

@@ -4,9 +4,9 @@ import dev.carabiner.internal.protocol.BeginAnewArgs;
 import dev.carabiner.internal.protocol.ClusterDocument;
 import io.vertx.core.Future;
 
-/** The operations on the group of voters. They work without a majority. */
+/** The operations on the group of voters. They work without a quorum. */
 public interface ClusterOperations {
-    /** Whether so many voters are missing that nothing can be read or written. */
+    /** Whether the quorum is lost, so that no register can be read or written. */
     boolean isLost();
 
     /** Carries out {@code cluster.get}. */

@@ -37,8 +37,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * The link of a holder in a member to the coordinator of that member. Used on the coordination
- * context, and answers there. Until the member has joined, each call fails with {@code unavailable}.
+ * The link from a holder inside a member to that member's coordinator. Call it on the coordination
+ * context, where its futures also complete. Until the member has joined, each call fails with
+ * {@code unavailable}.
  */
 public final class CoordinatorLink implements LockLink {
     private final Principal principal;
@@ -59,8 +60,8 @@ public final class CoordinatorLink implements LockLink {
     private record Joined(LockMember member, LockOperations operations, SessionLeases leases) {}
 
     /**
-     * @param progress tells people what the member is waiting for
-     * @param observer empty: calls have no request id, and are not counted
+     * @param progress describes, for error messages, what the joining member waits for
+     * @param observer if empty, calls get no request id and are not counted
      */
     public CoordinatorLink(
             Principal principal, LockBounds bounds, Supplier<String> progress, Optional<Observer> observer) {
@@ -70,7 +71,7 @@ public final class CoordinatorLink implements LockLink {
         this.observer = observer;
     }
 
-    /** Begins to serve. May be called from any context. */
+    /** Begins to serve calls, because the member has joined. May be called from any context. */
     public void joined(LockMember member, SharedRing ring) {
         LockOperations operations = new LockOperations(member, ring);
         joined = Optional.of(new Joined(member, operations, new SessionLeases(member, operations, this::lost)));

@@ -16,8 +16,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * The operations of a member from its start: until the member has joined, it answers each call
- * {@code unavailable}. A member cannot join while the quorum is lost, so it then carries out the
+ * The operations of a member from its start. Until the member has joined, each request fails with
+ * {@code unavailable}. A member cannot join while the quorum is lost, so it then serves the two
  * operations that an operator needs to recover: {@code cluster.get} and {@code cluster.beginAnew}.
  */
 public final class JoiningOperations implements Operations {
@@ -25,7 +25,7 @@ public final class JoiningOperations implements Operations {
     private final ClusterOperations cluster;
     private volatile Optional<Operations> joined = Optional.empty();
 
-    /** @param progress tells people what the member is waiting for */
+    /** @param progress describes, for error messages, what the joining member waits for */
     public JoiningOperations(Supplier<String> progress, ClusterOperations cluster) {
         this.progress = progress;
         this.cluster = cluster;
@@ -41,7 +41,7 @@ public final class JoiningOperations implements Operations {
                 .orElseGet(() -> new EarlySession(caller, events));
     }
 
-    /** A session that was opened before the member had joined. It may live on afterwards. */
+    /** A session opened before the member joined. After the join, it delegates to a real one. */
     private final class EarlySession implements Session {
         private final BiConsumer<String, JsonObject> events;
         private volatile Caller caller;

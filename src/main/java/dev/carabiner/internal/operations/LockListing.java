@@ -19,19 +19,18 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Lists the locks of all shards by name, page by page. It first asks every shard for names, and
- * then reads a document for each name of the page. Each document is true by itself, at a moment of
- * its own. A lock that was free by then is left out, and a search looks at a bounded number of
- * names. So a page may be shorter than asked for, or empty, and yet not be the last. The whole page
- * is read within one bound, or the call fails: a page without the locks of a silent shard would say
- * that they are free.
+ * Lists the locks of all shards by name, page by page. It first queries every shard for names, and
+ * then reads a document for each name of the page. A page is not a snapshot: each document is read
+ * at a different moment.
+ *
+ * <p>A lock that is free when it is read is left out, and a search examines a bounded number of
+ * names. So a page may be short or empty, and yet not be the last. If the whole page is not read by
+ * one deadline, the request fails: the locks of a shard that did not reply would seem free.
  */
 final class LockListing {
     /** How many holders and waiters the documents of one page may have in total. */
     static final int ENTRY_LIMIT = 10_000;
-    /**
-     * How many documents are read at once. Those that the page has no room for are read in vain.
-     */
+    /** How many documents are read in parallel. Those that do not fit the page are discarded. */
     private static final int AT_ONCE = 100;
 
     private final LockOperations operations;
@@ -49,8 +48,7 @@ final class LockListing {
     }
 
     /**
-     * Reads a page with at most {@code entries} holders and waiters, or with one document
-     * that has more.
+     * Reads a page with at most {@code entries} holders and waiters, or with one larger document.
      */
     Future<LockPage> page(ListArgs args, int entries, Principal reader) {
         long deadlineNanos = ticker.nanoTime() + LockCoordinator.ANSWER_TIMEOUT.toNanos();
@@ -117,6 +115,9 @@ final class LockListing {
             });
         }
 
+        /**
+         * Adds a document unless its lock is free. Returns false if the page has no room for it.
+         */
         private boolean take(LockDocument document) {
             int size = document.holders().size() + document.waiters().size();
             if (size == 0) {

@@ -46,7 +46,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Carries out the lock operations of the gateways, by asking the owners of the locks. Used on the
+ * Turns lock operations into commands to the owners, and their replies into results. Acquires do
+ * not pass through here: {@link SessionLeases} gives them to the coordinator. Used on the
  * coordination context.
  */
 public final class LockOperations {
@@ -64,8 +65,9 @@ public final class LockOperations {
     /**
      * Renews a lease for a session.
      *
-     * @param isOpen whether the session is open. A renewal is not repeated after its session has
-     *     closed: the repeat would look like the word of another session, and keep the lease alive
+     * @param isOpen whether the session is open. A renewal is not retried after its session has
+     *     closed: the owner would take the retry for a renewal by another session, and extend the
+     *     lease
      */
     Future<Renewed> renew(RenewArgs args, Principal principal, BooleanSupplier isOpen) {
         LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
@@ -89,12 +91,12 @@ public final class LockOperations {
         return ring.view().format();
     }
 
-    /** Whether owners know the command for several renewals. */
+    /** Whether the format of the cluster has the command that renews several leases. */
     boolean renewsInBulk() {
         return ring.view().format() >= BULK_FORMAT;
     }
 
-    /** Renews leases of one shard with one command, and returns the answer for each. */
+    /** Renews leases of one shard with one command, and returns the reply for each. */
     Future<List<LockReply>> renewAll(int shard, List<GrantId> grants, Principal principal, BooleanSupplier isOpen) {
         return ask(
                 call(
@@ -126,7 +128,11 @@ public final class LockOperations {
         return released;
     }
 
-    /** An owner may commit a release and die. The next one has no tombstone, and the holder must not take that for a loss. */
+    /**
+     * Marks the refusal of a retried release whose lease is unknown to the owner. A former owner
+     * may have committed the release and died, and its successor has no tombstone. The mark keeps
+     * the holder from treating the refusal as a lost lease.
+     */
     private static LockRouter.Answered unlessInDoubt(LeaseKey key, LockRouter.Answered answered) {
         if (answered.repeated()
                 && answered.reply() instanceof LockReply.Refused refused
@@ -146,8 +152,8 @@ public final class LockOperations {
     }
 
     /**
-     * Ends a lease whose socket has just closed, unless its holder speaks for the lease over
-     * another socket first.
+     * Ends a lease whose socket has just closed, unless its holder first renews or acquires the
+     * lease over another socket.
      */
     Future<Void> close(LeaseKey key, FencingToken token) {
         long lastAttempt = locks.lastAttempt();
@@ -163,7 +169,8 @@ public final class LockOperations {
 
     Future<Cancelled> cancel(LeaseArgs args, Principal principal) {
         LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
-        // The owner hears of it all the same: an earlier copy of the acquire may have come another way.
+        // The cancel goes to the owner even if the acquire is removed from the backlog here: an
+        // earlier attempt of the acquire may have reached the owner by another route.
         Optional<Runnable> removed =
                 args.token().isEmpty() ? locks.coordinator().cancelling(key, principal) : Optional.empty();
         return ask(
@@ -176,7 +183,7 @@ public final class LockOperations {
                                 reply.token().map(FencingToken::value)))
                 .onFailure(unknown -> removed.ifPresent(Runnable::run))
                 .onSuccess(cancelled -> {
-                    if (args.token().isEmpty()) { // With a token, it cancels one grant and no wait.
+                    if (args.token().isEmpty()) { // A cancel with a token ends one grant, and no wait.
                         locks.coordinator().cancelled(key, principal);
                     }
                 });
@@ -219,8 +226,8 @@ public final class LockOperations {
 
     /**
      * Breaks the leases that the caller names, or those that hold the lock now. The current holders
-     * are read only once: the command is repeated until the owner has answered, and a repeat must
-     * not break the leases of their successors.
+     * are read only once: the command is retried until the owner replies, and a retry must not
+     * break the leases of their successors.
      */
     public Future<Broken> breakLeases(BreakArgs args) {
         if (!args.tokens().isEmpty()) {
@@ -268,8 +275,8 @@ public final class LockOperations {
     }
 
     /**
-     * Asks the owner of a shard to carry out one command. Fails with {@code unavailable} if the
-     * owner has not answered within the limit.
+     * Sends one command to the owner of a shard, and converts the reply. Fails with
+     * {@code unavailable} if the owner has not replied within the timeout.
      */
     <T extends LockReply, R> Future<R> ask(
             int shard,
@@ -284,13 +291,15 @@ public final class LockOperations {
             Future<LockRouter.Answered> call, Class<T> expected, Function<T, R> result) {
         return call.map(answered -> {
             if (answered.reply() instanceof LockReply.Refused refused) {
-                // These callers are not told how the lock stands.
+                // The errors of these operations do not show the lock's state, so the reader does
+                // not matter.
                 throw RefusalErrors.of(refused, Principal.ANYBODY);
             }
             return result.apply(expected.cast(answered.reply()));
         });
     }
 
+    /** Sends a command that concerns one lease, with the priority of a release. */
     private Future<LockRouter.Answered> about(
             LeaseArgs lease, Principal principal, Function<AttemptId, LockCommand> command) {
         LeaseKey key = new LeaseKey(lease.lock(), lease.leaseId());
@@ -299,8 +308,8 @@ public final class LockOperations {
     }
 
     /**
-     * Makes a call once the acquire of its lease has left the backlog, with the time that is left. A
-     * call with a token does not wait: it means a grant that was made before.
+     * Makes a call once the acquire of its lease has left the coordinator's backlog. The delay
+     * counts toward the timeout. A call with a token is not delayed: it refers to an earlier grant.
      */
     private <T> Future<T> inOrder(LeaseArgs lease, Principal principal, Function<Duration, Future<T>> call) {
         Optional<Future<Void>> turn = lease.token().isPresent()

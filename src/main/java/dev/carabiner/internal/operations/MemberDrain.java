@@ -20,15 +20,15 @@ import java.lang.System.Logger.Level;
 import java.util.function.Supplier;
 
 /**
- * Drains members, for {@code members.drain}. Any member can be asked, and tells the one that is to
- * go. That member leaves as it does on a signal, and answers once it is out of the ring and has
- * handed over all its shards. Its sockets, its place in the register and its process follow. A
- * repeated request, while the member is leaving, waits for the same end.
+ * Drains members, for {@code members.drain}. Any member accepts the request, and forwards it to the
+ * target over the event bus. The target leaves as it does on a signal, and responds once it is out
+ * of the ring and has handed over all its shards. Only then does it close its sockets, leave the
+ * register and stop. A retry while the target is leaving waits for the same drain.
  */
 public final class MemberDrain {
     /**
-     * How long to wait for the answer of a member that is to go. Leaving the ring and handing over
-     * are bounded by 5 s; a member that is silent for longer is not there.
+     * How long to wait for the response of the target. Leaving the ring and handing over take at
+     * most 5 s, so a member that is silent for longer is unreachable.
      */
     private static final long ANSWER_TIMEOUT_MILLIS = 7_000;
 
@@ -42,7 +42,8 @@ public final class MemberDrain {
     private final MessageConsumer<Object> consumer;
 
     /**
-     * @param leaving has this member leave; its future is done when other members serve its shards
+     * @param leaving makes this member leave; its future completes when other members serve its
+     *     shards
      */
     public MemberDrain(Vertx vertx, SharedRing ring, String memberId, Supplier<Future<Void>> leaving) {
         this.vertx = vertx;
@@ -65,11 +66,11 @@ public final class MemberDrain {
         request.fail(code.status(), String.valueOf(cause.getMessage()));
     }
 
-    /** Drains the member of that name, be it this one or another. */
+    /** Drains the named member, which may be this one. */
     Future<JsonObject> drain(DrainArgs args) {
         JsonObject result = new JsonObject().put("name", args.name()).put("drained", true);
-        // Read the ring anew: a member that joined a moment ago can be drained, and one that is
-        // gone is not found.
+        // Refresh the ring, so that a member that has just joined is found, and one that has just
+        // left is not.
         return ring.refresh()
                 .recover(silent -> Future.failedFuture(LockFailures.unavailable(
                         "the ring register is not responding; the cluster may have no quorum")))
@@ -102,8 +103,8 @@ public final class MemberDrain {
     }
 
     /**
-     * Succeeds if the silent member is gone: it may have been at the very end of its leave, when it
-     * no longer heard requests.
+     * Succeeds if the member that did not respond has left the ring. It may have been at the end of
+     * its shutdown, when it no longer receives requests.
      */
     private Future<Void> unlessGone(Member member) {
         OperationFailure silent = LockFailures.unavailable(
@@ -117,7 +118,7 @@ public final class MemberDrain {
     }
 
     private Future<Void> drainSelf() {
-        // Read the ring anew here too: other members may have joined or left a moment ago.
+        // Refresh the ring here too: other members may have joined or left a moment ago.
         return ring.refresh().otherwise(silent -> ring.view()).compose(view -> isLast(view) ? refused() : leave());
     }
 

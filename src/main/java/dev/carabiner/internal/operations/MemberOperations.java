@@ -65,16 +65,13 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * The table of operations of one member. Calls come on any context, are carried out on the
- * coordination context, and are answered on the context that they came from. An unexpected error is
- * answered {@code internal}, and logged here once.
+ * Authorizes each request of a gateway, and dispatches it to the code of its operation. Requests
+ * arrive on any context and run on the coordination context. Each response returns on the context
+ * of its request. An unexpected error is logged here once, and the caller gets {@code internal}.
  */
 public final class MemberOperations implements Operations {
     private static final Logger LOG = System.getLogger(MemberOperations.class.getName());
-    /**
-     * How long a session that retires waits for its calls under way; an owner answers
-     * in milliseconds.
-     */
+    /** How long a retiring session waits for its requests in flight. Owners need milliseconds. */
     private static final Duration RETIRE_TIMEOUT = Duration.ofSeconds(1);
 
     private final Vertx vertx;
@@ -138,6 +135,7 @@ public final class MemberOperations implements Operations {
         return new SessionWatch(locks.watches(), states, locks.timers(), reader, events);
     }
 
+    /** Runs a task on the coordination context, after the requests that have arrived so far. */
     void coordinate(Runnable task) {
         coordination.runOnContext(now -> intake.afterCalls(task));
     }
@@ -178,8 +176,8 @@ public final class MemberOperations implements Operations {
     }
 
     /**
-     * Has a session retire, on the coordination context. Answers on the context of the call, within
-     * a second.
+     * Runs the retirement of a session on the coordination context. Completes on the caller's
+     * context, within {@link #RETIRE_TIMEOUT}.
      */
     Future<Void> retiring(Supplier<Future<Void>> step) {
         return CallerPromise.call(vertx, coordination, () -> step.get()
@@ -187,7 +185,7 @@ public final class MemberOperations implements Operations {
                 .otherwiseEmpty());
     }
 
-    /** Collects what a client needs to know. Answers on the context of the call. */
+    /** Builds the data of the event {@code welcome}. Completes on the caller's context. */
     Future<JsonObject> welcome() {
         return CallerPromise.call(vertx, coordination, () -> cluster.get().map(here -> {
             List<String> others = ring.view().members().stream()
@@ -271,7 +269,7 @@ public final class MemberOperations implements Operations {
             return Future.succeededFuture(document);
         }
         List<HotKeys.Hot> hotLocks = locks.hotLocks().top(HotDocuments.MOST);
-        // Consumers are asked on their own contexts, within a fraction of a second.
+        // Keyed consumers are queried on their own contexts, within a fraction of a second.
         CallerPromise<List<HotKeyed.HotKey>> hot = new CallerPromise<>(coordination);
         hotKeys.top(HotDocuments.MOST).onComplete(hot);
         return hot.future().map(keys -> {

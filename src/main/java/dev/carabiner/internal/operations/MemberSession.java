@@ -25,8 +25,8 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 
 /**
- * One caller's session. Its waits end with it. Its leases end with it only if the caller asked for
- * that, and closed the session itself.
+ * One caller's session. Its waits end with it. A lease ends with it only if the lease was acquired
+ * with {@code onClose: release}, and the client itself closed the session.
  */
 final class MemberSession implements Session {
     private final MemberOperations operations;
@@ -37,12 +37,12 @@ final class MemberSession implements Session {
     // Owned by the coordination context.
     private final Map<Future<Grant>, LeaseKey> waits = new LinkedHashMap<>();
     /**
-     * Waits that their caller cannot find again, because it left the choice of the lease id to
-     * this member.
+     * The waits whose lease id this member generated. Their caller does not know the id, and so
+     * cannot resume them at another member.
      */
     private final Set<Future<Grant>> nameless = new HashSet<>();
 
-    /** Read by the calls, written on the context on which a new credential arrives. */
+    /** Read on the coordination context, and written where a new credential arrives. */
     private volatile Caller caller;
 
     private final Promise<Void> idle = Promise.promise();
@@ -83,21 +83,21 @@ final class MemberSession implements Session {
         return caller;
     }
 
-    /** Notes that a call begins. Used on the coordination context. */
+    /** Counts a request as in flight. Used on the coordination context. */
     void begin() {
         underWay++;
     }
 
     /**
-     * Notes that a call has been answered. To be called after the answer, because a gateway that
-     * waits for the last answer may then hang up.
+     * Counts a request as finished. Call this after the response, because a gateway that waits for
+     * the session to retire may close its connection at once.
      */
     void end() {
         underWay--;
         noteIdle();
     }
 
-    /** Refuses a call if the session has been retired. */
+    /** Refuses a request if the session has been retired. */
     void requireServing() {
         if (retired) {
             throw LockFailures.unavailable("this member is leaving; try another one");
@@ -173,8 +173,7 @@ final class MemberSession implements Session {
     }
 
     private void lost(Push.LeaseLost loss) {
-        // Bypasses the watches: this event must never be kept back, nor dropped with
-        // those that are.
+        // Bypasses the watch, which may buffer or drop events. A loss must be sent at once.
         events.accept(LockEvents.LOST, EventDocuments.lost(loss));
     }
 

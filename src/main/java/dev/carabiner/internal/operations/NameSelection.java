@@ -14,20 +14,20 @@ import java.util.Optional;
 /**
  * The names for one page of {@code lock.list}, chosen from the first names of each shard.
  *
- * <p>The member that was asked looks for {@code contains}, and the owners know nothing of it. So a
+ * <p>The coordinator applies the filter {@code contains}, and the owners do not receive it. So a
  * search works in every format, and costs an owner no more than any other page.
  *
  * @param next the name after which the next page begins; in a search, it need not be a match
  */
 record NameSelection(List<LockName> names, Optional<LockName> next) {
-    /** How many names of all shards together one page of a search looks at. */
+    /** How many names one page of a search examines, over all shards. */
     static final int SEARCH_LIMIT = 8_192;
 
     NameSelection {
         names = List.copyOf(names);
     }
 
-    /** Returns how many names to ask of each shard. */
+    /** Returns how many names to request from each shard. */
     static int countPerShard(ListArgs args, int shards) {
         return args.contains().isEmpty() ? args.count() : Math.min(SEARCH_LIMIT / shards, LockCommand.Names.MAX_COUNT);
     }
@@ -52,7 +52,7 @@ record NameSelection(List<LockName> names, Optional<LockName> next) {
                 : new NameSelection(found, end);
     }
 
-    /** Upper case, because the lower case of a Greek sigma depends on the letter that follows it. */
+    /** Folds to upper case, because the lower case of a Greek sigma depends on the next letter. */
     private static String folded(String text) {
         return text.toUpperCase(Locale.ROOT);
     }

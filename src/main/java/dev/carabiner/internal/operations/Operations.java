@@ -9,9 +9,9 @@ public interface Operations {
     /**
      * Opens a session for one caller: a socket, one HTTP request, or the event bus as a whole.
      *
-     * @param caller the caller; what it may not do is refused with {@code forbidden}
-     * @param events receives what the caller is told without asking: the name of the event (such as
-     *     {@code lock.lost}) and its data. Called on any context.
+     * @param caller the caller; requests beyond its scopes are refused with {@code forbidden}
+     * @param events receives each event for the caller: its name (such as {@code lock.lost}) and
+     *     its data. Called on any context.
      */
     Session open(Caller caller, BiConsumer<String, JsonObject> events);
 }

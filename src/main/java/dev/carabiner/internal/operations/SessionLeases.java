@@ -33,10 +33,10 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Acquires, renews and ends leases for one session, and keeps track of those that it holds. The
- * session is told when one of them is lost. A lease that was acquired to end with the session ends
- * when the client closes the session, unless another caller may count on the lease by then. Used on
- * the coordination context.
+ * Acquires, renews and ends leases for one session, and records which leases the session holds. The
+ * session is notified when one of them is lost. A lease with {@code onClose: release} ends when the
+ * client closes the session, unless another caller may rely on the lease by then. Used on the
+ * coordination context.
  */
 public final class SessionLeases {
     private static final int OTHER_LIMITS_FORMAT = 5;
@@ -55,9 +55,10 @@ public final class SessionLeases {
     }
 
     /**
-     * Acquires a lease for this session.
+     * Acquires a lease for this session, through the coordinator.
      *
-     * @param closes whether the lease is to end when the client closes this session
+     * @param closes whether the lease ends when the client closes this session
+     * @param holding the leases that the caller holds while it waits, for deadlock detection
      */
     public Future<Grant> acquire(
             LeaseRequest request, long waitMillis, boolean closes, List<LockOptions.Held> holding) {
@@ -66,7 +67,7 @@ public final class SessionLeases {
                 : locks.diagnosis().waits().during(request, holding, () -> acquire(request, waitMillis, closes));
     }
 
-    /** The same, for a caller that names no leases that it holds meanwhile. */
+    /** Acquires a lease for a caller that declares no other leases. */
     public Future<Grant> acquire(LeaseRequest request, long waitMillis, boolean closes) {
         if (request.otherLimits() && operations.format() < OTHER_LIMITS_FORMAT) {
             return Future.failedFuture(
@@ -74,6 +75,7 @@ public final class SessionLeases {
         }
         LeaseKey key = request.key();
         long asked = held.asks(key);
+        // An acquire of a live lease renews it, and so does not wait for admission.
         Future<Grant> grant = held.isLive(key)
                 ? locks.coordinator().acquireAgain(request, waitMillis)
                 : locks.coordinator().acquireInTurn(request, waitMillis, this);
@@ -97,7 +99,7 @@ public final class SessionLeases {
     /**
      * Renews each lease as {@link #renew} would, with one command for each shard.
      *
-     * @param access returns why the caller may not renew a lease of that lock, if so
+     * @param access returns the error if the caller may not renew leases of a lock
      */
     public Future<RenewedAll> renewAll(
             RenewAllArgs args, Principal principal, Function<LockName, Optional<OperationFailure>> access) {
@@ -135,7 +137,9 @@ public final class SessionLeases {
         return Future.join(calls).transform(all -> Future.succeededFuture(new RenewedAll(Arrays.asList(outcomes))));
     }
 
-    /** One lease of a request for several: its place there, and the number that {@code held} gave it. */
+    /**
+     * One lease of a bulk renewal: its index in the request, and its subscription sequence number.
+     */
     private record Renewal(int index, GrantId grant, long asked) {}
 
     private RenewedAll.Outcome answered(Renewal renewal, LockReply reply) {
@@ -174,18 +178,18 @@ public final class SessionLeases {
     }
 
     /**
-     * Ends the leases that are to end with the session, after the client has closed it. Call
-     * {@link #close} afterwards.
+     * Ends the leases with {@code onClose: release}, because the client has closed the session.
+     * Call {@link #close} afterwards.
      */
     public void closedByClient() {
         closed = true;
         held.leave().forEach((key, token) -> {
-            // Not repeated for ever: if no owner answers, the lease ends with its time to live.
+            // The retries are bounded: if no owner replies, the lease expires.
             Future<Void> unused = operations.close(key, token);
         });
     }
 
-    /** Forgets the leases of this session. It is told of no further loss. */
+    /** Forgets the leases of this session. The session is notified of no further loss. */
     public void close() {
         closed = true;
         held.close();

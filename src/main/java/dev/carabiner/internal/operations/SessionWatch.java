@@ -21,13 +21,13 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * The topics that one session watches. The session begins to watch before it reads the present
- * state, so it misses nothing in between. It keeps back the events that arrive meanwhile until that
- * state has been sent, so the client never takes the older for the newer. An event may tell what
- * the state shows already.
+ * The topics that one session watches. The watch starts before the present state is read, so no
+ * change is missed. Events that arrive during the read are buffered until the state has been sent,
+ * so an older state never follows a newer event. An event may report a change that the state
+ * already shows.
  */
 final class SessionWatch implements Watches.Watcher {
-    /** How many events are kept back while a state is read. */
+    /** How many events are buffered while a state is read. */
     static final int KEPT_BACK_LIMIT = 10_000;
 
     private final Watches watches;
@@ -38,8 +38,8 @@ final class SessionWatch implements Watches.Watcher {
 
     // Owned by the coordination context.
     /**
-     * For each topic, the number of the call that asked for it last. A call that fails takes back
-     * only its own topics.
+     * For each topic, the number of the latest {@code watch.start} that named it. A start that
+     * fails removes only the topics that still have its number.
      */
     private final Map<Topic, Long> topics = new LinkedHashMap<>();
 
@@ -48,7 +48,7 @@ final class SessionWatch implements Watches.Watcher {
     private int reading;
     private boolean ended;
 
-    /** @param reader supplies the principal that the session speaks for at this moment */
+    /** @param reader supplies the current principal of the session */
     SessionWatch(
             Watches watches,
             TopicStates states,
@@ -63,8 +63,8 @@ final class SessionWatch implements Watches.Watcher {
     }
 
     /**
-     * Carries out {@code watch.start}. If a state cannot be read, the call fails, and the session
-     * watches no more than before.
+     * Carries out {@code watch.start}. If a state cannot be read, the request fails, and adds no
+     * topic.
      */
     Future<JsonObject> start(WatchArgs args) {
         if (ended) {
@@ -91,7 +91,7 @@ final class SessionWatch implements Watches.Watcher {
                     if (read.failed()) {
                         added.stream().filter(topic -> isOf(topic, call)).forEach(this::drop);
                     }
-                    // Done in a turn of its own: by then the answer is on its way.
+                    // Deferred, so that the response is sent before the buffered events.
                     Timers.Timer unused = timers.after(Duration.ZERO, this::readingEnded);
                 })
                 .map(state -> watching().put("state", state));
@@ -127,7 +127,7 @@ final class SessionWatch implements Watches.Watcher {
         return LockFailures.unavailable("the session is closed");
     }
 
-    /** Stops watching all topics. The session is told nothing afterwards. */
+    /** Stops watching all topics. The session receives no event afterwards. */
     void end() {
         ended = true;
         new ArrayList<>(topics.keySet()).forEach(this::drop);
@@ -149,7 +149,7 @@ final class SessionWatch implements Watches.Watcher {
         } else if (keptBack.size() < KEPT_BACK_LIMIT) {
             keptBack.add(() -> events.accept(event, data));
         }
-        // Events beyond the bound are lost, as hints may be.
+        // Events beyond the limit are dropped. That is allowed, because events are only hints.
     }
 
     private void readingEnded() {

@@ -35,7 +35,7 @@ final class TopicStates {
     Future<JsonObject> read(List<Topic> topics, Principal reader) {
         long lists =
                 topics.stream().filter(topic -> topic instanceof Topic.Locks).count();
-        // All pages of one answer together may be as long as a single page.
+        // All pages of one response together may be as long as a single page.
         Of of = new Of(LockListing.ENTRY_LIMIT / (int) Math.max(1, lists), reader);
         Map<String, Future<JsonObject>> read = new LinkedHashMap<>();
         topics.forEach(topic -> read.put(topic.label(), topic.match(of)));

@@ -6,19 +6,21 @@
  * {@code base.trace}, {@code hotkeys}, {@code vertx}, {@code ports}, {@code lock},
  * {@code lock.coordinator}, {@code lock.service}, {@code holder.lease}, {@code keyed} and Vert.x.
  *
- * <p>Entry classes: {@link Operations} and {@link Session}, which gateways see.
- * {@link MemberOperations} is the table behind them. Holders in the member's own process need no
- * session: they use a {@link CoordinatorLink}.
+ * <p>Entry classes: {@link Operations} and {@link Session}, which gateways see. A request goes from
+ * its {@link MemberSession} to {@link MemberOperations}, which paces it in the {@link CallIntake},
+ * authorizes it and dispatches it. From {@link SessionLeases}, an acquire goes straight to the
+ * coordinator, and a renewal or release goes through {@link LockOperations}. Holders in the
+ * member's own process need no session: a {@link CoordinatorLink} takes them to
+ * {@link SessionLeases}.
  *
  * <p>Invariants:
  *
  * <ul>
- *   <li>The table asks {@code access} before it carries out an operation, so that no gateway can
- *       forget to.
- *   <li>Each call ends with a result or an {@code OperationFailure}. Anything else is a bug: the
- *       member logs it, and answers the caller {@code internal}.
- *   <li>Until the member has joined, it answers each call {@code unavailable}, except
- *       those that recover from a lost quorum ({@link JoiningOperations}).
+ *   <li>{@link MemberOperations} authorizes each request, so that no gateway can omit the check.
+ *   <li>Each request ends with a result or an {@code OperationFailure}. Anything else is a bug: the
+ *       member logs it, and responds with {@code internal}.
+ *   <li>Until the member has joined, each request fails with {@code unavailable}, except those that
+ *       recover from a lost quorum ({@link JoiningOperations}).
  * </ul>
  */
 @NullMarked
