@@ -2,7 +2,7 @@ package dev.carabiner.internal.gateway.ws;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Bounds the bytes in the backlogs of all sockets of a member. May be used by several threads at once. */
+/** Bounds the bytes in the backlogs of all sockets of a member. Thread-safe. */
 public final class BacklogBudget {
     private final long limitBytes;
     private final AtomicLong usedBytes = new AtomicLong();

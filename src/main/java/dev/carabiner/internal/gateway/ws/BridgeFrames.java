@@ -24,8 +24,8 @@ import java.util.Set;
  * event addresses start and stop watching. Everything else is refused: other addresses,
  * {@code publish}, headers.
  *
- * <p>Nothing is put on the event bus. A reply address is a word that the peer chose. It is returned
- * with the answer; no other client sees it or can send to it.
+ * <p>Nothing is put on the event bus. A reply address is only a string that the client chose. It is
+ * returned with the response; no other client sees it or can send to it.
  */
 final class BridgeFrames implements Subprotocol {
     private static final int MAX_REPLY_ADDRESS = 64;
@@ -122,8 +122,7 @@ final class BridgeFrames implements Subprotocol {
     }
 
     /**
-     * The address on which the client listens for the outcome of this message, if it has a
-     * usable one.
+     * Returns the address on which the client expects the response, if the message has a valid one.
      */
     private static Optional<String> toAnswer(JsonObject frame) {
         String field = frame.getValue("type") instanceof String type ? ANSWERED_TO.getOrDefault(type, "") : "";
@@ -207,7 +206,7 @@ final class BridgeFrames implements Subprotocol {
         return framing == Framing.SOCKJS ? "a" + new JsonArray().add(text).encode() : text;
     }
 
-    /** Replies to an address. Without an address, the client still gets failures. */
+    /** Encodes responses for an address. Without an address, the client still gets failures. */
     private final class To implements Reply {
         private final Optional<String> address;
 

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
  * and of Vert.x's bridge client, on a socket of its own, and without the event bus behind it.
  *
  * <p>Carabiner uses neither the {@code SockJSHandler} of Vert.x Web nor the bridge on top of it,
- * because they cannot keep the rules of the other gateways (read in version 5.1.6):
+ * because they cannot follow the rules of the other gateways (read in version 5.1.6):
  *
  * <ul>
  *   <li>The bridge puts browser messages on the cluster's event bus, headers included, and relies
@@ -24,12 +24,12 @@ import java.util.function.Supplier;
  *       address to protect.
  *   <li>The bridge cannot end a wait when the caller's socket closes, because that is not visible
  *       on the bus.
- *   <li>A paused {@code SockJSSocket} goes on reading, and queues all that arrives. So a client
+ *   <li>A paused {@code SockJSSocket} continues to read, and queues every message. So a client
  *       cannot be slowed down, and can fill the memory.
  *   <li>Its {@code writeQueueFull()} forgets messages as soon as they are passed to the WebSocket,
- *       and that one's queue has no bound. So a browser that does not read can fill the memory too.
- *   <li>It reports alike that the client has closed the socket, that the connection broke, and that
- *       this member has given up. Leases with {@code onClose: release} end only after the first.
+ *       whose queue is unbounded. So a browser that does not read can fill the memory too.
+ *   <li>It does not distinguish a close by the client, a broken connection and a close by this
+ *       member. Leases with {@code onClose: release} may end only in the first case.
  * </ul>
  *
  * <p>Here a bridge socket is a {@link WebSocketConnection} like any other, with the same session,

@@ -7,8 +7,8 @@ import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.Upkeep;
 
 /**
- * Bounds the unanswered requests of one peer. A wait may take an hour, so waits have their own
- * bound, and any beyond it are refused. All other requests are answered within seconds, so a peer
+ * Bounds the requests in flight on one socket. A wait may take an hour, so waits have their own
+ * limit, beyond which they are refused. All other requests complete within seconds, so a client
  * that sends too many is only slowed down. Owned by the event loop of its socket.
  */
 final class InFlightLimit {
@@ -18,8 +18,8 @@ final class InFlightLimit {
      */
     static final int MAX_WAITS = 20_000;
     /**
-     * When this many requests are in flight, further ones queue until half of them are answered.
-     * {@link Upkeep} is counted apart, and at this number the gateway stops reading.
+     * The number of requests in flight at which further ones queue, until half have completed.
+     * Renewals and releases have their own count, which pauses reading at this number.
      */
     static final int MAX_IN_FLIGHT = 1000;
 
@@ -36,8 +36,8 @@ final class InFlightLimit {
     /**
      * Registers a request.
      *
-     * @return to be run once, when the request has been answered
-     * @throws OperationFailure {@code too_many} for a wait over the bound
+     * @return the action to run once, after the response
+     * @throws OperationFailure {@code too_many} for a wait over the limit
      */
     Runnable begin(Subprotocol.Request request) {
         if (Upkeep.includes(request.op())) {
@@ -46,7 +46,7 @@ final class InFlightLimit {
         return isWait(request) ? park() : carryOut();
     }
 
-    /** Whether a request that is not upkeep may begin. */
+    /** Whether a request other than a renewal or release may begin. */
     boolean hasRoom() {
         return !full;
     }

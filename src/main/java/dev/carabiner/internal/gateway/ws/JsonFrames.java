@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The subprotocol of the WebSocket gateway: each message is one JSON object, and an answer carries
+ * The subprotocol of the WebSocket gateway: each message is one JSON object, and a response carries
  * the id of its request.
  */
 public final class JsonFrames implements Subprotocol {
     /**
-     * The name under which a client asks for the events {@code hello}, {@code welcome} and
+     * The subprotocol that a client offers to receive the events {@code hello}, {@code welcome} and
      * {@code ping}.
      */
     private static final String NAME = "carabiner.v1";
@@ -27,15 +27,14 @@ public final class JsonFrames implements Subprotocol {
     }
 
     /**
-     * Speaks to a client that has named no subprotocol: the member sends nothing without
-     * being asked.
+     * Returns the form for a client that offered no subprotocol, and so gets none of those events.
      */
     public static JsonFrames plain() {
         return new JsonFrames(Optional.empty());
     }
 
     /**
-     * Speaks as the client has asked for in its handshake.
+     * Returns the form that the client offered in its handshake.
      *
      * @param offered the headers {@code Sec-WebSocket-Protocol}
      */

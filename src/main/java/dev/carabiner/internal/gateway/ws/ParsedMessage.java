@@ -4,7 +4,9 @@ import dev.carabiner.OperationFailure;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 
-/** What one message contains, kept until it is decided whether its turn has come. */
+/**
+ * The content of one message, parsed so that the intake can decide whether to admit or queue it.
+ */
 final class ParsedMessage implements Subprotocol.Listener {
     // Written only while the message is parsed.
     private Optional<Subprotocol.Request> request = Optional.empty();
@@ -38,7 +40,7 @@ final class ParsedMessage implements Subprotocol.Listener {
         return request;
     }
 
-    /** What to send for a message that has no request. */
+    /** The response to an invalid message, which has no request. */
     Optional<String> response() {
         return response;
     }

@@ -9,11 +9,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A message in a {@link SocketBacklog}. It is kept as text, which parsed can take twenty times as
- * much. Not a record, because two equal messages are two requests.
+ * A message in a {@link SocketBacklog}. It is stored as text, because parsed JSON can take twenty
+ * times the memory. Not a record, because two equal messages are two requests.
  */
 final class QueuedMessage {
-    /** An allowance for the objects around a message, and for those around each of its leases. */
+    /**
+     * The estimated size of the objects around a message, and of those around each of its leases.
+     */
     private static final int OVERHEAD_BYTES = 180;
 
     final String text;
@@ -29,11 +31,11 @@ final class QueuedMessage {
     /** The acquires that this cancel has removed. Owned by the event loop of the socket. */
     List<Subprotocol.Request> cancelled = List.of();
 
-    /** What a backlog tells apart. */
+    /** The kinds of messages that a backlog treats differently. */
     enum Kind {
         /** An acquire with a wait. */
         WAIT,
-        /** An acquire without one. */
+        /** An acquire that does not wait. */
         TRY,
         UPKEEP,
         PING,
@@ -56,7 +58,10 @@ final class QueuedMessage {
         return kind == Kind.WAIT || kind == Kind.TRY;
     }
 
-    /** Rounded down, so that a holder never counts its lease from later than the owner does. */
+    /**
+     * Rounds down: a holder adds this time to the start of its lease, and must not place that start
+     * later than the owner does.
+     */
     long queuedMillis(long nowNanos) {
         return TimeUnit.NANOSECONDS.toMillis(nowNanos - sinceNanos);
     }

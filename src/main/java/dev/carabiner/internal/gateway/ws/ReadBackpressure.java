@@ -4,8 +4,8 @@ import java.util.EnumSet;
 import java.util.Set;
 
 /**
- * Slows a peer down: while at least one reason holds, nothing is read from its socket, so its
- * messages wait in its own buffers and not in this member's. Owned by the event loop of its socket.
+ * Slows a client down. While at least one reason is set, its socket is not read, so its messages
+ * wait in the client's buffers and not in this member's. Owned by the event loop of its socket.
  */
 final class ReadBackpressure {
     private final Runnable pause;
@@ -14,17 +14,17 @@ final class ReadBackpressure {
 
     /** The reasons to stop reading. */
     enum Reason {
-        /** The peer does not read its answers. */
+        /** The client does not read its responses. */
         ANSWERS_UNREAD,
-        /** The peer does not read the answers to its pings. */
+        /** The client does not read the pongs to its pings. */
         PONGS_UNREAD,
-        /** The peer has so much upkeep in flight that the next requests must wait. */
+        /** The client has reached the limit of renewals and releases in flight. */
         REQUESTS_UNDER_WAY,
-        /** The socket has read as far ahead as it may. */
+        /** The backlog of the socket has reached its limit. */
         BACKLOG_FULL,
-        /** The peer has sent a token whose key is being fetched. */
+        /** The client has sent an access token whose signing key is being fetched. */
         KEY_UNDER_WAY,
-        /** The peer sends requests faster than its rate allows. */
+        /** The client sends requests faster than its rate allows. */
         TOO_FAST
     }
 

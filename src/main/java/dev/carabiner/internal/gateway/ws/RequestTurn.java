@@ -4,17 +4,20 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
- * What happened to a request before it is carried out.
+ * Records how a request was admitted: what it paid, how long it queued, and what it cancelled.
  *
- * @param tokens how many tokens of the rate it has taken
+ * @param tokens how many rate tokens the request has paid in advance
  * @param queuedMillis how long an acquire was in the backlog; 0 for other requests
- * @param cancelled the acquires that this cancel has removed from the backlog; they are answered with it
+ * @param cancelled the acquires that this cancel has removed from the backlog; they fail when the
+ *     cancel completes
  */
 record RequestTurn(int tokens, long queuedMillis, List<Subprotocol.Request> cancelled) {
     static final RequestTurn FREE = new RequestTurn(0, 0, List.of());
     static final RequestTurn PAID = new RequestTurn(1, 0, List.of());
 
-    /** Adds to a result what the owner cannot know. */
+    /**
+     * Adds to a result what the owner cannot know: the time queued, or the acquires removed here.
+     */
     JsonObject amend(JsonObject result) {
         if (queuedMillis > 0 && result.getValue("waited") instanceof Number waited) {
             return result.copy().put("waited", waited.longValue() + queuedMillis);

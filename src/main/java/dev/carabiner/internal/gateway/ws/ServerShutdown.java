@@ -7,9 +7,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPipeline;
 
 /**
- * Notices that the server of a socket closes, before Vert.x tells the client. The client answers
- * the close frame of Vert.x with one of its own, which would look as if the client had closed the
- * socket. The shutdown handler of the socket would not do: Vert.x calls it for either side.
+ * Detects that the server of a socket is closing, before Vert.x sends its close frame. The client
+ * echoes that frame, which would look as if the client had closed the socket. The socket's shutdown
+ * handler is no help, because Vert.x calls it for a close by either side.
  */
 final class ServerShutdown extends ChannelInboundHandlerAdapter {
     private final Runnable action;

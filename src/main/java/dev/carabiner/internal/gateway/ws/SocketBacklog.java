@@ -12,19 +12,23 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The messages that one socket has read ahead, in two queues: urgent and ordinary. Messages that
- * name the same lease leave in the order of their arrival. Owned by the event loop of its socket.
+ * The messages that one socket has read ahead, in two queues: urgent and ordinary. It follows the
+ * ordering rule (see the page Architecture): an urgent message takes the earlier messages of its
+ * leases with it into the urgent queue. Owned by the event loop of its socket.
  */
 final class SocketBacklog {
     /** Room for about as many plain waits as a socket may have in flight. */
     static final long BYTES_LIMIT = 16 << 20;
-    /** What a socket may queue even if the others have spent the budget of the member. */
+    /** The bytes that a socket may queue even if other sockets have spent the member's budget. */
     private static final long SHARE_BYTES = 4 << 10;
-    /** How many messages may queue that are neither acquires nor upkeep. */
+    /** How many messages may queue that are not acquires, renewals or releases. */
     private static final int OTHERS_LIMIT = 1_000;
-    /** With so many messages that are not waits, an early answer to a ping would only invite more. */
+    /**
+     * The number of queued messages, waits aside, at which pings get no early response. An early
+     * response would only make the client send more.
+     */
     private static final int EARLY_PING_LIMIT = 100;
-    /** How long any message may queue before {@link #sweep} looks at it. */
+    /** How long any message may queue before {@link #sweep} refuses or promotes it. */
     private static final long PATIENCE_MILLIS = 1_000;
 
     private static final int SWEEP_LIMIT = 5_000;
@@ -66,7 +70,7 @@ final class SocketBacklog {
         return ordinary.of(lease).stream().anyMatch(QueuedMessage::acquires);
     }
 
-    /** Queues a message that names at most one lease behind all others. */
+    /** Appends a message to the ordinary queue. The message must name at most one lease. */
     void add(QueuedMessage message) {
         ordinary.add(message);
         count(message, 1);
@@ -75,7 +79,9 @@ final class SocketBacklog {
         }
     }
 
-    /** Queues a message ahead of the ordinary ones, and takes the earlier ones of its leases along. */
+    /**
+     * Appends a message to the urgent queue, after promoting the earlier messages of its leases.
+     */
     void addUrgent(QueuedMessage message) {
         for (String lease : message.leases) {
             List.copyOf(ordinary.of(lease)).forEach(this::promote);
@@ -84,7 +90,7 @@ final class SocketBacklog {
         count(message, 1);
     }
 
-    /** The message whose turn is next; there must be one. */
+    /** Returns the next message to admit. The backlog must not be empty. */
     QueuedMessage first() {
         return (urgent.messages.isEmpty() ? ordinary : urgent)
                 .messages
@@ -110,8 +116,8 @@ final class SocketBacklog {
     }
 
     /**
-     * Removes the oldest ping, if it may be answered out of turn. A Java client may hold even its
-     * renewals back until a ping confirms that its waits have been read.
+     * Removes the oldest ping, if it may get its response ahead of the queue. A Java client may
+     * delay even its renewals until a ping confirms that the member has read its waits.
      */
     Optional<QueuedMessage> takeEarlyPing() {
         boolean few = urgent.messages.size() + ordinary.messages.size() - waits < EARLY_PING_LIMIT;
@@ -121,9 +127,10 @@ final class SocketBacklog {
     }
 
     /**
-     * Removes and returns the acquires whose time is up. Lets other messages pass the waits after a
-     * second, because clients leave a member whose response is overdue. An acquire without a wait
-     * must not pass a wait for the same lock, so its time is up then.
+     * Removes and returns the acquires that have queued too long. A wait is removed when its time
+     * has run out. Any other message is promoted past the waits after a second, because clients
+     * abandon a member whose response is overdue. But a try must not pass a wait for the same lock,
+     * so such a try is removed instead.
      */
     List<QueuedMessage> sweep(long nowNanos) {
         if (waits == 0) {

@@ -17,19 +17,25 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when each message of one socket is carried out. Nothing overtakes inside TCP, so it reads
- * ahead: {@link Upkeep} passes at once, and what exceeds the rate or the {@link InFlightLimit} waits
- * in a {@link SocketBacklog}. A socket borrows only a few tokens at a time, so the sockets of a client take
- * turns. Owned by the event loop of its socket.
+ * Decides when each message of one socket is admitted. It follows the ordering rule (see the page
+ * Architecture). A renewal cannot pass an acquire inside TCP, so the intake reads ahead. Renewals
+ * and releases normally begin at once, and requests beyond the rate or the {@link InFlightLimit}
+ * wait in a {@link SocketBacklog}.
+ *
+ * <p>A socket borrows only a few rate tokens before it waits for them, so the sockets of one client
+ * share the rate fairly. Owned by the event loop of its socket.
  */
 final class SocketIntake {
     /** How many queued messages begin before the event loop serves other sockets. */
     private static final int BATCH_LIMIT = 256;
-    /** Refusals at the bound take no token, so reading pauses briefly after so many. */
+    /**
+     * The number of refusals after which reading pauses briefly. A refusal by a full backlog costs
+     * no rate token, so the rate does not slow the client down.
+     */
     private static final int REFUSAL_LIMIT = 500;
 
     private static final long REFUSAL_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-    /** What a wait keeps, however late its turn comes: enough to be granted a free lock. */
+    /** The time left to a wait, however late it is admitted: enough to be granted a free lock. */
     private static final long LEAST_WAIT_MILLIS = 500;
 
     private static final Set<String> CANCEL_FIELDS = Set.of("lock", "leaseId", "token");
@@ -40,10 +46,14 @@ final class SocketIntake {
     private final ReadBackpressure backpressure;
     private final Outlet outlet;
     private final SocketBacklog backlog;
-    /** Messages that arrived with others while reading is paused: at most those of one WebSocket message. */
+    /**
+     * Messages not parsed yet, because reading is paused: at most those of one WebSocket message.
+     */
     private final Deque<String> unread = new ArrayDeque<>();
 
-    /** Set until the borrowed tokens are due. */
+    /**
+     * Set while admission pauses: until the borrowed rate tokens are due, or after a full batch.
+     */
     private boolean resting;
 
     private boolean busy;
@@ -51,9 +61,9 @@ final class SocketIntake {
     private int refusals;
     private int borrowed;
 
-    /** Where messages go when their turn has come. */
+    /** Receives the messages that the intake admits or refuses. */
     interface Outlet {
-        /** Whether a further request that is not upkeep may be in flight. */
+        /** Whether a further request other than a renewal or release may be in flight. */
         boolean hasRoom();
 
         void begin(ParsedMessage message, RequestTurn turn);
@@ -83,7 +93,7 @@ final class SocketIntake {
         proceed();
     }
 
-    /** Goes on with the backlog, because a request has been answered or the peer has caught up. */
+    /** Resumes admission, because a request has completed or the client has read its responses. */
     void onRoom() {
         if (!backlog.isEmpty()) {
             proceed();
@@ -94,7 +104,10 @@ final class SocketIntake {
         return !unread.isEmpty();
     }
 
-    /** Does all that can be done now. A call from within does nothing: the outer one goes on. */
+    /**
+     * Admits and reads messages until neither is possible. A reentrant call returns at once,
+     * because the outer call continues the loop.
+     */
     void proceed() {
         if (busy) {
             return;
@@ -117,7 +130,7 @@ final class SocketIntake {
         }
     }
 
-    /** Answers what must not queue any longer; called several times a second. */
+    /** Refuses overdue acquires, and responds to a queued ping. Called several times a second. */
     void tick(long nowNanos) {
         if (backlog.isEmpty() || backpressure.isHeldFor(Reason.ANSWERS_UNREAD)) {
             return;
@@ -127,7 +140,9 @@ final class SocketIntake {
         proceed();
     }
 
-    /** Drops what has not begun. The end of the socket tells the client to send it again. */
+    /**
+     * Drops the messages that were not admitted. The client retries them when the socket closes.
+     */
     void close() {
         closed = true;
         unread.clear();
@@ -179,7 +194,10 @@ final class SocketIntake {
         return true;
     }
 
-    /** Nothing is read ahead for a stranger, or for a client that sends credentials too fast. */
+    /**
+     * Begins a message of an unauthenticated client, or a further {@code auth}. Neither is queued:
+     * if the client sends them too fast, reading pauses.
+     */
     private void beginLogin(ParsedMessage message, OptionalLong due) {
         pause(due.orElse(ClientRates.DELAY_LIMIT_NANOS));
         if (due.isPresent()) {
@@ -189,6 +207,10 @@ final class SocketIntake {
         }
     }
 
+    /**
+     * Begins a renewal or release at once, unless a queued message names one of its leases or the
+     * rate holds it back. A cancel first removes the queued acquires of its lease.
+     */
     private void readUpkeep(String text, ParsedMessage message) {
         if (backlog.isEmpty() && rates.upkeep().isEmpty()) {
             outlet.begin(message, RequestTurn.FREE);
@@ -211,7 +233,7 @@ final class SocketIntake {
                 || upkeep.leases.stream().noneMatch(backlog::awaitsAcquire)) {
             backlog.addUrgent(upkeep);
         } else {
-            backlog.add(upkeep); // There is no lease yet, and its acquire must not pass the others.
+            backlog.add(upkeep); // No lease yet: its acquire must not pass other acquires.
         }
     }
 
@@ -230,7 +252,7 @@ final class SocketIntake {
             }
             refuse(message, crowded());
         } else if (queued.acquires() && isOfLiveLease(queued)) {
-            backlog.addUrgent(queued); // A repeat renews the lease.
+            backlog.addUrgent(queued); // An acquire of a live lease renews it.
         } else {
             backlog.add(queued);
         }
@@ -262,13 +284,15 @@ final class SocketIntake {
         }
     }
 
-    /** A message without a request gets the response that it would have got anyway. */
+    /**
+     * Refuses a request. A message without a request is invalid, and gets its own error instead.
+     */
     private void refuse(ParsedMessage message, OperationFailure why) {
         message.request()
                 .ifPresentOrElse(request -> outlet.refuse(request, why), () -> outlet.begin(message, RequestTurn.FREE));
     }
 
-    /** Holds the backlog back, while reading goes on. */
+    /** Pauses admission from the backlog. Reading continues, so renewals still pass. */
     private void rest(long nanos) {
         if (nanos > 0 && !resting) {
             resting = true;

@@ -8,17 +8,17 @@ import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 
 /**
- * Writes to one socket, and tracks how well its peer keeps up. While the queue is full, nothing
- * more is read from the peer, so a peer that sends requests without reading answers slows itself
+ * Writes to one socket, and tracks whether the client keeps up. While the write queue is full, the
+ * socket is not read, so a client that sends requests without reading the responses slows itself
  * down. Owned by the event loop of its socket.
  */
 final class SocketOutput {
-    /** When more than this is queued, nothing is read from the peer until half of this is left. */
+    /** The size of the write queue above which reading pauses, until half of this size is left. */
     private static final long FULL = 64 << 10;
     /**
-     * When more than this is queued, the next message closes the connection at once. It is far
-     * above {@code FULL}, because events, and answers to requests read earlier, still come on top
-     * of a full queue.
+     * The size of the write queue above which the next message closes the connection. It is far
+     * above the size that pauses reading, because events and the responses to earlier requests are
+     * still added to a full queue.
      */
     private static final long MAX_QUEUED = 8 << 20;
 
@@ -45,7 +45,7 @@ final class SocketOutput {
     /**
      * @param channel the channel of the socket
      * @param reading is held while the queue is full
-     * @param onRoom runs when it is no longer full
+     * @param onRoom runs when the queue is no longer full
      */
     SocketOutput(ServerWebSocket socket, Channel channel, ReadBackpressure reading, Runnable onRoom) {
         this.socket = socket;
@@ -57,7 +57,7 @@ final class SocketOutput {
     /** Queues a message. Returns false, and queues nothing, if too much is queued already. */
     boolean offer(String message) {
         if (socket.isClosed()) {
-            return true; // The peer is gone, so it cannot be slow.
+            return true; // The client is gone, so it cannot be slow.
         }
         if (queued > MAX_QUEUED) {
             return false;
@@ -83,8 +83,8 @@ final class SocketOutput {
     }
 
     /**
-     * Notes a ping from the peer. The server answers pings by itself, whether or not the peer reads
-     * the answers. So a peer that floods it with pings is slowed down as soon as the pongs back up.
+     * Handles a ping from the client. Vert.x sends each pong by itself, even if the client reads
+     * none. So reading pauses as soon as the pongs back up, which slows a flood of pings.
      */
     void pinged() {
         if (!congested && socket.writeQueueFull()) {
@@ -121,23 +121,23 @@ final class SocketOutput {
         if (!socket.isClosed()) {
             socket.close(code, reason).onFailure(gone -> {});
             // After a corrupted frame, Vert.x closes the channel as soon as this method returns.
-            // Only what was flushed still leaves then.
+            // Only flushed bytes are still sent then.
             channel.flush();
         }
     }
 
     /**
-     * Closes the channel at once. The public close waits until its frame is written, which takes
-     * forever if the peer does not read; so does a close that passes the last handler, which is
-     * that of Vert.x.
+     * Closes the channel at once. The socket's own close waits until its frame is written, which
+     * takes forever if the client does not read. A close through the last handler, which belongs to
+     * Vert.x, waits too.
      */
     void cut() {
         channel.pipeline().lastContext().close().addListener(closed -> {});
     }
 
     /**
-     * Notes a broken connection. A write that fails because the channel was already closed does not
-     * count; any other I/O error does.
+     * Records a broken connection. A write that fails because the channel was already closed does
+     * not count; any other I/O error does.
      */
     private void noteBreak(Throwable cause) {
         broken |= cause instanceof IOException && !(cause instanceof ClosedChannelException);

@@ -21,9 +21,9 @@ import java.util.function.BiConsumer;
 
 /**
  * The caller of one socket, and its session, which opens once the caller is known. A new credential
- * can replace an old one, so a socket can outlive its first token. But the new credential must have
- * the same subject, because the socket's leases and waits belong to that subject, and at least the
- * same scopes, because the socket may be watching.
+ * can replace an old one, so a socket can outlive its first access token. But the new credential
+ * must have the same subject, because the socket's leases and waits belong to that subject, and at
+ * least the same scopes, because the socket may be watching.
  */
 final class SocketPrincipal {
     private final Operations operations;
@@ -38,8 +38,8 @@ final class SocketPrincipal {
     private BiConsumer<String, JsonObject> events = (event, data) -> {};
 
     /**
-     * @param handshake who has sent the handshake. If that is no caller yet, the first frame
-     *     must authenticate
+     * @param handshake the sender of the handshake. If the handshake has not authenticated a
+     *     caller, the first frame must do so
      * @throws OperationFailure {@code unauthenticated} for an invalid credential
      */
     SocketPrincipal(Operations operations, Sender handshake) {
@@ -86,7 +86,7 @@ final class SocketPrincipal {
         return session.get();
     }
 
-    /** What the client needs to know for its requests; empty before it has authenticated. */
+    /** Returns the data of the event {@code welcome}; empty until the client has authenticated. */
     Optional<Future<JsonObject>> welcome() {
         return session.map(Session::welcome);
     }
@@ -147,8 +147,8 @@ final class SocketPrincipal {
     }
 
     /**
-     * The reason to disconnect the client, for people: it did not authenticate in time, or its
-     * credential is no longer valid.
+     * Returns the reason to close the socket, as text for the close frame: the client did not
+     * authenticate in time, or its credential is no longer valid.
      */
     Optional<String> objection(Duration timeout, long nowNanos) {
         if (caller.isEmpty()) {
@@ -162,8 +162,7 @@ final class SocketPrincipal {
     }
 
     /**
-     * Whether the client can come back with the credential that it has, for only the rights
-     * have changed.
+     * Whether the client can reconnect with the same credential, because only its rights changed.
      */
     boolean canComeBack() {
         return caller.filter(authenticator::isChanged).isPresent();

@@ -5,9 +5,9 @@ import java.time.Duration;
 /**
  * The time limits of a WebSocket gateway.
  *
- * @param ping how often a silent peer is pinged
- * @param silence how long a peer may be silent before it is given up
- * @param write how long a peer may leave its queue full
+ * @param ping how often a silent client is pinged
+ * @param silence how long a client may be silent before it is disconnected
+ * @param write how long a client may leave the write queue full
  * @param auth how long a client may take to authenticate, where it has to
  * @param close how long a closed socket may take to disconnect before it is cut
  */

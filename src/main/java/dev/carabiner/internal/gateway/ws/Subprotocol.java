@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Puts requests, answers and events into the messages of a socket. The
- * {@link WebSocketConnection} handles everything else, such as authentication, rights and rates,
- * in the same way for each subprotocol.
+ * Maps requests, responses and events to the messages of a socket. The {@link WebSocketConnection}
+ * handles everything else, such as authentication, rights and rates, in the same way for each
+ * subprotocol.
  */
 interface Subprotocol {
     /**
-     * The name that the client has offered and the member confirms in the handshake. Such a client
-     * is also welcomed, and pinged by events; empty if it has offered none.
+     * The name that the client has offered and the member confirms in the handshake. Empty if it
+     * has offered none. A client with a name also gets the events {@code welcome} and {@code ping}.
      */
     default Optional<String> name() {
         return Optional.empty();
@@ -23,19 +23,20 @@ interface Subprotocol {
     /**
      * The message to send as soon as a socket is open.
      *
-     * @param authenticated whether the handshake has shown who the client is, or all may come in
+     * @param authenticated whether the handshake has authenticated the client, or no credential is
+     *     needed
      */
     Optional<String> greeting(boolean authenticated);
 
     /**
      * Splits the text of a WebSocket message into the messages in it, in order.
      *
-     * @throws Unacceptable if no peer that speaks this subprotocol would send it
+     * @throws Unacceptable if no client of this subprotocol would send it
      */
     List<String> messages(String text) throws Unacceptable;
 
     /**
-     * Reads one message, and passes the listener its request, or the reason why it is invalid. A
+     * Parses one message, and passes the listener its request, or the reason why it is invalid. A
      * message never contains more than one request.
      */
     void read(String message, Listener listener);
@@ -45,24 +46,26 @@ interface Subprotocol {
 
     /** Receives what a message contains. */
     interface Listener {
-        /** A request to carry out and answer. */
+        /** Receives the request of a valid message. */
         void ask(Request request);
 
-        /** A text to send at once. */
+        /** Receives the response to an invalid message. */
         void say(String text);
 
-        /** The message was invalid. An answer to it, if any, is passed to {@link #say}. */
+        /**
+         * Receives the reason why a message is invalid. Its response, if any, goes to {@link #say}.
+         */
         default void refused(OperationFailure why) {}
     }
 
     /**
-     * A request from a peer.
+     * A request from a client.
      *
-     * @param id the peer's name for the request, for logs; empty if it has none
+     * @param id the client's id for the request, for logs; empty if it has none
      * @param reply encodes the outcome
      */
     record Request(String id, String op, JsonObject args, Reply reply) {
-        /** What it takes to answer this request. */
+        /** Returns a copy that suffices for the response, and does not retain the arguments. */
         Request withoutArgs() {
             return new Request(id, op, JsonObject.of(), reply);
         }

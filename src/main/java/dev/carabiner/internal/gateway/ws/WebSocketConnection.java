@@ -28,18 +28,22 @@ import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 
 /**
- * One WebSocket and its client, from the handshake to the end. Where authentication is required,
- * every frame but {@code auth} is refused until the client has authenticated. A client that does
- * not authenticate in time, or whose credential is no longer valid, is disconnected with 4401.
+ * One WebSocket and its client, from the handshake to the close. A request passes the
+ * {@link SocketIntake} and then goes to the client's {@link Session}. Its response leaves through
+ * the {@link SocketOutput}.
+ *
+ * <p>Where authentication is required, every frame but {@code auth} is refused until the client has
+ * authenticated. A client that does not authenticate in time, or whose credential is no longer
+ * valid, is disconnected with 4401.
  */
 final class WebSocketConnection {
     private static final short GOING_AWAY = 1001;
     private static final short INTERNAL_ERROR = 1011;
-    /** "Service restart", which lets a client come back as it is. */
+    /** "Service restart", which tells a client to reconnect with the same credential. */
     private static final short RIGHTS_CHANGED = 1012;
 
     private static final short TRY_AGAIN_LATER = 1013;
-    /** Closes a socket whose client continues over another one, where it still holds its leases. */
+    /** Sent by a client that continues over another socket, and so keeps its leases. */
     private static final short MOVED = 4000;
     /** 401 as a close code, from the range that applications may define. */
     private static final short UNAUTHENTICATED = 4401;
@@ -110,7 +114,7 @@ final class WebSocketConnection {
         welcome();
     }
 
-    /** Welcomes the client if it expects that, and has authenticated. */
+    /** Sends the event {@code welcome} once, if the client expects it and has authenticated. */
     private void welcome() {
         if (welcomed || over || stopping || subprotocol.name().isEmpty()) {
             return;
@@ -118,7 +122,7 @@ final class WebSocketConnection {
         principal.welcome().ifPresent(telling -> {
             welcomed = true;
             telling.onSuccess(data -> push("welcome", data))
-                    .onFailure(notYet -> welcomed = false); // This member is still joining; tick() asks again.
+                    .onFailure(notYet -> welcomed = false); // This member is still joining; tick() retries.
         });
     }
 
@@ -136,7 +140,7 @@ final class WebSocketConnection {
         });
     }
 
-    /** Checks the time limits of the peer; called several times a second. */
+    /** Checks the timeouts of the client; called several times a second. */
     void tick(long nowNanos) {
         if (!over) {
             principal
@@ -155,8 +159,8 @@ final class WebSocketConnection {
         } else if (silence.takePing(nowNanos)) {
             output.ping();
             if (subprotocol.name().isPresent()) {
-                // Pages do not see a ping, and their timers may run once a minute only. This event
-                // wakes them.
+                // A browser page does not see ping frames, and its timers may run only once a
+                // minute. This event wakes the page.
                 push("ping", new JsonObject());
             }
         } else {
@@ -165,8 +169,8 @@ final class WebSocketConnection {
     }
 
     /**
-     * Ends the connection because this member is leaving. Requests in progress are answered
-     * first, except waits. For those, the close itself tells the callers to ask another member,
+     * Ends the connection because this member is leaving. Requests in flight get their responses
+     * first, except waits. The close itself tells the client to retry its waits at another member,
      * where they keep their places.
      */
     void stop() {
@@ -177,7 +181,7 @@ final class WebSocketConnection {
         }
     }
 
-    /** Closes the socket now, whatever is in progress. */
+    /** Closes the socket now, even if requests are in flight. */
     void abandon() {
         leave(GOING_AWAY, "this server is closing");
     }
@@ -217,13 +221,13 @@ final class WebSocketConnection {
     }
 
     private void resume() {
-        hear(); // The peer could not be heard while reading was paused.
+        hear(); // A pause in reading does not count as silence of the client.
         intake.proceed();
         if (backpressure.isHeld() || socket.isClosed()) {
             return;
         }
         if (intake.hasUnread()) {
-            context.runOnContext(later -> resume()); // The intake is at work further up the stack.
+            context.runOnContext(later -> resume()); // The intake is running further up the stack.
         } else {
             socket.resume();
         }
@@ -247,12 +251,14 @@ final class WebSocketConnection {
 
     private void call(Session session, Subprotocol.Request request, RequestTurn turn, Runnable ended) {
         RequestId named = connection.of(request.id());
-        // The member counts a wait's metadata as text. Parsed, it can take twenty times as much.
+        // Retain no arguments: the member counts a wait's metadata as text, and parsed JSON can
+        // take twenty times the memory.
         Subprotocol.Request pending = request.withoutArgs();
         Future<JsonObject> outcome = Failures.call(session, named, request.op(), request.args());
         rates.upkeep().ifPresent(charges -> report(charges, request, turn, outcome));
         outcome.onComplete(done -> {
-            // Only now: an earlier copy of such an acquire may hold the lock until the owner has the cancel.
+            // The removed acquires fail only now, because an earlier attempt of such an acquire may
+            // hold the lock until the owner has applied the cancel.
             turn.cancelled()
                     .forEach(acquire -> fail(
                             acquire,
@@ -269,6 +275,7 @@ final class WebSocketConnection {
         });
     }
 
+    /** Reports the outcome to the rate limit, which charges only needless renewals and releases. */
     private void report(
             UpkeepCharges charges, Subprotocol.Request request, RequestTurn turn, Future<JsonObject> outcome) {
         if (Upkeep.includes(request.op())) {
@@ -320,7 +327,7 @@ final class WebSocketConnection {
         try {
             answer = request.reply().success(result);
         } catch (RuntimeException bug) {
-            // The result contains a value that is not JSON. Without this answer the client would
+            // The result contains a value that is not JSON. Without a response, the client would
             // wait forever.
             fail(request, bug);
             return;
@@ -363,7 +370,7 @@ final class WebSocketConnection {
         }
     }
 
-    /** Carries out what the intake lets through. */
+    /** Carries out the messages that the intake admits. */
     private final class IntakeOutlet implements SocketIntake.Outlet {
         @Override
         public boolean hasRoom() {

@@ -30,8 +30,8 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Offers the operations over WebSockets: one session for each socket, pipelined requests, and
- * answers as soon as they are ready.
+ * Offers the operations over WebSockets: one session for each socket, pipelined requests, and each
+ * response as soon as it is ready.
  */
 public final class WebSocketGateway {
     /** Sixteen bytes in base64. */
@@ -85,7 +85,7 @@ public final class WebSocketGateway {
     }
 
     /**
-     * Turns the request into a WebSocket connection, or answers it with an error.
+     * Turns the request into a WebSocket connection, or responds with an error.
      *
      * @throws OperationFailure {@code unauthenticated}
      */
@@ -128,8 +128,8 @@ public final class WebSocketGateway {
     }
 
     /**
-     * Checks the handshake before the server does, because the server would answer errors in its
-     * own form.
+     * Checks the handshake before the server does, because the server would report errors in its
+     * own format.
      */
     private static boolean isHandshake(HttpServerRequest request) {
         String connection = String.valueOf(request.getHeader("Connection")).toLowerCase(Locale.ROOT);
@@ -178,7 +178,7 @@ public final class WebSocketGateway {
         }
     }
 
-    /** The channel beneath. The socket itself hides it: it belongs to the router. */
+    /** Returns the Netty channel. The socket belongs to the router, and hides its channel. */
     private static Channel channel(HttpConnection connection) {
         return Channels.of(connection).channel();
     }
@@ -192,7 +192,7 @@ public final class WebSocketGateway {
         List.copyOf(connections).forEach(WebSocketConnection::abandon);
     }
 
-    /** Checks the time limits of all peers; called several times a second. */
+    /** Checks the timeouts of all clients; called several times a second. */
     public void tick(long nowNanos) {
         List.copyOf(connections).forEach(each -> each.tick(nowNanos));
     }

@@ -6,7 +6,10 @@
  * and Vert.x.
  *
  * <p>Entry class: {@link WebSocketGateway}. Each socket has a {@link WebSocketConnection}, and a
- * {@link Subprotocol} that defines the form of its messages.
+ * {@link Subprotocol} that defines the form of its messages. A request passes the
+ * {@link MessageAssembler} and the {@link SocketIntake}, which admits it or queues it in the
+ * {@link SocketBacklog}. The connection then calls the session, and writes the response to the
+ * {@link SocketOutput}.
  *
  * <p>Invariants:
  *
@@ -14,17 +17,18 @@
  *   <li>No browser message over the bridge ever reaches the event bus. The bridge is only another
  *       {@link Subprotocol}, and {@link WebSocketConnection} authenticates the callers of both.
  *   <li>A session is closed {@code BY_CLIENT} only after a close frame or an end of stream that the
- *       peer sent; in TLS, the end of stream needs a {@code close_notify}. Silence, a full queue, a
- *       broken connection, a stop of this member and the close code 4000 are {@code BY_SERVER}: the
- *       client may still be at work, and must keep its leases.
- *   <li>A client that is disconnected with 1001 has had an answer to each request except its waits
- *       and those that had not begun, and can continue those at another member.
- *   <li>Upkeep does not wait behind new acquires, and requests for one lease keep their order: see
- *       {@link SocketIntake}.
+ *       client sent; in TLS, the end of stream needs a {@code close_notify}. Silence, a full queue,
+ *       a broken connection, a stop of this member and the close code 4000 are {@code BY_SERVER}:
+ *       the client may still be at work, and must keep its leases.
+ *   <li>A client that is disconnected with 1001 has a response to each request, except its waits
+ *       and the requests that were not admitted. It can retry those at another member.
+ *   <li>The {@link SocketIntake} follows the ordering rule (see the page Architecture). Here,
+ *       "renewals and releases" include cancels and downgrades.
  * </ul>
  *
  * <p>Glossary: a <b>frame</b> is one text message and the JSON in it; a <b>subprotocol</b> is the
- * form of messages on a socket.
+ * form of messages on a socket; a <b>rate token</b> is the unit of a client's rate limit. The page
+ * Glossary defines the other terms.
  */
 @NullMarked
 @CheckReturnValue
