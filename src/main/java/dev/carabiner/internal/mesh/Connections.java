@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** The open connections: one to each life of another member. */
+/** The open connections: one to each incarnation of another member. */
 final class Connections {
     private final String ownName;
     private final Map<String, MeshConnection> byLife = new HashMap<>();
@@ -43,10 +43,10 @@ final class Connections {
 
     /**
      * Adds a connection that has opened. If two members dialled each other at the same moment, both
-     * ends keep the connection that the member with the lower name dialled. Otherwise the newer one
-     * stays, for its dialler had lost the other.
+     * ends keep the connection that the member with the lower name dialled. Otherwise the newer
+     * connection stays, because its dialler has lost the older one.
      *
-     * @return the connection to the same life that has to go; it may be the new one
+     * @return the connection to the same incarnation that must be closed; it may be the new one
      */
     Optional<MeshConnection> add(MeshConnection opened) {
         MeshConnection before = byLife.get(opened.life());

@@ -17,12 +17,12 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Dials each member to which there is no connection, again and again. Pauses between attempts grow
- * to two seconds, with some jitter. Of two members, the one with the lower name dials at once, and
- * the other one a moment later, so that they seldom dial each other at the same time.
+ * Dials each member of the ring to which there is no connection, until there is one. The delay
+ * between attempts grows to two seconds, with jitter. Of two members, the one with the lower name
+ * dials at once and the other a moment later, so that their connections seldom cross.
  *
- * <p>A member that has connected itself is dialled once too. If a firewall lets connections through
- * in one direction only, that is found in time, and not when the connection has to be made anew.
+ * <p>A member that has dialled this one is also dialled back once. So a firewall that is open in
+ * only one direction is reported early, and not when the connection must be made again.
  */
 final class Dials {
     private static final Logger LOG = System.getLogger(Mesh.class.getName());
@@ -30,7 +30,7 @@ final class Dials {
     private static final Duration FIRST_RETRY_DELAY = Duration.ofMillis(50);
     private static final Duration LONGEST_RETRY_DELAY = Duration.ofSeconds(2);
     private static final long HIGHER_NAME_DELAY_NANOS = Duration.ofMillis(100).toNanos();
-    /** How long a member is out of reach before the log says so. */
+    /** How long a member is unreachable before a warning is logged. */
     private static final long REPORT_DELAY_NANOS = Duration.ofSeconds(3).toNanos();
 
     private final String ownName;
@@ -45,9 +45,9 @@ final class Dials {
     @FunctionalInterface
     interface Dialler {
         /**
-         * Dials an address. Completes with the life of the member there, if that is connected now,
-         * was before, says that it is, or is this very member. Fails if none answers, or the two do
-         * not speak with each other. The message of the failure says why.
+         * Dials an address, and completes with the incarnation of the member there. It also
+         * succeeds if that member is this one, or if either end reports an existing connection.
+         * Fails with the reason if nothing responds, or if one end refuses the other.
          */
         Future<String> dial(Endpoint address);
     }
@@ -58,7 +58,7 @@ final class Dials {
         private boolean dialling;
         private boolean connected;
         private boolean reported;
-        /** Whether this member has ever reached the other one. */
+        /** Whether a dial from this member to the peer has ever succeeded. */
         private boolean reached;
 
         private boolean blocked;
@@ -74,8 +74,8 @@ final class Dials {
 
     /**
      * @param connections returns the connection to the member with this id
-     * @param blocked gets the ids of all members that are connected but cannot be dialled, after
-     *     each change
+     * @param blocked receives the ids of all members that are connected but cannot be dialled,
+     *     after each change
      */
     Dials(
             String ownName,
@@ -101,10 +101,7 @@ final class Dials {
         look(nowNanos);
     }
 
-    /**
-     * Returns the name of the member whose life this is; empty if there need be no
-     * connection to it.
-     */
+    /** Returns the member name of an incarnation; empty if no connection to it is wanted. */
     Optional<String> wantedName(String life) {
         return Optional.ofNullable(wanted.get(life)).map(entry -> entry.peer.name());
     }
@@ -121,7 +118,7 @@ final class Dials {
         entry.pauses.reset();
     }
 
-    /** Dials what is due, and reports members that stay out of reach. */
+    /** Starts the dials that are due, and logs members that stay unreachable. */
     void look(long nowNanos) {
         for (Wanted entry : List.copyOf(wanted.values())) {
             Optional<MeshConnection> connection = connections.apply(entry.peer.id());

@@ -3,7 +3,7 @@ package dev.carabiner.internal.mesh;
 import io.vertx.core.buffer.Buffer;
 import java.util.Optional;
 
-/** Puts the frames of a message together again. */
+/** Reassembles a message from its frames. */
 final class FrameAssembler {
     private final int maxBytes;
 
@@ -14,7 +14,7 @@ final class FrameAssembler {
     }
 
     /**
-     * Takes the next frame of this kind of traffic.
+     * Adds the next frame of this kind of traffic.
      *
      * @return the message, if this was its last frame
      */

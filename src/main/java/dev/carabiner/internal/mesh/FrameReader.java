@@ -2,7 +2,7 @@ package dev.carabiner.internal.mesh;
 
 import io.vertx.core.buffer.Buffer;
 
-/** Cuts what arrives on a connection into frames. Any other input ends in a {@link BadFrame}. */
+/** Splits the bytes of a connection into frames. Invalid input causes a {@link BadFrame}. */
 final class FrameReader {
     /** Never written to. */
     private static final Buffer NOTHING = Buffer.buffer(0);
@@ -10,15 +10,15 @@ final class FrameReader {
     private Buffer rest = NOTHING;
     private int maxContent;
 
-    /** Takes the frames. */
+    /** Receives the frames. */
     @FunctionalInterface
     interface Sink {
         /**
          * Called with each frame, in order.
          *
          * @param kind with the flag {@link Frames#MORE}
-         * @param content shares the memory of what arrived
-         * @return whether to go on; if not, the rest of the input is dropped
+         * @param content shares the memory of the input
+         * @return whether to continue; if not, the rest of the input is dropped
          */
         boolean frame(int kind, Buffer content);
     }

@@ -11,17 +11,19 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Decides whether this member speaks with a peer that has said who it is. */
+/** Creates this member's hellos, and accepts or refuses each peer by its hello. */
 final class Greetings {
     private static final String SAME_MEMBER = "this is the same member";
     private static final String CONNECTED_ALREADY = "connected already";
 
-    /** How long a member is given to show that it lives, when another life of its name appears. */
+    /**
+     * How long a connected member has to prove that it is alive, when a same-name member appears.
+     */
     private static final long PROBE_TIMEOUT_NANOS = Duration.ofMillis(500).toNanos();
 
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(50);
     /**
-     * How long a member that was refused counts as there. If it still is, it greets again by then.
+     * How long a refused member counts as present. If it still runs, it sends a new hello by then.
      */
     private static final long REFUSED_TIMEOUT_NANOS = Duration.ofSeconds(3).toNanos();
 
@@ -35,10 +37,10 @@ final class Greetings {
     private Hello own;
     private long lastNumber;
 
-    /** A member of this cluster with which this one does not speak. */
+    /** A member of this cluster that this one has refused. */
     private record Refused(Hello hello, long atNanos) {}
 
-    /** The greatest number of a hello that each life has sent, for as many lives as matter. */
+    /** The highest hello number of each incarnation, for a bounded number of incarnations. */
     private static final class Numbers extends LinkedHashMap<String, Long> {
         private static final long serialVersionUID = 1L;
         private static final int LIFE_LIMIT = 1_000;
@@ -50,9 +52,9 @@ final class Greetings {
     }
 
     /**
-     * @param wantedName the name that the ring gives this life of a member, which then keeps it;
-     *     empty if the ring does not know this life
-     * @param refusals gets the reason of each refusal, for the log
+     * @param wantedName returns the name that the ring gives an incarnation, or empty if the ring
+     *     lacks it. An incarnation in the ring wins against a same-name member
+     * @param refusals receives the reason of each refusal, for the log
      */
     Greetings(
             Hello own,
@@ -78,29 +80,24 @@ final class Greetings {
         return own.numbered(++lastNumber);
     }
 
-    /** Changes what the next greetings tell of this member. */
+    /** Sets a notice in all further hellos. */
     void notice(String notice, String text) {
         own = own.noticing(notice, text);
     }
 
-    /**
-     * Returns the members of this cluster that were refused a moment ago, for they may be
-     * there still.
-     */
+    /** Returns the members of this cluster that were refused recently, and so may still run. */
     List<Hello> refusedLately() {
         long now = ticker.nanoTime();
         refused.values().removeIf(each -> now - each.atNanos > REFUSED_TIMEOUT_NANOS);
         return refused.values().stream().map(Refused::hello).toList();
     }
 
-    /**
-     * Whether a connection that is refused for this reason was one too many, and nothing is wrong.
-     */
+    /** Whether a refusal only means that the connection was redundant, which is no error. */
     static boolean isUsual(String refusal) {
         return refusal.equals(SAME_MEMBER) || refusal.equals(CONNECTED_ALREADY);
     }
 
-    /** Returns the name of a member that was refused a moment ago, because its formats are too old. */
+    /** Returns the name of a member that was refused recently because its formats are too old. */
     Optional<String> outdated() {
         return refusedLately().stream()
                 .filter(hello -> hello.formats().newest() < own.formats().oldest())
@@ -108,12 +105,12 @@ final class Greetings {
                 .findAny();
     }
 
-    /** Whether this member was refused a moment ago, and is one of this cluster. */
+    /** Whether the given incarnation belongs to this cluster, and was refused recently. */
     boolean isRefusedLately(String life) {
         return refusedLately().stream().anyMatch(hello -> hello.life().equals(life));
     }
 
-    /** Gives the connection its verdict, now or within a second. */
+    /** Accepts or refuses a connection: at once, or within a second if its name is in use. */
     void judge(MeshConnection connection, Hello hello) {
         if (hello.life().equals(own.life())) {
             connection.verdict(Optional.of(SAME_MEMBER));
@@ -146,14 +143,18 @@ final class Greetings {
         if (ofThisCluster) {
             refused.put(hello.life(), new Refused(hello, ticker.nanoTime()));
         }
-        // On one host, members of all clusters look for each other at the same ports.
+        // On one host, members of all clusters dial the same ports, so such a refusal is not
+        // logged.
         if (ofThisCluster || !connection.isLocal()) {
             refusals.accept(hello.name() + ": " + reason);
         }
         connection.verdict(Optional.of(reason));
     }
 
-    /** With TLS, a member has proven its name. It must not get what is meant for another one. */
+    /**
+     * Refuses a peer that claims the incarnation of a member with another name. TLS proves only the
+     * name, and the peer must not receive the other member's messages.
+     */
     private Optional<String> usurped(Hello hello) {
         return wantedName
                 .apply(hello.life())
@@ -170,7 +171,10 @@ final class Greetings {
         return Optional.empty();
     }
 
-    /** Lets a member keep its name if something comes from it within a moment. */
+    /**
+     * Decides between two same-name members. The connected one keeps the name if any bytes arrive
+     * from it within {@link #PROBE_TIMEOUT_NANOS}. Otherwise the newcomer replaces it.
+     */
     private void probe(MeshConnection stands, long reads, MeshConnection newcomer, Hello hello, long sinceNanos) {
         if (stands.isClosed() || ticker.nanoTime() - sinceNanos > PROBE_TIMEOUT_NANOS) {
             stands.close("a new incarnation of " + hello.name() + " has connected");

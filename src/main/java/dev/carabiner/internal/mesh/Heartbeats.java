@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.util.Collection;
 
 /**
- * Sends signs of life, and closes connections whose peer gives none. A stall of this member counts
- * for no peer: what they said meanwhile is not read yet. So each beat makes a silent peer older by
- * one heartbeat at most. On machines that stall, peers may be silent for longer: four times the
- * longest stall of the last minute, and three times the time-out at most.
+ * Sends heartbeats, and closes the connections of silent peers. A stall of this member does not
+ * count as silence, because the peers' messages from that time are still unread. So each beat adds
+ * at most one heartbeat interval to a peer's silence.
+ *
+ * <p>If either end stalls, the timeout grows to four times the longest recent stall, but at most to
+ * three times its configured value.
  */
 final class Heartbeats {
     private final long heartbeatNanos;
@@ -23,7 +25,7 @@ final class Heartbeats {
         this.lastNanos = nowNanos;
     }
 
-    /** Call this once each heartbeat. */
+    /** Call this once in each heartbeat interval. */
     void beat(Collection<MeshConnection> connections, long nowNanos) {
         long passed = nowNanos - lastNanos;
         lastNanos = nowNanos;
@@ -38,12 +40,12 @@ final class Heartbeats {
         }
     }
 
-    /** Returns how long a peer may be silent that does not stall more than this member. */
+    /** Returns the timeout for a peer that stalls no longer than this member. */
     long timeoutNanos() {
         return allowedNanos(0);
     }
 
-    /** Returns how long the peer that stalls most may be silent. */
+    /** Returns the timeout for the peer with the longest stall. */
     long longestTimeoutNanos() {
         return allowedNanos(longestPeerStallNanos);
     }

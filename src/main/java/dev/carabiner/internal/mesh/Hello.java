@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The first frame that each end of a connection sends: who speaks. Each end sends it once more when
- * the connection opens, and again whenever its notices change.
+ * The first frame that each end of a connection sends, to identify itself. Each end sends it once
+ * more when the connection opens, and again whenever its notices change.
  *
  * @param formats the oldest and the newest {@link Format} that this member can read and write
  * @param cluster the name of the cluster
  * @param name the stable name of the member
- * @param life the id of this start of the member, which no other has
- * @param number counts the connections that this life dials. Each has a greater one than all
- *     before, so a repeated copy of an old hello is refused
- * @param settings those that must be the same on all members
- * @param notices what the member wants the others to know, by name
+ * @param life the unique id of this incarnation of the member
+ * @param number rises with each hello that this incarnation sends, so that a peer can refuse the
+ *     replay of an old hello
+ * @param settings the settings that must be the same on all members
+ * @param notices named texts that the member publishes to its peers
  */
 public record Hello(
         Formats formats,
@@ -61,7 +61,7 @@ public record Hello(
         return new Hello(formats, cluster, name, life, next, settings, notices);
     }
 
-    /** Returns this hello with one notice more, or with another text for it. */
+    /** Returns this hello with a notice added or replaced. */
     public Hello noticing(String notice, String text) {
         Map<String, String> changed = new TreeMap<>(notices);
         changed.put(notice, text);
@@ -90,7 +90,7 @@ public record Hello(
     /**
      * Reads a hello, and ignores fields that it does not know: a newer release may send more.
      *
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the bytes are not a hello
      */
     static Hello of(Buffer bytes) {
         try {
@@ -126,8 +126,8 @@ public record Hello(
     }
 
     /**
-     * Returns why a member with this hello does not speak with the sender of the other one; empty
-     * if it does. Does not look at the names, for another life of a member has the same.
+     * Returns why this member refuses the sender of the other hello; empty if they are compatible.
+     * Names are not compared, because a new incarnation of a member has the same name.
      */
     Optional<String> refusal(Hello other) {
         if (!cluster.equals(other.cluster)) {

@@ -40,9 +40,9 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /**
- * The connections of this member to the others: one to each, kept up for as long as both live.
+ * The connections of this member to the others: one to each, maintained for as long as both run.
  *
- * <p>Everything happens on {@link #context}. Call all methods there that do not say otherwise.
+ * <p>All work runs on {@link #context}. Call each method there, unless its comment says otherwise.
  */
 public final class Mesh {
     private static final Logger LOG = System.getLogger(Mesh.class.getName());
@@ -53,11 +53,11 @@ public final class Mesh {
 
     private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
     private static final long GREETING_TIMEOUT_MILLIS = 2_000;
-    /** How many connections may be open that have not said who they are. */
+    /** The number of unfinished handshakes at which incoming connections are closed. */
     private static final int STRANGER_LIMIT = 64;
     /** The pause between two connections that are closed because of their certificates. */
     private static final long RENEWAL_DELAY_MILLIS = 2_000;
-    /** How long a mesh that closes goes on sending what waits. */
+    /** How long a closing mesh continues to send its queued messages. */
     private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
     /** How long the port may take to close. It waits for connections whose peer is cut off. */
     private static final Duration PORT_CLOSE_TIMEOUT = Duration.ofMillis(200);
@@ -144,7 +144,7 @@ public final class Mesh {
     }
 
     private static String trouble(Throwable failure) {
-        // The message of the library has the bytes in it, which are others each time.
+        // Netty's message contains the received bytes, so the log could not suppress duplicates.
         return failure instanceof NotSslRecordException
                 ? "a connection in clear text (expected: cluster.tls on all members or on none)"
                 : "a connection that failed: " + failure.getMessage();
@@ -170,8 +170,8 @@ public final class Mesh {
     }
 
     /**
-     * Returns the coordination context, on which everything of the mesh, the consensus and the lock
-     * service happens. May be called from any thread.
+     * Returns the coordination context, which runs the mesh, the consensus and the lock service.
+     * May be called from any thread.
      */
     public Context context() {
         return context;
@@ -195,14 +195,16 @@ public final class Mesh {
         connections.all().forEach(MeshConnection::sayHello);
     }
 
-    /** Adds a listener, which is called with all notices of another member whenever it tells them. */
+    /**
+     * Adds a listener, which is called with all notices of another member whenever it sends them.
+     */
     public void onNotices(Consumer<Map<String, String>> listener) {
         noticeListeners.add(listener);
     }
 
     /**
-     * Returns the other members of this cluster that are there now, also those with which this one
-     * does not speak because their settings differ.
+     * Returns the other members of this cluster that are connected, or that were refused recently,
+     * for example because their settings differ.
      */
     public List<Neighbour> neighbours() {
         return Stream.concat(
@@ -220,14 +222,14 @@ public final class Mesh {
     }
 
     /**
-     * Returns an address that was given to this member, where something listens that is no member
-     * of this cluster, and why this is known; empty if there is none.
+     * Returns a configured seed where an unknown peer listens, with the reason; empty if there is
+     * none.
      */
     public Optional<String> stranger() {
         return seeds.stranger();
     }
 
-    /** Returns the name of a member that is there, but knows only formats that this one does not speak. */
+    /** Returns the name of a running member whose formats are all too old for this one. */
     public Optional<String> outdated() {
         return greetings.outdated();
     }
@@ -246,19 +248,19 @@ public final class Mesh {
         return connections.format();
     }
 
-    /** Returns how long a member may be silent now, by the stalls of this one and all connected ones. */
+    /**
+     * Returns how long a member may be silent now, given the stalls of this member and its peers.
+     */
     public Duration timeout() {
         return Duration.ofNanos(heartbeats.longestTimeoutNanos());
     }
 
-    /** Returns what a connected member has said of itself; empty if it has not said it yet. */
+    /** Returns the latest hello of a connected member; empty if none came since the handshake. */
     public Optional<Hello> helloOf(String memberId) {
         return connections.to(memberId).flatMap(MeshConnection::hello);
     }
 
-    /**
-     * Returns the address that a connected member has said it has; empty if it has not said so yet.
-     */
+    /** Returns the address in the hello of a connected member; empty as for {@link #helloOf}. */
     public Optional<String> addressOf(String memberId) {
         return helloOf(memberId).map(hello -> hello.notices().get(ADDRESS));
     }
@@ -271,15 +273,12 @@ public final class Mesh {
         return closed ? Future.failedFuture("this mesh is closed") : dial(place);
     }
 
-    /**
-     * Returns, for each address that this member was given to find others, the ids of the members
-     * that were found there last.
-     */
+    /** Returns, for each configured seed, the ids of the members that last responded there. */
     public List<Set<String>> found() {
         return seeds.found();
     }
 
-    /** Whether a member was found at a given address whose host name stands for no other. */
+    /** Whether a member was found at a configured seed whose host name has only one address. */
     public boolean isListed(String memberId) {
         return seeds.isListed(memberId);
     }
@@ -289,7 +288,7 @@ public final class Mesh {
         seeds.expectAddresses();
     }
 
-    /** Looks for members at these addresses too, and no longer at those of the call before. */
+    /** Dials these addresses besides the seeds. They replace those of the previous call. */
     public void seek(Collection<Endpoint> places) {
         seeds.learn(places, ticker.nanoTime());
     }
@@ -300,8 +299,8 @@ public final class Mesh {
     }
 
     /**
-     * Sets who takes the messages of one kind: the id of the sender, and the message. It shares the
-     * memory of all that arrived with it, so keep a copy if you keep it for long.
+     * Sets the receiver for one kind of traffic, which gets the sender's id and the message. The
+     * message shares its memory with all bytes of the same read, so copy it to retain it for long.
      */
     public void onMessage(Traffic traffic, BiConsumer<String, Buffer> receiver) {
         receivers.put(traffic, receiver);
@@ -317,22 +316,22 @@ public final class Mesh {
 
     /**
      * Adds a listener, which is called with the id of a member if no connection to it could be
-     * made, before those of {@link #onClosed}. The messages that waited for the connection
+     * made, before the listeners of {@link #onClosed}. The messages that waited for the connection
      * were not sent.
      */
     public void onUnreachable(Consumer<String> listener) {
         unreachableListeners.add(listener);
     }
 
-    /** Sets the members to which there should be a connection; this one dials them until then. */
+    /** Sets the members to stay connected to. The mesh dials each one that is not connected. */
     public void connectTo(Collection<Peer> peers) {
         assert Contexts.isCurrent(context) : "not on the coordination context";
         dials.want(peers, ticker.nanoTime());
     }
 
     /**
-     * Sends a message. Where there is no connection yet, it waits for one, for as long as a member
-     * may be silent.
+     * Sends a message. If there is no connection yet, the message waits for one, up to the
+     * heartbeat timeout.
      *
      * @return false if the queue for that member is full, and the message is dropped
      */
@@ -392,8 +391,8 @@ public final class Mesh {
 
     /**
      * Uses these options for new connections. Then closes each connection whose certificate is not
-     * accepted any more, with a pause after each one, so that the others still carry locks while
-     * both ends connect anew.
+     * accepted any more, with a pause after each one, so that the other connections still carry
+     * lock messages while its ends reconnect.
      */
     public Future<Void> secure(MeshSettings.Sockets sockets) {
         return server.updateSSLOptions(sockets.server().getSslOptions())
@@ -472,7 +471,8 @@ public final class Mesh {
     }
 
     /**
-     * Waits until all messages are on their way, for the member that takes shards over needs them.
+     * Waits until all messages are written, because the member that takes over the shards needs
+     * them.
      */
     private Future<Void> flushed(long untilNanos) {
         if (connections.all().stream().allMatch(MeshConnection::isIdle) || ticker.nanoTime() - untilNanos >= 0) {
@@ -502,11 +502,11 @@ public final class Mesh {
         all.forEach(connection -> connection.close("this member leaves"));
     }
 
-    /** Takes what happens on one connection. */
+    /** Handles the events of one connection. */
     private final class ConnectionCallbacks implements MeshConnection.Callbacks {
         /** Whether messages were ever sent on the connection, so that some may be lost with it. */
         private boolean used;
-        /** Whether the peer says that it cannot dial this member. */
+        /** Whether the peer reports that it cannot dial this member. */
         private boolean blocked;
 
         @Override
@@ -516,11 +516,13 @@ public final class Mesh {
 
         @Override
         public void greeted(MeshConnection connection, Hello hello) {
-            // Other clusters may have certificates of other names, and are refused for their name.
+            // A member of another cluster is refused for its cluster name, whatever its
+            // certificate.
             Optional<String> refusal =
                     connection.isOfCluster(greetings.cluster()) ? certificateRefusal(connection) : Optional.empty();
             if (refusal.isPresent()) {
-                // Nothing that such a peer says counts, so the other rules do not hear of it.
+                // The hello of such a peer cannot be trusted, so the handshake policy never sees
+                // it.
                 refusals.note(hello.name() + ": " + refusal.get());
                 connection.verdict(refusal);
             } else {
@@ -577,7 +579,7 @@ public final class Mesh {
         @Override
         public void closed(MeshConnection connection, String reason) {
             settled(connection, reason);
-            // If both refuse each other, this member has said why already.
+            // If both refuse each other, this member has already logged its reason.
             connection
                     .peerRefusal()
                     .filter(text -> !Greetings.isUsual(text))
@@ -591,19 +593,21 @@ public final class Mesh {
         }
 
         /**
-         * Whether the peer is of another cluster, or one end has refused the other for good. If
-         * this member went on alone then, it would start a cluster of its own.
+         * Whether the peer is unknown: it is not of this cluster, or the connection was refused and
+         * the peer is not among the recently refused members. If this member then continued alone,
+         * it would start a cluster of its own.
          */
         private boolean isStrange(MeshConnection connection) {
             return !connection.isOfCluster(greetings.cluster())
                     || (connection.isRefused() && !greetings.isRefusedLately(connection.life()));
         }
 
+        /** Ends the handshake of a connection, and completes its dial if this member dialled. */
         private void settled(MeshConnection connection, String trouble) {
             strangers.remove(connection);
             Promise<String> outcome = dialled.remove(connection);
-            // Two members that dial each other can both refuse one connection for the other, and
-            // end with none.
+            // If two connections cross, each member can refuse one in favour of the other, and
+            // neither is left.
             boolean crossed = connection.isOfCluster(greetings.cluster())
                     && connection.peerRefusal().filter(Greetings::isUsual).isPresent();
             if (outcome != null && (crossed || isKnown(connection.life()))) {

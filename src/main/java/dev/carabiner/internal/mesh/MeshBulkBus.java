@@ -13,8 +13,8 @@ public final class MeshBulkBus implements BulkBus {
 
     private final Mesh mesh;
     /**
-     * The members whose connection has ended, the last one at the end. A member that has died stays
-     * here until others push it out.
+     * The members whose connection has ended, oldest first. A dead member stays here until newer
+     * entries evict it.
      */
     private final Set<String> lost = new LinkedHashSet<>();
 
@@ -47,8 +47,8 @@ public final class MeshBulkBus implements BulkBus {
 
     @Override
     public Optional<String> send(String memberId, Buffer message) {
-        // A member that has joined is connected in a moment. One whose connection has ended is
-        // probably dead, and the sender had better know that now.
+        // A member that has just joined will be connected soon, so its messages may wait. A member
+        // whose connection has ended is probably dead, so the send fails at once.
         if (!mesh.isConnected(memberId) && lost.contains(memberId)) {
             return Optional.of("the connection to it has closed");
         }

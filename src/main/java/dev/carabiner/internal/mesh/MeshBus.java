@@ -20,7 +20,7 @@ public final class MeshBus implements MemberBus {
     /**
      * Starts to pass messages to {@code receiver}.
      *
-     * @param ownId the id of this life of the member
+     * @param ownId the id of this incarnation of the member
      */
     public MeshBus(Mesh mesh, String ownId, Consumer<Buffer> receiver) {
         this.mesh = mesh;

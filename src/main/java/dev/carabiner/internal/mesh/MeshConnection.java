@@ -17,9 +17,9 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One TCP connection between two members. Each end first sends a {@link Hello}, and then either
- * welcomes the other end or tells it why not. The dialler is the last to welcome, and only then do
- * messages flow.
+ * One TCP connection between two members. In the handshake, each end sends a {@link Hello}, and
+ * then {@code WELCOME} or {@code REFUSED} with a reason. The dialler sends the first hello and the
+ * last {@code WELCOME}. Only then do messages flow.
  *
  * <p>Used only on the coordination context.
  */
@@ -29,14 +29,14 @@ final class MeshConnection {
     /** The most bytes in one write. */
     private static final int WRITE_LIMIT = 64 << 10;
     /**
-     * The most bytes that are on their way into the socket. What comes later stays in the queue,
-     * where urgent messages overtake it.
+     * The most bytes in unfinished writes. Later messages stay in the queue, where urgent ones can
+     * pass them.
      */
     private static final int UNDER_WAY_LIMIT = 128 << 10;
 
     /**
-     * How often a write lets other tasks go first. A request passes some tasks on its way from the
-     * coordinator to the consensus, and what they send should share one system call.
+     * How often a write yields to other tasks first. A request passes through several tasks between
+     * the coordinator and the consensus, and their messages should share one system call.
      */
     private static final int FLUSH_ROUNDS = 5;
 
@@ -58,7 +58,7 @@ final class MeshConnection {
     private final Map<Traffic, FrameAssembler> assemblers = new EnumMap<>(Traffic.class);
 
     private Optional<Hello> peer = Optional.empty();
-    /** Whether the peer has said who it is since the connection opened. */
+    /** Whether the peer has sent a hello since the connection opened. */
     private boolean current;
 
     private boolean accepted;
@@ -68,7 +68,7 @@ final class MeshConnection {
     private boolean refused;
     private Optional<String> peerRefusal = Optional.empty();
 
-    /** Leaves with the next write, ahead of all messages. */
+    /** The heartbeat that goes into the next write, ahead of all messages. */
     private Optional<Buffer> heartbeat = Optional.empty();
 
     private boolean flushing;
@@ -79,20 +79,18 @@ final class MeshConnection {
     private long silentNanos;
     private long peerStallNanos;
 
-    /** Decides on connections, and takes what arrives on them. */
+    /** Accepts or refuses connections, and receives their messages. */
     interface Callbacks {
         /** The hello for one connection. */
         Hello hello();
 
-        /**
-         * Judges the hello of a peer. Calls {@link #verdict} at once or later.
-         */
+        /** Receives the first hello of a peer, and must call {@link #verdict} at once or later. */
         void greeted(MeshConnection connection, Hello hello);
 
-        /** The peer has told its notices, on a connection that is open. */
+        /** Receives a hello with the peer's notices, on an open connection. */
         void heard(MeshConnection connection, Hello hello);
 
-        /** Both ends have welcomed each other. */
+        /** Called when both ends have accepted each other. */
         void opened(MeshConnection connection);
 
         void message(MeshConnection connection, Traffic traffic, Buffer message);
@@ -132,7 +130,7 @@ final class MeshConnection {
         return open && !closed;
     }
 
-    /** Counts how often something has come from the peer. */
+    /** Returns how many times bytes have arrived from the peer. */
     long reads() {
         return reads;
     }
@@ -141,12 +139,12 @@ final class MeshConnection {
         return closed;
     }
 
-    /** Returns the name of the peer; empty until it has said it. */
+    /** Returns the name of the peer; empty until its hello arrives. */
     String name() {
         return peer.map(Hello::name).orElse("");
     }
 
-    /** Returns the id of this life of the peer; empty until it has said it. */
+    /** Returns the incarnation of the peer; empty until its hello arrives. */
     String life() {
         return peer.map(Hello::life).orElse("");
     }
@@ -157,12 +155,15 @@ final class MeshConnection {
                 .orElse(Format.NEWEST);
     }
 
-    /** Returns what the peer said last, or empty if that may have changed since. */
+    /**
+     * Returns the peer's latest hello. Empty until one arrives after the handshake, because the
+     * notices of the first hello may be outdated.
+     */
     Optional<Hello> hello() {
         return current ? peer : Optional.empty();
     }
 
-    /** Whether the peer has said that it is a member of this cluster. */
+    /** Whether the hello of the peer names this cluster. */
     boolean isOfCluster(String cluster) {
         return peer.filter(hello -> hello.cluster().equals(cluster)).isPresent();
     }
@@ -218,7 +219,7 @@ final class MeshConnection {
         } catch (FrameReader.BadFrame | IllegalArgumentException unreadable) {
             close("not understood: " + unreadable.getMessage());
         } catch (RuntimeException | Error failure) {
-            // What the reader keeps may be half read: it must not read on.
+            // The reader's buffer may be partly consumed, so reading cannot continue.
             LOG.log(Level.ERROR, "A bug in the connections between members: reconnecting", failure);
             close("a bug");
         }
@@ -268,7 +269,7 @@ final class MeshConnection {
         }
     }
 
-    /** Carries out the verdict on the hello of the peer. */
+    /** Refuses the peer with the given reason, or accepts it if there is none. */
     void verdict(Optional<String> refusal) {
         if (closed) {
             return;
@@ -279,7 +280,7 @@ final class MeshConnection {
         }
         if (refusal.isPresent()) {
             refused = true;
-            // Close only once the text is on its way, or the peer would not learn the reason.
+            // Close only once the text is written, or the peer would not learn the reason.
             var unused = socket.write(answer.appendBuffer(Frames.of(Frames.REFUSED, Buffer.buffer(refusal.get()))))
                     .eventually(socket::close);
             end("refused: " + refusal.get());
@@ -305,14 +306,14 @@ final class MeshConnection {
         callbacks.opened(this);
     }
 
-    /** Tells the peer the present notices of this member. */
+    /** Sends a hello with the current notices of this member. */
     void sayHello() {
         sendNow(Frames.of(Frames.HELLO, callbacks.hello().toBuffer()));
     }
 
     /**
-     * Sends a message, together with all others of this turn of the event loop. Returns false if
-     * the queue is full.
+     * Sends a message, together with all others of this iteration of the event loop. Returns false
+     * if the queue is full.
      */
     boolean send(Traffic traffic, Buffer message) {
         if (!queue.add(traffic, message)) {
@@ -334,7 +335,7 @@ final class MeshConnection {
 
     private void flush() {
         if (writing) {
-            return; // A write has ended at once, and the loop below goes on.
+            return; // A write completed synchronously, and the outer loop continues.
         }
         writing = true;
         while (isOpen() && (heartbeat.isPresent() || !queue.isEmpty()) && underWayBytes < UNDER_WAY_LIMIT) {
@@ -359,16 +360,16 @@ final class MeshConnection {
 
     private void sendNow(Buffer frames) {
         if (!closed) {
-            var unused = socket.write(frames); // If it fails, the socket closes, and that is heard.
+            var unused = socket.write(frames); // A failure reaches the socket's close handler.
         }
     }
 
     /**
-     * Sends a sign of life, and counts how long the peer has been silent.
+     * Sends a heartbeat, and counts how long the peer has been silent.
      *
-     * @param passedNanos since the last call, as far as this member did not sleep itself
-     * @param stallNanos by how much this member's event loop was late lately
-     * @return how long the peer has said nothing
+     * @param passedNanos the time since the last call, without any stall of this member
+     * @param stallNanos the longest recent stall of this member's event loop
+     * @return how long the peer has been silent
      */
     long beat(long passedNanos, long stallNanos) {
         silentNanos = reads != readsAtBeat ? 0 : silentNanos + passedNanos;
@@ -381,14 +382,14 @@ final class MeshConnection {
         return silentNanos;
     }
 
-    /** Returns by how much the peer's event loop was late lately, as it says. */
+    /** Returns the longest recent stall of the peer's event loop, from its latest heartbeat. */
     long peerStallNanos() {
         return peerStallNanos;
     }
 
-    /** Closes the connection at once. What waits to be sent is lost. */
+    /** Closes the connection at once. Queued messages are lost. */
     void close(String reason) {
-        // The socket's own close first sends what waits, which can take for ever if the peer
+        // The socket's own close first sends the pending bytes, which can take forever if the peer
         // is cut off.
         var unused = Channels.of(socket).close();
         end(reason);

@@ -9,18 +9,17 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Who this member is to the others, where it listens, and when a silent peer counts as gone.
+ * The identity of this member, where it listens, and when a silent peer counts as gone.
  *
- * @param self creates what this member says at the begin of each connection, from the address at
- *     which others reach it
+ * @param self creates the hello of this member, from the address at which others reach it
  * @param host where to listen
- * @param announcedHost where others reach that, as they are told
+ * @param announcedHost the host that other members are told to dial
  * @param port the first port to try; 0: any free one
  * @param ports how many ports to try, one after the other
- * @param heartbeat the time between two signs of life
+ * @param heartbeat the interval between heartbeats
  * @param timeout how long a peer may be silent. On machines that stall, the mesh waits longer, up
  *     to three times as long
- * @param seeds where members may be that this one does not know yet
+ * @param seeds the addresses at which to discover other members
  * @param sockets with TLS or without, the same on all members
  */
 public record MeshSettings(
@@ -42,16 +41,16 @@ public record MeshSettings(
      *
      * @param address with a name or an address as host; a name may stand for several addresses, and
      *     a member may be at each
-     * @param guessed whether the address is only one where members are by default. The mesh
-     *     dials it once if nothing listens there, and again if something does. It does not
-     *     complain if no member answers
+     * @param guessed whether the address is a default that nobody configured. The mesh dials it
+     *     once if nothing listens there, and again if something does. It logs no warning if no
+     *     member responds
      */
     public record Seed(Endpoint address, boolean guessed) {}
 
     /**
      * The options of both ends of each connection.
      *
-     * @param certificates judges the certificates of peers; empty without TLS
+     * @param certificates checks the certificates of peers; empty without TLS
      */
     public record Sockets(NetServerOptions server, NetClientOptions client, Optional<CertificateCheck> certificates) {
         /** Sockets without TLS. */
@@ -60,13 +59,13 @@ public record MeshSettings(
         }
     }
 
-    /** Decides whether a peer is the member that it says it is. */
+    /** Decides whether a peer is the member that it claims to be. */
     @FunctionalInterface
     public interface CertificateCheck {
         /**
          * Returns why the certificate is refused; empty if it is accepted.
          *
-         * @param name by which the peer goes
+         * @param name the name in the peer's hello
          * @param chain its certificate first, then those of its issuers
          */
         Optional<String> refusal(String name, List<X509Certificate> chain);

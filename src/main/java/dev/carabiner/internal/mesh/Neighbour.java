@@ -4,11 +4,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Another member of this cluster that is there now.
+ * Another member of this cluster that is connected, or whose hello was refused recently.
  *
- * @param life the id of this start of the member
- * @param notices what it wants others to know; empty as long as it has not said that on the
- *     present connection
+ * @param life the id of this incarnation of the member
+ * @param notices the notices of its hello; empty until it has sent them on the present connection
  */
 public record Neighbour(String name, String life, Optional<Map<String, String>> notices) {
     static Neighbour of(Hello hello) {

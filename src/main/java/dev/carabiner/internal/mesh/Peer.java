@@ -1,11 +1,11 @@
 package dev.carabiner.internal.mesh;
 
 /**
- * Another member, as the ring names it.
+ * A member that the ring lists, and that the mesh must therefore connect to.
  *
- * @param id of this life of the member
- * @param name stable, for people
- * @param address where it should accept connections. The address is only dialled: who answers there
- *     says who it is
+ * @param id the incarnation of the member
+ * @param name the stable name of the member
+ * @param address where it should accept connections. The address is only dialled: the hello
+ *     identifies the member that responds there
  */
 public record Peer(String id, String name, Endpoint address) {}

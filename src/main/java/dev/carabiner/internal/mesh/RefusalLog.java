@@ -21,13 +21,13 @@ final class RefusalLog {
         this.ticker = ticker;
     }
 
-    /** Returns what can stand in the log of a text that a stranger may have written. */
+    /** Makes a text from an unknown peer safe for the log: one line, of limited length. */
     static String oneLine(String text) {
         String line = text.replaceAll("\\p{Cntrl}", " ");
         return line.length() <= MAX_LENGTH ? line : line.substring(0, MAX_LENGTH);
     }
 
-    /** @param text may come from a stranger */
+    /** @param text may come from an unknown peer */
     void note(String text) {
         String reason = oneLine(text);
         long now = ticker.nanoTime();

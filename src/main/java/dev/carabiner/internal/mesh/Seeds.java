@@ -17,24 +17,28 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /**
- * Dials the addresses at which other members may be. A host name is looked up each time, and may
- * stand for several members. Goes on for as long as this member lives, for members that were apart
- * at their start find each other in this way only.
+ * Dials the addresses at which other members may be. A host name is resolved for each attempt, and
+ * may have several members. Dialling continues for as long as this member runs, because members
+ * that could not reach each other at their start have no other way to meet.
  */
 final class Seeds {
     private static final Logger LOG = System.getLogger(Mesh.class.getName());
 
     private static final Duration FIRST_RETRY_DELAY = Duration.ofMillis(50);
     private static final Duration LONGEST_RETRY_DELAY = Duration.ofSeconds(2);
-    /** The pause while a member is connected from each address. */
+    /**
+     * The interval between checks of a seed while a member is connected at each of its addresses.
+     */
     private static final long RECHECK_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
-    /** How long a member looks for others before it goes on without those that do not answer. */
+    /**
+     * How long a member searches for others before it continues without those that do not respond.
+     */
     private static final long SEARCH_TIMEOUT_NANOS = Duration.ofSeconds(3).toNanos();
-    /** How long an address without a member is no news. Members need that long to start or restart. */
+    /** How long a seed may lack a member before a warning. Members need that long to restart. */
     private static final long REPORT_DELAY_NANOS = Duration.ofSeconds(30).toNanos();
     /**
-     * How often a guessed address is dialled while something listens there, but no member greets. On a
-     * busy host, a member that starts can miss the time-out of a greeting.
+     * How often a guessed address is dialled while something listens there but sends no hello. On a
+     * busy host, a starting member can miss the timeout of the handshake.
      */
     private static final int GUESS_DIAL_LIMIT = 4;
 
@@ -45,7 +49,9 @@ final class Seeds {
     private final RandomGenerator random;
     private long sinceNanos;
 
-    /** Whether the search cannot end yet, because the cluster has still to tell its addresses. */
+    /**
+     * Whether the search cannot end yet, because the cluster has not supplied its addresses yet.
+     */
     private boolean expecting;
 
     /** Finds all addresses of a host. */
@@ -57,22 +63,25 @@ final class Seeds {
 
     private static final class Place {
         private final Seed seed;
-        /** Whether this member was told of the address later, by the cluster. */
+        /** Whether the address came later from the cluster, and not from the settings. */
         private final boolean learned;
 
         private final Backoff pauses = new Backoff(FIRST_RETRY_DELAY, LONGEST_RETRY_DELAY);
-        /** The life that answered last, by address. */
+        /** The incarnation that responded last, by address. */
         private final Map<String, String> lives = new HashMap<>();
 
-        /** How many addresses the host name had at the last look. */
+        /** How many addresses the host name had when it was last resolved. */
         private int addresses;
 
         private boolean dialling;
-        /** Whether a dial has ended with an outcome that counts. */
+        /**
+         * Whether a dial has ended. For a guessed address, an unclear failure does not count at
+         * first.
+         */
         private boolean dialled;
 
         private int dials;
-        /** Whether a member was connected from each address at the last look. */
+        /** Whether a member was connected at each address after the last attempt. */
         private boolean quiet;
 
         private boolean reported;
@@ -88,15 +97,15 @@ final class Seeds {
             this.nextNanos = nowNanos;
         }
 
-        /** Whether a person has named this address. */
+        /** Whether the address is configured, and neither guessed nor learned. */
         boolean isNamed() {
             return !seed.guessed() && !learned;
         }
     }
 
     /**
-     * @param isConnected tells whether there is a connection to the member with this id, or it
-     *     is this one
+     * @param isConnected returns whether there is a connection to the member with this id, or it is
+     *     this one
      */
     Seeds(
             List<Seed> seeds,
@@ -118,7 +127,7 @@ final class Seeds {
         expecting = true;
     }
 
-    /** Looks at these addresses too, and no longer at those of the call before. */
+    /** Dials these addresses besides the seeds. They replace those of the previous call. */
     void learn(Collection<Endpoint> addresses, long nowNanos) {
         if (expecting) {
             expecting = false;
@@ -138,7 +147,7 @@ final class Seeds {
                 .forEach(address -> places.add(new Place(new Seed(address, false), true, nowNanos)));
     }
 
-    /** Returns the lives that answered last at each address that was given, and not guessed. */
+    /** Returns the incarnations that responded last at each configured seed. */
     List<Set<String>> found() {
         return places.stream()
                 .filter(Place::isNamed)
@@ -146,22 +155,24 @@ final class Seeds {
                 .toList();
     }
 
-    /** Whether this life answered last at an address that was given, and whose host name stands for no other. */
+    /**
+     * Whether an incarnation responded last at a configured seed whose host has only one address.
+     */
     boolean isListed(String life) {
         return places.stream()
                 .anyMatch(place -> place.isNamed() && place.addresses == 1 && place.lives.containsValue(life));
     }
 
     /**
-     * Whether each address was dialled, with or without success, and each member that answered is
-     * connected. Two members that dial each other at one moment can both refuse the connection of
-     * the other, and are apart until they dial again.
+     * Whether each address was dialled, with or without success, and each member that responded is
+     * connected. If two connections cross, each member can refuse one, and the two stay unconnected
+     * until they dial again.
      */
     boolean areDialled() {
         return !expecting && places.stream().allMatch(place -> place.dialled && isConnected(place));
     }
 
-    /** Whether each member that answered at this place is connected. */
+    /** Whether each member that responded at this seed is connected. */
     private boolean isConnected(Place place) {
         return place.lives.values().stream().allMatch(isConnected);
     }
@@ -171,10 +182,7 @@ final class Seeds {
         return !expecting && nowNanos - sinceNanos > SEARCH_TIMEOUT_NANOS;
     }
 
-    /**
-     * Returns the first address where something listens that is no member, and the reason; empty if
-     * there is none.
-     */
+    /** Returns the first configured seed where an unknown peer listens, with the reason. */
     Optional<String> stranger() {
         return places.stream()
                 .filter(place -> place.strange && place.isNamed())
@@ -182,13 +190,14 @@ final class Seeds {
                 .findFirst();
     }
 
-    /** Dials what is due. */
+    /** Starts the dials that are due. */
     void look(long nowNanos) {
         for (Place place : places) {
-            // A guess counts once, unless a member was there, and the two have missed each other.
+            // A guessed address is not dialled again, unless its member responded but is not
+            // connected, and the search is still open.
             boolean over = place.seed.guessed() && place.dialled && (isConnected(place) || areOverdue(nowNanos));
             if (place.quiet && !isConnected(place)) {
-                // A member has gone. Another life of it may be there soon.
+                // A member has gone. Its next incarnation may be there soon.
                 place.quiet = false;
                 place.missedSinceNanos = nowNanos;
                 place.nextNanos = nowNanos;
@@ -219,8 +228,8 @@ final class Seeds {
                         place.quiet = true;
                         place.nextNanos = nowNanos + RECHECK_INTERVAL_NANOS;
                     } else {
-                        // Two members that have dialled each other at one moment need pauses of
-                        // different lengths, or they do so again.
+                        // Two members whose connections crossed need different delays, or their
+                        // next connections cross again.
                         place.trouble = outcome.failed()
                                 ? String.valueOf(outcome.cause().getMessage())
                                 : "it refused one connection in favour of another, and neither is left";

@@ -7,7 +7,7 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * What waits to be sent to one peer: a queue for each kind of {@link Traffic}, the most urgent
+ * The unsent messages for one peer: a queue for each kind of {@link Traffic}, the most urgent
  * first. Each queue has a bound in number and in bytes.
  */
 final class SendQueue {
@@ -43,7 +43,7 @@ final class SendQueue {
         return bytes == 0;
     }
 
-    /** Returns the size of all messages that have not left whole, each with the head of a frame. */
+    /** Returns the size of all messages that are not fully sent, each with one frame header. */
     long bytes() {
         return bytes;
     }

@@ -2,7 +2,7 @@ package dev.carabiner.internal.mesh;
 
 import java.time.Duration;
 
-/** Remembers by how much the event loop was late at most within the last minute or two. */
+/** Records the longest stall of the event loop within the last one to two minutes. */
 final class Stalls {
     private static final long WINDOW_NANOS = Duration.ofMinutes(1).toNanos();
 

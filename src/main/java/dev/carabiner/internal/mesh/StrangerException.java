@@ -1,8 +1,8 @@
 package dev.carabiner.internal.mesh;
 
 /**
- * Something listens at an address, but it is no member of this cluster, or speaks with no member
- * like this one.
+ * Fails a dial that reached an unknown peer: something listens at the address, but it is not a
+ * member of this cluster, or it refuses this member.
  */
 final class StrangerException extends RuntimeException {
     private static final long serialVersionUID = 1L;

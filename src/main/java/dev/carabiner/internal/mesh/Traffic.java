@@ -3,7 +3,8 @@ package dev.carabiner.internal.mesh;
 /** The kinds of messages between members, the most urgent first. Each has a queue of its own. */
 public enum Traffic {
     /**
-     * Messages of the consensus. If the queue is full, they are dropped: consensus repeats them.
+     * Messages of the consensus. If the queue is full, they are dropped: the consensus sends them
+     * again.
      */
     CONSENSUS(16, 10_000, 16 << 20),
     /** Messages of the lock service. */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Messages to members to which there is no connection yet. They wait for a moment only. */
+/** Buffers the messages for members that are not connected yet, up to the heartbeat timeout. */
 final class WaitingRoom {
     /** More members than a cluster has. */
     private static final int MAX_MEMBERS = 1_000;
@@ -24,7 +24,9 @@ final class WaitingRoom {
             this.sinceNanos = sinceNanos;
         }
 
-        /** Each kind of traffic has its own bounds, so large messages keep no urgent one out. */
+        /**
+         * Each kind of traffic has its own bounds, so large messages cannot exclude urgent ones.
+         */
         boolean add(WaitingMessage waiting) {
             Load load = loads.computeIfAbsent(waiting.traffic(), fresh -> new Load());
             long bytes = load.bytes + waiting.message().length();
@@ -59,14 +61,14 @@ final class WaitingRoom {
         return waiting.add(new WaitingMessage(traffic, message));
     }
 
-    /** Removes and returns what waits for this member, in the order in which it came. */
+    /** Removes and returns the messages for a member, oldest first. */
     List<WaitingMessage> take(String memberId) {
         return Optional.ofNullable(byMember.remove(memberId))
                 .map(waiting -> waiting.messages)
                 .orElse(List.of());
     }
 
-    /** Drops what has waited for longer than this, and returns the members that it was for. */
+    /** Drops all messages of each member whose first one is too old, and returns those members. */
     List<String> dropOlderThan(long ageNanos, long nowNanos) {
         List<String> dropped = byMember.entrySet().stream()
                 .filter(entry -> nowNanos - entry.getValue().sinceNanos > ageNanos)
