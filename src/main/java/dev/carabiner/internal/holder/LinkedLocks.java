@@ -57,10 +57,10 @@ import java.util.function.Supplier;
 
 /** The locks of one holder, over any {@link LockLink}. May be used from any context. */
 public final class LinkedLocks implements Locks, ScopedLocks {
-    /** How long {@link #beginToClose} waits for singletons. */
+    /** How long {@link #beginToClose} waits for singletons and partitions to stop. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
-    /** How long {@link #close} waits at last for participants to tell their callers. */
+    /** How long the last step of {@link #close} waits for participants to leave their groups. */
     private static final Duration LEAVE_TIMEOUT = Duration.ofMillis(200);
 
     private final HolderContext context;
@@ -84,9 +84,10 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     private volatile boolean renewsAll = true;
 
     /**
-     * @param context the one that serves the link, so that a request wakes one thread and not two
+     * @param context the context that serves the link, so that a request wakes only one thread
      * @param link used for these locks only
-     * @param holder shown to people, unless {@link LockOptions#holder} is set; at most 256 characters
+     * @param holder describes the holder to people, unless {@link LockOptions#holder} is set; at
+     *     most 256 characters
      */
     public LinkedLocks(HolderContext context, LockLink link, String holder) {
         this.context = context;
@@ -124,10 +125,10 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     }
 
     /**
-     * Acquires several locks for a caller that may find that it cannot do its work.
+     * Acquires several locks for a caller that may turn out to be unable to do its work.
      *
-     * @param unwanted when it completes, the wait ends, and what was granted is released without its
-     *     minimum hold
+     * @param unwanted when it completes, the holder cancels the wait, and releases any granted
+     *     leases without their minimum hold
      */
     public Future<LeaseSet> acquireAllUnless(List<String> names, LockOptions options, Future<Void> unwanted) {
         Promise<LeaseSet> promise = Promise.promise();
@@ -159,7 +160,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         return acquisition;
     }
 
-    /** False once a lease without renewal has been asked for. */
+    /** False once a caller has requested a lease without automatic renewal. */
     public boolean renewsAll() {
         return renewsAll;
     }
@@ -173,8 +174,9 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     }
 
     /**
-     * Members refuse too long a minimum hold only at the release, when the work is done. So this asks
-     * beside the acquire; a refusal needs no commit, and arrives before the grant.
+     * A member refuses an excessive minimum hold only at the release, when the work is done. So the
+     * holder has it checked in parallel with the acquire. A refusal needs no commit, and therefore
+     * arrives before the grant.
      */
     private void checkHold(String name, LockOptions options, Consumer<LockException> giveUp) {
         if (options.atLeast().compareTo(options.ttl()) > 0) {
@@ -235,7 +237,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         boolean whileStopping = isStopping(caller);
         SetAcquisition all = new SetAcquisition(context, options, (name, one) -> {
             Acquisition acquisition = acquisition(name, one, Promise.promise());
-            // Until the caller has the leases, no work runs under them, and it cannot have handed them on.
+            // The caller has no lease yet, so it cannot work under one or pass one on.
             begin(acquisition, scope, Use.VERTICLE, whileStopping);
             return acquisition;
         });
@@ -288,8 +290,8 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     }
 
     /**
-     * Deploys a verticle on one process at a time: of those that call this method with the same
-     * name, the one that leads the election of that name.
+     * Deploys a verticle in one process at a time. The processes that call this method with the
+     * same name form an election, and its leader runs the verticle.
      */
     public SingletonDeployment deploySingleton(String name, SingletonOptions options, Deployer deployer) {
         SingletonVerticle singleton = new SingletonVerticle(context, this, name, options, deployer);
@@ -311,16 +313,17 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         return scopes.isEnding();
     }
 
-    /** Notes that Vert.x has begun to close, and is about to stop all verticles. */
+    /** Records that Vert.x has begun to close, and is about to stop all verticles. */
     public void vertxCloses() {
         context.run(() -> {
             scopes.beginToEnd();
-            Future<Void> unused = groups.close(); // Vert.x closes the clients and pools of their work now.
+            Future<Void> unused = groups.close(); // Vert.x now closes the clients and pools that partitions use.
         });
     }
 
     /**
-     * Stops the singletons and partitions, because the member has begun to shut down. The locks stay usable.
+     * Stops the singletons and partitions, because the member has begun to shut down. The locks
+     * stay usable.
      *
      * @return completes when they have stopped, or after 5 s
      */
@@ -330,16 +333,17 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     }
 
     /**
-     * Waits for the singletons to stop, however long that takes, and for work under
-     * {@link #withLock} for {@link CallerScopes#WORK_TIMEOUT}. Then tells the holders of the remaining leases,
-     * and releases those under which no work runs. Waits are withdrawn, and later requests fail.
+     * Waits without a limit for the singletons to stop, and up to {@link CallerScopes#WORK_TIMEOUT}
+     * for work under {@link #withLock}. Then reports the remaining leases as lost to their holders,
+     * and releases those under which no work runs. Waits are cancelled, and later requests fail.
      *
-     * @return completes when the service has confirmed it all, or after 2 s more; never fails
+     * @return completes when the service has confirmed the cancels and releases, or has not
+     *     responded for 2 s; never fails
      */
     public Future<Void> close() {
         return here(() -> {
             if (closed.isEmpty()) {
-                Future<Void> left = groups.close(); // Their leases count as work, for which the scopes wait.
+                Future<Void> left = groups.close(); // The scopes wait for partitions as for other work.
                 closed = Optional.of(stopSingletons(SingletonVerticle::closedOrAbandoned)
                         .compose(stopped -> scopes.close())
                         .compose(over -> scopes.within(LEAVE_TIMEOUT, left))
@@ -356,7 +360,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         return Future.join(all.stream().map(end).toList()).mapEmpty();
     }
 
-    /** Whether the caller is the function of a {@link #withLock}, which {@link #close} waits for. */
+    /** Whether this thread runs work under a lease. {@link #close} waits for such work. */
     public boolean isCalledByWork() {
         return work.isCaller();
     }
@@ -367,7 +371,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         return here(() -> scopes.of(caller).workEnded());
     }
 
-    /** The future has no context: the caller's may end before the step does. */
+    /** The returned future has no context, because the caller's may end before the step does. */
     private Future<Void> here(Supplier<Future<Void>> step) {
         Promise<Void> promise = Promise.promise();
         context.run(() -> step.get().onComplete(promise), promise::complete);
@@ -377,13 +381,13 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     private final class Events implements LockLink.Listener {
         @Override
         public void lost(String leaseId, long token, Lease.Loss how, String reason) {
-            // In a turn of its own: a grant that came before it may still be on its way here.
+            // Runs as a separate task, because an earlier grant may still be queued on the context.
             context.run(() -> {
                 LinkedLease lease = held.get(leaseId);
                 Acquisition acquisition = asking.get(leaseId);
                 if (acquisition != null) {
                     acquisition.heardLost();
-                } else if (lease != null && lease.token() == token) { // Otherwise it is about an earlier grant.
+                } else if (lease != null && lease.token() == token) { // Else an earlier grant was lost.
                     lease.lose(how);
                 }
             });

@@ -1,6 +1,6 @@
 /**
- * The holder of leases, in a member or in a client: it acquires and renews leases, notices by its
- * own clock when it has lost one, and releases them.
+ * The holder of leases, in a member or in a client: it acquires, renews and releases leases, and
+ * detects by its own clock when a lease has expired.
  *
  * <p>May use {@code dev.carabiner}, whose interfaces it implements, {@code values},
  * {@code holder.blocking}, {@code holder.recipes}, {@code holder.scope}, {@code holder.lease},
@@ -8,33 +8,34 @@
  * together.
  *
  * <p>Entry class: {@link LinkedLocks}, which sends its requests over a {@code LockLink}. Each
- * holder works on one context, in a member on the coordination context, and answers callers on
- * theirs. The application's own code never runs there, because it may block. The classes that
- * decide see Vert.x through {@code HolderContext} only, so that the simulation runs them.
+ * holder runs on one context, which in a member is the coordination context. It responds to callers
+ * on their own contexts. Application code never runs on the holder's context, because it may block.
+ * The classes that make decisions use Vert.x only through {@code HolderContext}, so that the
+ * simulation can run them.
  *
  * <p>Invariants:
  *
  * <ul>
- *   <li>A lease counts from the sending of the request that was answered. The holder takes 1 % off
- *       times that another clock measured, and 20 ms more. So the lease is over here before another
- *       holder can get it.
- *   <li>A request that failed is never a loss. Only this holder's clock, or a service that says so,
- *       ends a lease.
- *   <li>A lease that is over here is never taken up again, whatever arrives later.
- *   <li>If a caller gives up a request, or it may have left something behind, the holder cancels it
- *       until the service has heard of it, or nothing of it can be left.
- *   <li>A lease lasts as long as its holder's work, and no longer. The holder never releases a lease
- *       under work that it knows to be running, and never ends one without completing
+ *   <li>A lease counts from the sending of the request that succeeded. The holder subtracts 1 %
+ *       from durations that another clock measured, and a further 20 ms. So the lease ends at this
+ *       holder before another holder can get the lock.
+ *   <li>A failed request alone never loses a lease. A lease is lost only when it expires by this
+ *       holder's clock, or when the service reports the loss.
+ *   <li>The holder never resumes a lease that it has ended, even if a late response arrives.
+ *   <li>The holder cancels an acquire that its caller has given up, or that may have left a wait or
+ *       lease behind. It retries until the service responds, or until neither can still exist.
+ *   <li>A lease lasts as long as its holder's work, and no longer. The holder never releases a
+ *       lease under work that it knows to be running, and never ends a lease without completing
  *       {@code lost()} first. It renews no lease and keeps no wait for a caller that it knows to be
  *       gone.
- *   <li>A lease that reached its caller with a minimum hold is never released plainly before that is
- *       over. One that the caller did not get is.
- *   <li>The holder gives back the place of a verticle that runs on one member after that verticle
- *       has stopped, never before.
+ *   <li>Once a lease has reached its caller, every release respects its minimum hold. A lease that
+ *       never reached its caller is released without the minimum hold.
+ *   <li>The holder releases the lease of a singleton only after its verticle has stopped.
  * </ul>
  *
- * <p>Glossary: a <b>term</b> is one leadership of an election, numbered by its token; a
- * <b>singleton</b> is a verticle that runs on one member at a time.
+ * <p>A <b>term</b> is one leadership of an election, numbered by its fencing token. A
+ * <b>singleton</b> is a verticle that runs in one process at a time. The page Glossary defines the
+ * other terms.
  */
 @NullMarked
 @CheckReturnValue
