@@ -16,9 +16,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
 /**
- * Lets threads wait for steps on the holder's context. The answer goes straight to the thread: a
- * future on the context of a worker verticle would wait for that very thread. A thread parks without
- * a monitor, so a virtual one is never pinned.
+ * Lets threads wait for steps that run on the holder's context. The result goes straight to the
+ * thread, because a future on a worker verticle's context would need the blocked thread to
+ * complete. A thread parks without a monitor, so a virtual thread is never pinned.
  */
 public final class BlockedThreads {
     private final HolderContext context;
@@ -32,7 +32,7 @@ public final class BlockedThreads {
     /**
      * Refuses to block an event loop.
      *
-     * @param instead what to use there
+     * @param instead the asynchronous method that the exception recommends
      */
     public static void requireMayBlock(String instead) {
         if (Context.isOnEventLoopThread()) {
@@ -42,7 +42,7 @@ public final class BlockedThreads {
         }
     }
 
-    /** Begins a step on the holder's context. It fails with {@code unavailable} when the locks have closed. */
+    /** Runs a step on the holder's context. Fails with {@code unavailable} once the locks close. */
     <T> CompletableFuture<T> begin(Supplier<Future<T>> step) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         Runnable wake = () -> answer.completeExceptionally(ServiceErrors.closed());
@@ -59,13 +59,13 @@ public final class BlockedThreads {
         return answer;
     }
 
-    /** Wakes all threads, for the timers of their steps may end with Vert.x. */
+    /** Wakes all blocked threads, because the timers of their steps stop when Vert.x closes. */
     void close() {
         closed = true;
         open.forEach(Runnable::run);
     }
 
-    /** Waits for an answer, and throws its failure with the stack of this thread. */
+    /** Waits for the result, or throws the failure with the stack trace of this thread. */
     public static <T> T await(CompletableFuture<T> answer) throws InterruptedException {
         parkUntilInterrupt(answer);
         if (!answer.isDone()) {
@@ -75,7 +75,7 @@ public final class BlockedThreads {
         return outcome(answer);
     }
 
-    /** As {@link #await}, but an interrupt only stays set. */
+    /** Like {@link #await}, but uninterruptible. Preserves the interrupt flag. */
     public static <T> T join(CompletableFuture<T> answer) {
         boolean interrupted = false;
         while (!answer.isDone()) {
@@ -89,8 +89,9 @@ public final class BlockedThreads {
     }
 
     /**
-     * Not with {@link CompletableFuture#get}: on a thread of the common pool, it runs other tasks
-     * meanwhile. A task that asks for the same lock would wait for the request below it on the stack.
+     * Avoids {@link CompletableFuture#get}, which runs other tasks while a thread of the common
+     * pool waits. If such a task requested the same lock, it would deadlock with the request below
+     * it on the stack.
      */
     private static void parkUntilInterrupt(CompletableFuture<?> answer) {
         Thread thread = Thread.currentThread();

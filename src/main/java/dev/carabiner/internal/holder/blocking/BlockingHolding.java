@@ -30,9 +30,9 @@ abstract sealed class BlockingHolding {
     private final Holding held;
 
     /**
-     * What all blocking leases of one holder use.
+     * The collaborators that all blocking leases of one holder share.
      *
-     * @param ofThread the leases that only this thread will release
+     * @param ofThread for each thread, the leases that only this thread will release
      */
     record Shared(
             BlockedThreads threads, LeasedWork work, LossListeners listeners, ThreadLocal<Set<LinkedLease>> ofThread) {}
@@ -60,7 +60,7 @@ abstract sealed class BlockingHolding {
         boolean unused = release();
     }
 
-    /** Releases, and waits within a bound. Returns whether the leases have lasted until now, as far as is known. */
+    /** Releases, and waits a limited time. Returns false if a lease is known to have been lost. */
     boolean release() {
         boolean heldToTheEnd = isHeld();
         CompletableFuture<Boolean> lasted = shared.threads()
@@ -85,7 +85,7 @@ abstract sealed class BlockingHolding {
 
     abstract List<LinkedLease> linked();
 
-    /** Notes that this thread works under the leases. Run the result on this thread when it has ended. */
+    /** Marks this thread as working under the leases, until it runs the returned task. */
     Runnable enter() {
         Runnable leave = shared.work().enter();
         Set<LinkedLease> own = shared.ofThread().get();
@@ -96,7 +96,7 @@ abstract sealed class BlockingHolding {
         };
     }
 
-    /** Runs work on this thread, and releases. */
+    /** Runs work on this thread, and then releases the leases. */
     <L, T extends @Nullable Object, E extends Exception> T run(L self, BlockingLocks.Work<L, T, E> work) throws E {
         if (!isHeld()) {
             held.holdAtLeast(Duration.ZERO); // Another caller must be able to do the work.
@@ -157,7 +157,7 @@ abstract sealed class BlockingHolding {
             return lease.remaining();
         }
 
-        /** Downgrades, and waits as long as a release does. After a failure, readers only wait longer. */
+        /** Downgrades, and waits no longer than for a release. A failure only delays readers. */
         void downgradeBriefly() {
             boolean unused = BlockedThreads.join(shared.threads()
                     .begin(() -> shared.work()

@@ -47,7 +47,7 @@ public final class LinkedBlockingLocks implements BlockingLocks {
         return locks;
     }
 
-    /** Ends the threads of this object, and the waits of other threads. */
+    /** Wakes the blocked threads with a failure, and shuts down the threads of loss listeners. */
     public void close() {
         shared.threads().close();
         shared.listeners().close();
@@ -58,7 +58,7 @@ public final class LinkedBlockingLocks implements BlockingLocks {
         return only(await(Collections.singletonList(name), options));
     }
 
-    /** As {@link #acquire}, but an interrupt only stays set. */
+    /** Like {@link #acquire}, but uninterruptible. Preserves the interrupt flag. */
     BlockingHolding.One acquireUninterruptibly(String name, LockOptions options) {
         return only(BlockedThreads.join(new Request(Collections.singletonList(name), options).granted));
     }
@@ -77,7 +77,7 @@ public final class LinkedBlockingLocks implements BlockingLocks {
         }
     }
 
-    /** Throws a failure again, unless it only says that another caller has the lock. */
+    /** Rethrows the failure, unless it only means that another caller holds the lock. */
     static void requireTaken(LockException refused) {
         if (!ServiceErrors.is(ErrorCode.HELD, refused) && !ServiceErrors.is(ErrorCode.TIMEOUT, refused)) {
             throw refused;
@@ -133,7 +133,7 @@ public final class LinkedBlockingLocks implements BlockingLocks {
             return BlockedThreads.await(request.granted);
         } catch (InterruptedException interrupt) {
             request.cancel();
-            Thread.interrupted(); // The exception stands for a further interrupt too.
+            Thread.interrupted(); // The exception also covers an interrupt during the cancel.
             throw interrupt;
         }
     }
@@ -159,9 +159,9 @@ public final class LinkedBlockingLocks implements BlockingLocks {
             });
         }
 
-        /** Returns when the caller holds nothing, even if the grant came first. */
+        /** Cancels the wait, or releases the leases if the grant came first. Blocks until then. */
         void cancel() {
-            // Locks that have closed have withdrawn the wait themselves.
+            // A failure means that the locks have closed, which has already cancelled the wait.
             boolean unused = BlockedThreads.join(shared.threads()
                     .begin(() -> acquisition.orElseThrow().cancel().map(true))
                     .exceptionally(closed -> false));

@@ -8,16 +8,16 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Consumer;
 
 /**
- * Tells blocking code of lost leases. Its listeners may block, so they cannot run on the holder's
- * context; and all workers of Vert.x may be waiting for locks. Has threads only while there is
- * something to tell. Each listener is queued once at most.
+ * Notifies blocking code of lost leases, on threads that exist only while a listener is due.
+ * Listeners may block, so they cannot run on the holder's context. Nor can they use the worker pool
+ * of Vert.x, whose threads may all be waiting for locks. Each listener is queued at most once.
  */
 final class LossListeners {
     private static final Logger LOG = System.getLogger(LossListeners.class.getName());
     private final ThreadPoolExecutor threads = SpareThreads.named("carabiner-lost");
 
     LossListeners() {
-        // All leases have ended before the close, so this is the thread that adds a listener.
+        // All leases end before the close, so a late listener runs on the thread that adds it.
         threads.setRejectedExecutionHandler((late, closed) -> late.run());
     }
 
@@ -35,7 +35,7 @@ final class LossListeners {
                 }));
     }
 
-    /** Lets the threads end when they have told all. */
+    /** Lets the threads end once all queued listeners have run. */
     void close() {
         threads.shutdown();
     }

@@ -11,7 +11,7 @@ final class SpareThreads {
     private SpareThreads() {}
 
     static ThreadPoolExecutor named(String name) {
-        ThreadGroup group = Thread.currentThread().getThreadGroup(); // Whoever makes the pool finds its threads here.
+        ThreadGroup group = Thread.currentThread().getThreadGroup(); // Lets the pool's creator find its threads.
         ThreadPoolExecutor threads = new ThreadPoolExecutor(
                 THREAD_LIMIT, THREAD_LIMIT, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
                     Thread thread = new Thread(group, task, name, 0, false);

@@ -9,14 +9,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
-/** What the threads of one holder have locked. Warns of a thread that has ended without unlocking. */
+/** Tracks the locks that each thread holds, and warns when a thread ends without unlocking. */
 final class ThreadHolds {
     private static final System.Logger LOG = System.getLogger(ThreadHolds.class.getName());
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private final HolderContext context;
 
-    /** While a thread lives, only it touches its entries. */
+    /** While a thread is alive, no other thread changes its entries. */
     private final Map<Key, ThreadLock.Hold> holds = new ConcurrentHashMap<>();
 
     private final AtomicBoolean checking = new AtomicBoolean();
@@ -49,7 +49,7 @@ final class ThreadHolds {
     }
 
     private void check() {
-        checking.set(false); // First, so that a hold which this check misses asks for the next one.
+        checking.set(false); // Reset first, so that a hold which this check misses schedules the next check.
         for (Key key : List.copyOf(holds.keySet())) {
             ThreadLock.Hold left = key.thread().isAlive() ? null : holds.remove(key);
             if (left != null && left.lease().isHeld()) {

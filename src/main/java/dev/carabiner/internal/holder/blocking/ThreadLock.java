@@ -12,7 +12,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import org.jspecify.annotations.Nullable;
 
-/** A lock whose lease belongs to a thread. It has no state of its own, so all of one name are the same lock. */
+/**
+ * A lock whose lease belongs to a thread. Instances with the same name act as one lock, because
+ * their state is in {@link ThreadHolds}.
+ */
 final class ThreadLock implements LeasedLock {
     private final LinkedBlockingLocks locks;
     private final ThreadHolds holds;
@@ -20,12 +23,12 @@ final class ThreadLock implements LeasedLock {
     private final LockOptions options;
 
     /**
-     * @param count how often the thread has locked the lock, and not unlocked it
-     * @param writes how many of those were exclusive
-     * @param leave notes that the work of the thread under this lock has ended
+     * @param count the reentrant hold count: the thread's locks minus its unlocks
+     * @param writes how many of these holds are exclusive
+     * @param leave records that the thread's work under this lock has ended
      */
     record Hold(BlockingHolding.One lease, LockOptions options, long count, long writes, Runnable leave) {
-        /** Any lock of the name may unlock, so an unlock for a mode that has no count takes from the other. */
+        /** Any instance may unlock. If its mode has no holds, the other mode's count drops. */
         Hold plus(int more, LockOptions.Mode mode) {
             long asked = mode == LockOptions.Mode.EXCLUSIVE ? writes + more : writes;
             return new Hold(lease, options, count + more, Math.max(0, Math.min(asked, count + more)), leave);

@@ -10,7 +10,10 @@ import io.vertx.core.Promise;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 
-/** Runs a handler that may block. Each partition is queued once at most, and no stop waits behind a start. */
+/**
+ * Runs a partition handler that may block. Each partition is queued at most once. Starts and stops
+ * have separate pools, so that a stop never waits behind a start.
+ */
 final class ThreadedPartitions implements PartitionHandler {
     private final BlockingHolding.Shared shared;
     private final BlockingPartitionHandler handler;
