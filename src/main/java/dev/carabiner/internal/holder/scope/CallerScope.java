@@ -13,28 +13,28 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What one verticle, or all callers outside verticles, have begun and not ended: waits, leases,
- * observers and singletons. Owned by the holder's context.
+ * The open waits, leases, observers and singletons of one verticle, or of all callers outside
+ * verticles. Owned by the holder's context.
  */
 public final class CallerScope {
-    /** Each with whether the verticle asked for it while it was stopping. */
+    /** The pending acquires. The value is true if the verticle was stopping at the request. */
     private final Map<Acquisition, Boolean> asking = new LinkedHashMap<>();
 
     private final Map<LinkedLease, Use> leases = new LinkedHashMap<>();
     private final Set<Runnable> endings = new LinkedHashSet<>();
     private Optional<LockException> refusal = Optional.empty();
 
-    /** What the holder knows of the use of a lease. */
+    /** How the caller uses a lease, as far as the holder knows. */
     public enum Use {
-        /** Nothing. The caller may have handed the lease on, so it outlasts the verticle. */
+        /** The caller may have passed the lease on, so the lease outlasts the verticle. */
         UNKNOWN,
-        /** The lease is of use to its verticle only. */
+        /** Only the verticle uses the lease, so the lease ends with the verticle. */
         VERTICLE,
         /** Work runs under the lease until it is released. */
         WORK
     }
 
-    /** Why this scope takes no more requests; empty while it does. */
+    /** The error with which a closed scope refuses requests; empty while the scope is open. */
     public Optional<LockException> refusal() {
         return refusal;
     }
@@ -50,7 +50,7 @@ public final class CallerScope {
     }
 
     /**
-     * Runs a task when this scope closes; at once if it has.
+     * Runs a task when this scope closes, or at once if it is already closed.
      *
      * @return cancels the task
      */
@@ -75,12 +75,12 @@ public final class CallerScope {
                 .toList();
     }
 
-    /** Withdraws all waits. */
+    /** Cancels all waits. */
     void withdraw(LockException why) {
         List.copyOf(asking.keySet()).forEach(acquisition -> acquisition.giveUp(why));
     }
 
-    /** Withdraws the waits that had begun before the verticle began to stop. */
+    /** Cancels the waits that began before the verticle started to stop. */
     void withdrawEarlier(LockException why) {
         new LinkedHashMap<>(asking).forEach((acquisition, whileStopping) -> {
             if (!whileStopping) {
@@ -90,9 +90,9 @@ public final class CallerScope {
     }
 
     /**
-     * Refuses further requests, withdraws the waits, and ends the observers and singletons.
+     * Refuses further requests, cancels the waits, and ends the observers and singletons.
      *
-     * @return completes when the service has confirmed the withdrawals
+     * @return completes when the service has confirmed the cancels
      */
     Future<Void> close(LockException why) {
         if (refusal.isEmpty()) {
@@ -105,7 +105,7 @@ public final class CallerScope {
     }
 
     /**
-     * Ends the leases with these uses, and tells their holders first. A lease under which work
+     * Ends the leases with these uses, and notifies their holders first. A lease under which work
      * still runs is left to expire; the others are released.
      *
      * @return completes when the service has confirmed the releases

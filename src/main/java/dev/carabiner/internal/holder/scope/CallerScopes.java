@@ -19,15 +19,16 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Ends what callers have begun, when their verticle is gone or the locks close. Both take the same
- * steps: withdraw the waits, wait for the work with its leases renewed, tell the holders of what is
- * still held, and release what no work runs under. Owned by the holder's context.
+ * Closes a caller's scope when its verticle is gone, and all scopes when the locks close. Both
+ * cases take the same steps: cancel the waits, wait for running work while renewing its leases,
+ * report the leases that must end as lost, and release those under which no work runs. Owned by the
+ * holder's context.
  */
 public final class CallerScopes {
-    /** How long work under a lease may go on after its verticle is gone, or after {@link #close}. */
+    /** How long leased work may continue after its verticle is gone, or after {@link #close}. */
     public static final Duration WORK_TIMEOUT = Duration.ofSeconds(10);
 
-    /** How long to wait for the service to confirm releases and withdrawals. */
+    /** How long to wait for the service to confirm releases and cancels. */
     static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -47,7 +48,7 @@ public final class CallerScopes {
         this.deadlines = new Deadlines(context);
     }
 
-    /** The scope of a caller. It is closed if the caller is gone, or came too late. */
+    /** The scope of a caller. A new scope is closed if its verticle is gone or the locks close. */
     public CallerScope of(Optional<CallingVerticle> caller) {
         assert context.isCurrent() : "not on the holder's context";
         return caller.map(this::of).orElse(outside);
@@ -59,7 +60,7 @@ public final class CallerScopes {
             return known.scope();
         }
         CallerScope scope = new CallerScope();
-        String name = verticle.name(); // Vert.x forgets it with the verticle.
+        String name = verticle.name(); // Read now: Vert.x forgets the name at the undeployment.
         Optional<Runnable> hook = closing ? Optional.empty() : verticle.whenGone(() -> gone(verticle, scope, name));
         if (hook.isPresent()) {
             verticles.put(verticle, new Entry(scope, hook.get()));
@@ -69,7 +70,7 @@ public final class CallerScopes {
         return scope;
     }
 
-    /** Notes that a shutdown has begun, so that all leases are about to end. */
+    /** Records that a shutdown has begun, so all leases are about to end. */
     public void beginToEnd() {
         if (!ending) {
             ending = true;
@@ -78,8 +79,8 @@ public final class CallerScopes {
     }
 
     /**
-     * A {@code stop()} that waits for its {@code withLock} would never end while another holder keeps
-     * the lock. Vert.x has no event for the beginning of an undeployment, so this polls.
+     * A {@code stop()} that waits for its {@code withLock} would never end while another holder has
+     * the lock. This method polls, because Vert.x has no event for the start of an undeployment.
      */
     private void withdrawWaitsOfStoppingVerticles() {
         if (!closing) {
@@ -97,8 +98,10 @@ public final class CallerScopes {
     }
 
     /**
-     * From any thread. The undeployment waits for the service. It waits for work, which may be dead,
-     * only if it would end the threads on which that work has to finish, or to hear of its loss.
+     * Closes the scope of a verticle that is gone; may be called from any thread. The undeployment
+     * waits for the service to confirm. Running work may never finish, so the undeployment waits
+     * for it only if it would end the threads that the work needs to finish or to learn of a lost
+     * lease.
      */
     private Future<Void> gone(CallingVerticle verticle, CallerScope scope, String name) {
         Promise<Void> done = Promise.promise();
@@ -116,7 +119,7 @@ public final class CallerScopes {
                     } else {
                         within(RELEASE_TIMEOUT, withdrawn).onComplete(done);
                     }
-                    // Closing must still find the leases that stay.
+                    // Move the surviving leases to the outside scope, where close() finds them.
                     released.onComplete(
                                     over -> scope.held(Use.UNKNOWN).forEach(lease -> outside.add(lease, Use.UNKNOWN)))
                             .compose(over -> withdrawn)
@@ -139,8 +142,8 @@ public final class CallerScopes {
     }
 
     /**
-     * Closes all scopes and ends all leases. A scope takes new requests until the work that runs in it
-     * now has ended, because that work may need further locks.
+     * Closes all scopes and ends all leases. A scope accepts new requests until its current work
+     * has ended, because that work may need further locks.
      */
     public Future<Void> close() {
         assert context.isCurrent() : "not on the holder's context";
@@ -157,7 +160,7 @@ public final class CallerScopes {
                 .toList();
         return within(WORK_TIMEOUT, Future.join(worked)).compose(over -> {
             List<Future<Void>> settled = new ArrayList<>();
-            // Waits first: otherwise the next caller here would get what the last one gives back.
+            // Cancel the waits first, or a released lock could go to another caller of this holder.
             all.forEach(scope -> settled.add(scope.close(ServiceErrors.closed())));
             all.forEach(scope -> settled.add(scope.revoke(EnumSet.allOf(Use.class))));
             verticles.values().forEach(entry -> entry.removeHook().run());
@@ -165,7 +168,7 @@ public final class CallerScopes {
         });
     }
 
-    /** Succeeds when the step has ended, or after the time limit. */
+    /** Succeeds when the step has succeeded or failed, or after the time limit. */
     public Future<Void> within(Duration limit, Future<?> step) {
         return deadlines.within(limit, "step", step).transform(over -> Future.succeededFuture());
     }

@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Runs work under leases, releases them when it has ended, and tells whether they lasted. */
+/** Runs work under leases, releases them afterwards, and fails if a lease was lost meanwhile. */
 public final class LeasedWork {
     private final HolderContext context;
     private final CallerScopes scopes;
@@ -23,18 +23,18 @@ public final class LeasedWork {
         this.scopes = scopes;
     }
 
-    /** Whether the current thread is in the middle of some work. */
+    /** Whether the current thread is running work under a lease. */
     public boolean isCaller() {
         return depth.get() > 0;
     }
 
-    /** Notes that the current thread begins some work. Run the result on this thread when it ends. */
+    /** Marks the current thread as running work, until it runs the returned task. */
     public Runnable enter() {
         depth.set(depth.get() + 1);
         return () -> depth.set(depth.get() - 1);
     }
 
-    /** Call this on the context of the caller. */
+    /** Runs the work, and then releases the leases. Must be called on the caller's context. */
     public <T> Future<T> run(Holding held, Optional<CallingVerticle> caller, Supplier<Future<T>> work) {
         Promise<T> promise = context.promise();
         begin(held, caller, work).onComplete(worked -> {
@@ -74,16 +74,16 @@ public final class LeasedWork {
     }
 
     /**
-     * Releases, and waits for the confirmation within a bound. Runs on the holder's context.
+     * Releases, and waits a limited time for the confirmation. Runs on the holder's context.
      *
-     * @return false if the service or the holder knows that a lease had ended before; never fails
+     * @return false if the service or the holder knows that a lease was already lost; never fails
      */
     public Future<Boolean> release(Holding held) {
         Future<Void> released = held.releaseHere();
         return briefly(released).map(over -> !ServiceErrors.is(ErrorCode.LOST, released.cause()));
     }
 
-    /** Succeeds when a request has ended, or has taken as long as a caller waits for a release. */
+    /** Succeeds when the request has completed, or after {@link CallerScopes#RELEASE_TIMEOUT}. */
     public Future<Void> briefly(Future<Void> request) {
         return scopes.within(CallerScopes.RELEASE_TIMEOUT, request);
     }

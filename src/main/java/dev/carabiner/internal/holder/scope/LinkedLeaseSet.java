@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Leases that were acquired together. Each is renewed and lost by itself. */
+/** Leases that were acquired together. Each is renewed separately, and can be lost separately. */
 public final class LinkedLeaseSet implements LeaseSet, Holding {
     private final HolderContext context;
     private final List<LinkedLease> leases;
@@ -58,7 +58,7 @@ public final class LinkedLeaseSet implements LeaseSet, Holding {
 
     @Override
     public Future<Lease.Loss> lost() {
-        // Through the future of each lease, which waits for its listeners before it is revoked.
+        // Uses lost() of each lease, because a revoked lease is released only after its listeners.
         return lostThere.computeIfAbsent(context.caller(), caller -> first(caller.promise(), Lease::lost));
     }
 

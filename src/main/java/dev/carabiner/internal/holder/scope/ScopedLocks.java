@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** Acquires locks in the scope of a caller. Elections, singletons and blocking locks are built on it. */
+/** Acquires locks in a caller's scope. Elections, singletons and blocking locks build on it. */
 public interface ScopedLocks {
     /** Begins to acquire one lock. May be used from any context. */
     Acquisition request(String name, LockOptions options, Use use, Optional<CallingVerticle> caller);
@@ -23,7 +23,7 @@ public interface ScopedLocks {
     /** As {@link dev.carabiner.Locks#partitions}. */
     Partitions partitions(String name, int count, LockOptions options, PartitionHandler handler);
 
-    /** Tells of each later acquire as it begins, on the holder's context. */
+    /** Passes the future of each new acquire to the observer, on the holder's context. */
     void observe(Consumer<Future<List<LinkedLease>>> observer);
 
     /** Whether these locks are about to close. Used on the holder's context. */

@@ -22,9 +22,9 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
- * One acquire of several locks, all or none. It asks for a lock only when it holds all those before
- * it in the order of {@link LockNames}. So a caller only ever waits for callers that are further on,
- * or ahead of it in the same queue, and no cycle can form. Runs on the holder's context.
+ * One acquire of several locks, all or none. It requests the locks one at a time, in the order of
+ * {@link LockNames}. So a caller waits only for callers that are further along in this order, or
+ * ahead of it in the same queue, and no cycle can form. Runs on the holder's context.
  */
 public final class SetAcquisition {
     private static final Duration SHORTEST_WAIT = Duration.ofMillis(1);
@@ -42,7 +42,7 @@ public final class SetAcquisition {
     private boolean over;
 
     /**
-     * Begins the time of the wait.
+     * Creates the acquisition. The time limit of its wait counts from now.
      *
      * @param begin begins to acquire one lock
      */
@@ -54,7 +54,7 @@ public final class SetAcquisition {
         this.deadlineNanos = context.nanoTime() + LeaseClock.nanos(options.waiting());
     }
 
-    /** The leases, or a {@link LockException} once what was taken has been given back. */
+    /** The leases, or a {@link LockException} after the release of those acquired so far. */
     public Future<LinkedLeaseSet> outcome() {
         return outcome.future();
     }
@@ -75,14 +75,14 @@ public final class SetAcquisition {
             ask(left.compareTo(SHORTEST_WAIT) < 0 ? Duration.ZERO : left);
             return;
         }
-        // A timer may be late, or the lease may have run out as it arrived.
+        // Check again: an expiry timer may be late, or a lease may have expired as it arrived.
         taken.stream().filter(lease -> !lease.isHeld()).findFirst().ifPresentOrElse(this::lost, this::deliver);
     }
 
     private void ask(Duration wait) {
         String name = names.get(taken.size());
-        // What is given back must be free at once, so the minimum hold begins with the delivery. Until
-        // then the caller cannot renew a lease either.
+        // If a later lock fails, this lock must be free at once, so the minimum hold begins only
+        // with the delivery. Renewal is always on until then, because the caller cannot renew yet.
         LockOptions one = new LockOptions(
                 options.mode(),
                 options.permits(),
@@ -98,7 +98,7 @@ public final class SetAcquisition {
                 options.otherLimits());
         Acquisition asking = begin.apply(name, one);
         current = Optional.of(asking);
-        // Others wait for the locks before this one, and a cancel can take seconds.
+        // Release the earlier locks at once: others wait for them, and a cancel can take seconds.
         asking.onCancel(why -> {
             if (!over && !ServiceErrors.is(ErrorCode.TIMEOUT, why)) {
                 refused(name, wait, why);
@@ -121,7 +121,7 @@ public final class SetAcquisition {
         });
     }
 
-    /** Returns the leases that the options name and then these, as many as a request may name. */
+    /** Returns the held leases of the options, then {@code more}, up to the limit for a request. */
     public static List<LockOptions.Held> holding(LockOptions options, Collection<LinkedLease> more) {
         return more.isEmpty()
                 ? options.holding()
@@ -161,9 +161,9 @@ public final class SetAcquisition {
     }
 
     /**
-     * Gives back all that is held, even if it was delivered, to a caller that will not use it.
+     * Cancels the wait and releases all leases, even delivered ones, without their minimum hold.
      *
-     * @return completes when the service has confirmed that, or after 2 s; never fails
+     * @return completes when the service has confirmed the releases, or after 2 s; never fails
      */
     public Future<Void> cancel() {
         if (outcome.future().succeeded()) {
@@ -174,7 +174,7 @@ public final class SetAcquisition {
         return outcome.future().otherwiseEmpty().mapEmpty();
     }
 
-    /** Gives up the acquire, unless it has ended. */
+    /** Fails the acquire, unless it has already ended. */
     public void refuse(LockException why) {
         if (!over) {
             giveUp(why);

@@ -4,9 +4,9 @@
  * <p>May use {@code dev.carabiner}, {@code holder.lease}, {@code base.timing},
  * {@code protocol}, {@code ports} and Vert.x.
  *
- * <p>Entry classes: {@link CallerScopes} ends what a verticle has begun when it is gone, and
- * everything when the locks close. {@link LeasedWork} runs work under leases, and
- * {@link SetAcquisition} takes several locks in one order.
+ * <p>Entry classes: {@link CallerScopes} cleans up after a verticle that is gone, and after all
+ * callers when the locks close. {@link LeasedWork} runs work under leases, and
+ * {@link SetAcquisition} acquires several locks in a fixed order.
  */
 @NullMarked
 @CheckReturnValue
