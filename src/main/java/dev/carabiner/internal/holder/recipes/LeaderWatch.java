@@ -13,10 +13,10 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Reads who holds a lock, and tells its observer about changes. Events only tell it when to
- * read: they may be lost, doubled or late, and a new connection does not know what the old one
- * watched. So whenever it reads without having received an event, it also subscribes anew. It reads
- * once at a time, so that an older answer never follows a newer one.
+ * Reads the holders of a lock, and notifies its observer of changes. Events only trigger a read,
+ * because they may be lost, duplicated or late. A new connection has no subscriptions, so each
+ * periodic read also subscribes again. At most one read is in flight, so that an older response
+ * never follows a newer one.
  */
 final class LeaderWatch {
 
@@ -36,7 +36,7 @@ final class LeaderWatch {
     private boolean hinted;
     private boolean over;
 
-    /** How many of the first holders are of interest, and how long a lost event may hide a change. */
+    /** How many holders the watch reports, and how long a lost event may hide a change. */
     enum Kind {
         ELECTION(1, Duration.ofSeconds(5)),
         GROUP(Integer.MAX_VALUE, Duration.ofSeconds(2));
@@ -74,10 +74,10 @@ final class LeaderWatch {
         look(() -> link.watch(lock));
     }
 
-    /** An event reports that the lock has changed. */
+    /** Reads the holders again, because they may have changed. */
     void hint() {
         if (looking) {
-            hinted = true; // The answer under way may be older than this change.
+            hinted = true; // The response in flight may be older than this change.
         } else if (!over) {
             look(this::get);
         }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The observers of elections at one holder. May be used from any context. */
+/** The watches of one holder on elections and partition groups. May be used from any context. */
 public final class LeaderWatches {
     private final HolderContext context;
     private final LockLink link;
@@ -42,7 +42,7 @@ public final class LeaderWatches {
         });
     }
 
-    /** Tells the watches of a lock that its holder may have changed. */
+    /** Notifies the watches of a lock that its holders may have changed. */
     public void changed(String lock) {
         context.run(() -> List.copyOf(watches.getOrDefault(lock, List.of())).forEach(LeaderWatch::hint));
     }

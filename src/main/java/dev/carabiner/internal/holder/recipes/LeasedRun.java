@@ -14,8 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Starts and stops one shard or partition under one lease. It takes one step at a time, and looks at
- * changes when the step has ended. Only the loss of the lease stops the work at once.
+ * Starts and stops one work shard or partition under one lease. It takes one step at a time, and
+ * checks after each step whether the work is still wanted. Only the loss of the lease stops the
+ * work at once.
  */
 final class LeasedRun {
     private static final System.Logger LOG = System.getLogger(LeasedRun.class.getName());
@@ -42,7 +43,7 @@ final class LeasedRun {
     record Ports(String kind, PartitionHandler handler, int attempts, Consumer<Runnable> context, Timers timers) {}
 
     enum Outcome {
-        /** Nothing of the work runs any more. */
+        /** No part of the work is running. */
         STOPPED,
         /** All attempts to start have failed. */
         NOT_STARTED,
@@ -68,7 +69,7 @@ final class LeasedRun {
         return new Backoff(FIRST_DELAY, Duration.ofSeconds(10));
     }
 
-    /** Starts the work. The caller releases the lease after the outcome. */
+    /** Starts the work. The caller releases the lease when the returned future has completed. */
     Future<Outcome> begin(Future<?> loss) {
         loss.onComplete(now -> ports.context().accept(this::leaseLost));
         start();
@@ -137,7 +138,7 @@ final class LeasedRun {
             if (overtaking && (outcome.succeeded() || isLastAttempt())) {
                 stopOnceStarted();
             } else if (outcome.failed()) {
-                // Keep the lease meanwhile: while the work may continue here, nobody else may start it.
+                // Hold on to the lease: the work may still run here, so nobody else may start it.
                 retry(this::stop, Outcome.NOT_STOPPED);
             } else {
                 end(Outcome.STOPPED);
@@ -146,8 +147,8 @@ final class LeasedRun {
     }
 
     /**
-     * Stops the work once more after a start that was still under way during the first stop: it may
-     * have begun the work again.
+     * Stops the work a second time, once the start that overlapped with the first stop has
+     * completed. That start may have begun the work again.
      */
     private void stopOnceStarted() {
         if (starting) {

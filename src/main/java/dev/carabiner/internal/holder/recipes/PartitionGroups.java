@@ -27,7 +27,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** The groups of partitions in which the callers of one holder take part. May be used from any context. */
+/** The partition groups that the callers of one holder have joined. Usable from any context. */
 public final class PartitionGroups {
     private final HolderContext context;
     private final LockLink link;
@@ -48,7 +48,7 @@ public final class PartitionGroups {
         this.scopes = scopes;
     }
 
-    /** Lets the caller take part in a group, until it closes that or is gone. */
+    /** Makes the caller a participant of a group, until it closes the result or is gone. */
     public Partitions join(PartitionLocks names, LockOptions options, PartitionHandler handler) {
         Joined joined = new Joined(
                 names,
@@ -66,7 +66,7 @@ public final class PartitionGroups {
         return Future.join(open.stream().map(Participation::closed).toList()).mapEmpty();
     }
 
-    /** Reads the names of all locks with this prefix that are held or waited for. Completes on any thread. */
+    /** Lists the locks with this prefix that are held or waited for. Completes on any thread. */
     public Future<List<String>> heldNames(String prefix) {
         return heldNames(prefix, "", new ArrayList<>());
     }

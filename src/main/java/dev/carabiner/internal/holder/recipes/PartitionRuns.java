@@ -27,12 +27,12 @@ final class PartitionRuns {
 
     // Owned by the holder's context, except that any thread may read the runs.
     private final Map<Integer, Run> runs = new ConcurrentHashMap<>();
-    /** Those that are not being given up, oldest first. */
+    /** The partitions that this participant intends to continue running, oldest first. */
     private final Map<Integer, LeasedRun> kept = new LinkedHashMap<>();
 
     private record Run(LeasedRun work, LinkedLease lease) {}
 
-    /** Called on the context on which the handler is to run. */
+    /** Must be called on the context on which the handler is to run. */
     PartitionRuns(HolderContext context, PartitionHandler handler) {
         this.ports = new LeasedRun.Ports(
                 "partition", new AtCaller(context.here(Runnable::run), handler), ATTEMPT_LIMIT, context::run, context);
@@ -53,17 +53,17 @@ final class PartitionRuns {
         return kept.size();
     }
 
-    /** Whether anything of this partition is left here, even under a lost lease. */
+    /** Whether the run of this partition has not finished yet, even if its lease is lost. */
     boolean has(int partition) {
         return runs.containsKey(partition);
     }
 
-    /** Whether all leases are given back or lost. Work under a lost one may never end. */
+    /** Whether all leases are released or lost. Ignores work under a lost lease, which may hang. */
     boolean holdsNothing() {
         return runs.values().stream().allMatch(run -> run.lease().lostHere().isComplete());
     }
 
-    /** Runs a partition until it is given up, or its lease ends. Completes when the lease is given back. */
+    /** Runs a partition until it is given up or lost. Completes once its lease is settled. */
     Future<LeasedRun.Outcome> run(int partition, LinkedLease lease) {
         LeasedRun work = new LeasedRun(ports, partition, lease, () -> kept.containsKey(partition));
         runs.put(partition, new Run(work, lease));
@@ -84,8 +84,9 @@ final class PartitionRuns {
     }
 
     /**
-     * Gives up all beyond the limit: first those that do not run yet, then the oldest. One that was
-     * adopted lately may be one that the others cannot start.
+     * Gives up the partitions beyond the limit: first those that are not running yet, then the
+     * oldest. The newest stay, because they may have been adopted from participants that cannot
+     * start them.
      */
     void keepAtMost(int limit) {
         List<Map.Entry<Integer, LeasedRun>> surplus = kept.entrySet().stream()
@@ -97,7 +98,7 @@ final class PartitionRuns {
         surplus.forEach(entry -> entry.getValue().look());
     }
 
-    /** Calls a handler on its own context, which may be busy for longer than a lease lasts. */
+    /** Calls a handler on its own context, which may be busy for so long that the lease expires. */
     private record AtCaller(Consumer<Runnable> caller, PartitionHandler handler) implements PartitionHandler {
         @Override
         public Future<Void> start(int partition, Lease lease) {

@@ -10,23 +10,25 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Decides how many partitions one participant runs, and which free ones it tries to take. Pure.
+ * Decides how many partitions one participant runs, and which free ones it tries to acquire. It has
+ * no clock, thread or I/O.
  *
- * <p>The older participants get the remainder of the division. So a join raises no quota and a leave
- * lowers none, and no partition moves between two participants that stay.
+ * <p>A participant's <b>quota</b> is an equal share, and the oldest participants get the remainder
+ * of the division. So a join raises no quota and a leave lowers none, and no partition moves
+ * between two participants that stay.
  */
 final class PartitionShare {
-    /** How long a partition is free before it is taken above quota. */
+    /** How long a partition must be free before a participant adopts it, above its quota. */
     static final Duration ADOPTION_DELAY = Duration.ofSeconds(5);
-    /** How long a partition that did not start is left to the others: enough to notice and adopt it. */
+    /** How long a failed partition is left to other participants, so that they can adopt it. */
     static final Duration RETRY_DELAY = Duration.ofSeconds(15);
-    /** How many partitions are asked for at once. */
+    /** The maximum number of partitions that a participant requests at once. */
     private static final int BATCH_LIMIT = 128;
 
     private final int count;
     private final Map<Integer, Long> freeSinceNanos = new HashMap<>();
     private final Map<Integer, Long> failedNanos = new HashMap<>();
-    /** What is run above quota is offered again, ever more rarely: the others may have recovered. */
+    /** Spaces out the offers of adopted partitions to the others, who may have recovered. */
     private final Backoff offers = new Backoff(Duration.ofSeconds(30), Duration.ofMinutes(10));
 
     private int rank;
@@ -38,7 +40,7 @@ final class PartitionShare {
         this.count = count;
     }
 
-    /** Notes a new group, in which so many participants are older than this one. */
+    /** Records a new group, in which {@code older} participants are older than this one. */
     void regrouped(int older, int all) {
         rank = older;
         participants = all;
@@ -60,7 +62,7 @@ final class PartitionShare {
         failedNanos.put(partition, nowNanos);
     }
 
-    /** Returns those of the free partitions that this participant should try to take, and adapts the limit. */
+    /** Returns the free partitions that this participant should try, and adapts the limit. */
     List<Integer> choose(List<Integer> free, int running, long nowNanos) {
         freeSinceNanos.keySet().retainAll(new HashSet<>(free));
         free.forEach(partition -> freeSinceNanos.putIfAbsent(partition, nowNanos));
@@ -71,7 +73,7 @@ final class PartitionShare {
             Duration unused = offers.next();
             return List.of();
         }
-        // Each participant begins at another place, so that few ask for the same partition.
+        // Each participant starts at a different offset, so that few request the same partition.
         List<Integer> candidates = new ArrayList<>(free);
         Collections.rotate(candidates, -rank * free.size() / participants);
         candidates.removeIf(failedNanos::containsKey);

@@ -10,9 +10,9 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** Warns of shards that run nowhere, because their owner on the ring does not take part. */
+/** Warns of work shards that run nowhere, because their owner on the ring does not take part. */
 public final class ShardAlarm {
-    /** A shard counts only if it is missing at two looks in a row, so that a move or a start does not. */
+    /** A shard must be missing at two ticks in a row, so a move or a start causes no warning. */
     static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private static final int SHOWN_LIMIT = 5;
@@ -24,11 +24,11 @@ public final class ShardAlarm {
     private final Timers timers;
     private volatile boolean ended;
 
-    // Each look begins when the one before has ended.
+    // Ticks never overlap: each is scheduled when the previous one has ended.
     private Set<Integer> missing = Set.of();
     private List<Integer> told = List.of();
 
-    /** @param locks of the shards, in order */
+    /** @param locks the names of the shards' locks, by shard number */
     public ShardAlarm(
             List<String> locks, Supplier<Future<List<String>>> heldNames, IntFunction<String> owner, Timers timers) {
         this.locks = locks;

@@ -15,8 +15,8 @@ import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 
 /**
- * Runs one shard on one member: while the ring assigns the shard to this member, it acquires the
- * lease and runs the work.
+ * Runs one work shard on one member. While the ring assigns the shard to this member, the loop
+ * acquires the lease and runs the work.
  */
 public final class ShardLoop {
     private static final System.Logger LOG = System.getLogger(ShardLoop.class.getName());
@@ -30,7 +30,7 @@ public final class ShardLoop {
 
     // Owned by the context of the handler, except that any thread may read the run.
     private volatile Optional<LeasedRun> run = Optional.empty();
-    /** From the request for the lease to the end of its release. */
+    /** True from the request for the lease until its release has completed. */
     private boolean busy;
 
     private boolean pausing;
@@ -38,7 +38,7 @@ public final class ShardLoop {
     private final Backoff backoff = LeasedRun.backoff();
 
     /**
-     * What a shard depends on.
+     * The dependencies of a shard's loop.
      *
      * @param owned whether the ring assigns the shard to this member
      * @param timers run tasks on the context of the shard, from whichever thread they are set
@@ -132,7 +132,7 @@ public final class ShardLoop {
         look();
     }
 
-    /** Continues on the context of the shard. From any thread, for answers come on any. */
+    /** Runs a task on the shard's context. Thread-safe, because responses arrive on any thread. */
     private void soon(Runnable task) {
         later(Duration.ZERO, task);
     }

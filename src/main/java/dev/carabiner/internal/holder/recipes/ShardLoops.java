@@ -17,14 +17,14 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Runs all shards of one work on one member, on the context of their handler. */
+/** Runs the loops of all work shards with one name on one member, on their handler's context. */
 public final class ShardLoops implements ShardWork, Closeable {
     private final Context context;
     private final List<ShardLoop> loops;
     private final AtomicBoolean closing = new AtomicBoolean();
     private final Promise<Void> closed = Promise.promise();
 
-    /** @param loop creates the loop of a shard, given the timers of this work */
+    /** @param loop creates the loop of a shard, given the timers of the handler's context */
     public ShardLoops(Context context, int count, BiFunction<Integer, Timers, ShardLoop> loop) {
         this.context = context;
         Timers timers = new ContextTimers(context);
@@ -38,7 +38,7 @@ public final class ShardLoops implements ShardWork, Closeable {
         closed.future().onComplete(end -> listener.run());
     }
 
-    /** Starts and stops shards as the ring now requires. From any thread. */
+    /** Starts and stops shards as the ring now requires. May be called from any thread. */
     public void look() {
         Contexts.run(context, () -> loops.forEach(ShardLoop::look), () -> {});
     }

@@ -29,12 +29,12 @@ import java.util.Optional;
  * keeps renewing the lease, however long stopping takes. If the lease cannot be renewed, it begins
  * to stop the verticle {@link SingletonOptions#stopping} before the lease ends.
  *
- * <p>So two instances can run at the same time only in these cases: stopping takes longer than that
- * while the service cannot be reached, an operator breaks the lease, or the process is paused. Then
- * the term tells them apart, as a fencing token.
+ * <p>So two instances can run at the same time only in these cases: the service is unreachable and
+ * the verticle takes longer to stop than this margin, an operator breaks the lease, or the process
+ * is paused. The term then distinguishes the instances, as a fencing token.
  *
- * <p>A verticle that never finishes stopping keeps its place for as long as its process renews the
- * lease, because no instance is better than two. The log reports it.
+ * <p>If a verticle never finishes stopping, its process remains the leader and continues to renew
+ * the lease, because running no instance is safer than running two. The log reports this state.
  */
 public final class SingletonVerticle implements SingletonDeployment {
     private static final Logger LOG = System.getLogger(SingletonVerticle.class.getName());
@@ -42,7 +42,7 @@ public final class SingletonVerticle implements SingletonDeployment {
     /** How often the log reports that the verticle is still stopping. */
     private static final Duration WARNING_INTERVAL = Duration.ofSeconds(10);
 
-    /** The longest pause before this member campaigns again. */
+    /** The longest pause before this process campaigns again. */
     private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
     private final HolderContext context;
@@ -97,7 +97,7 @@ public final class SingletonVerticle implements SingletonDeployment {
         return promise.future();
     }
 
-    /** Begins to close, on the holder's context, like all methods below. */
+    /** Begins to close. This method and all below it run on the holder's context. */
     public void closeHere() {
         assert context.isCurrent() : "not on the holder's context";
         if (!closing) {
@@ -106,7 +106,7 @@ public final class SingletonVerticle implements SingletonDeployment {
             if (term.isPresent()) {
                 term.get().stop("it is closed");
             } else {
-                // In a turn of its own, for the campaign may not have begun yet.
+                // Cancel in a separate task, because the campaign may not have begun yet.
                 standing.ifPresentOrElse(
                         campaign ->
                                 context.run(() -> campaign.giveUp(ServiceErrors.timeout("the campaign was withdrawn"))),
@@ -121,8 +121,8 @@ public final class SingletonVerticle implements SingletonDeployment {
     }
 
     /**
-     * As {@link #closed}, but gives up on a verticle whose start does not end within the time that
-     * any work has. Nothing but the end of Vert.x can break that start off.
+     * Like {@link #closed}, but abandons a verticle that is still starting after
+     * {@link CallerScopes#WORK_TIMEOUT}. Only closing Vert.x can abort such a start.
      */
     public Future<Void> closedOrAbandoned() {
         return new Deadlines(context)
@@ -213,7 +213,7 @@ public final class SingletonVerticle implements SingletonDeployment {
                     }));
         }
 
-        /** If other code has undeployed the verticle, that counts as a failed start. */
+        /** Ends the term if other code has undeployed the verticle, as after a failed start. */
         private void undeployed() {
             if (!stopping) {
                 stopping = true;

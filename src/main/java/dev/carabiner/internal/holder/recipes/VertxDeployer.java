@@ -13,7 +13,7 @@ import java.util.function.Function;
 
 /**
  * Deploys the verticles of the application for {@link SingletonVerticle}. Creates them on a context
- * of its own, for their constructors may block.
+ * of its own, because their constructors may block.
  */
 public final class VertxDeployer implements Deployer {
     private final Vertx vertx;

@@ -1,11 +1,11 @@
 /**
- * What is built on leases: elections, singletons, and work that is spread over the ring.
+ * Recipes that are built on leases: elections, singletons, partitions and work shards.
  *
  * <p>May use {@code dev.carabiner}, {@code holder.scope}, {@code holder.lease},
  * {@code base.timing}, {@code protocol}, {@code vertx}, {@code ports} and Vert.x.
  *
- * <p>Entry classes: {@link LinkedElection}, {@link SingletonVerticle}, {@link PartitionGroups}, and {@link ShardLoops},
- * which runs the shards of one work on one member, each under a lease.
+ * <p>Entry classes: {@link LinkedElection}, {@link SingletonVerticle}, {@link PartitionGroups}, and
+ * {@link ShardLoops}, which runs a member's work shards, each under a lease.
  */
 @NullMarked
 @CheckReturnValue
