@@ -3,11 +3,11 @@ package dev.carabiner.internal.lock;
 import dev.carabiner.internal.lock.rules.LockStep;
 import java.util.List;
 
-/** Hears of the leases that end at an owner, on the coordination context. */
+/** Is notified of the leases that end at an owner, on the coordination context. */
 public interface EndedLeases {
-    /** The register has confirmed these ends. */
+    /** Reports leases whose end the register has confirmed. */
     void confirmed(List<LockStep.Ended> leases);
 
-    /** Some leases may have ended in a commit whose outcome this member will never learn. */
+    /** Reports that leases may have ended in a commit whose outcome this member cannot learn. */
     default void missed() {}
 }

@@ -3,11 +3,11 @@ package dev.carabiner.internal.lock;
 import dev.carabiner.internal.lock.rules.LockChange;
 
 /**
- * Receives figures about what the lock service of one member does, for example for metrics. No call
- * names a lock, a lease or a holder.
+ * Receives measurements from the lock service of one member, for example for metrics. No call names
+ * a lock, a lease or a holder.
  *
- * <p>The calls come on the coordination context, in the middle of the work: an implementation must
- * return at once and never throw.
+ * <p>The service calls the observer on the coordination context, in the middle of its work. An
+ * implementation must return at once and never throw.
  */
 public interface LockObserver {
     /** Ignores all calls. */
@@ -21,7 +21,7 @@ public interface LockObserver {
         TIMEOUT,
         /**
          * The wait ended in any other way: the caller is gone or has cancelled it, or the owner did
-         * not answer or refused it.
+         * not reply or refused the wait.
          */
         OTHER
     }
@@ -34,13 +34,10 @@ public interface LockObserver {
         READ
     }
 
-    /**
-     * A caller of this member was given a lease without a wait in the queue, {@code nanos} after it
-     * had asked.
-     */
+    /** A caller of this member got a lease without queueing, {@code nanos} after its request. */
     default void granted(long nanos) {}
 
-    /** A queued wait of a caller of this member ended, {@code nanos} after the caller had asked. */
+    /** A queued wait of a caller of this member ended, {@code nanos} after the request. */
     default void waited(WaitEnd end, long nanos) {}
 
     /** A lease changed in a shard that this member serves, and the register holds the change. */
@@ -64,16 +61,16 @@ public interface LockObserver {
      */
     default void shardLost() {}
 
-    /** A write got no answer. Its shard answers nothing until the outcome is known. */
+    /** A write got no response. The shard sends no replies until the outcome is known. */
     default void indeterminateBegan() {}
 
-    /** The outcome of a write without an answer is known now. */
+    /** The outcome of a write that got no response is now known. */
     default void indeterminateEnded() {}
 
-    /** This member serves one more shard. */
+    /** This member has claimed a shard, and now serves it. */
     default void shardClaimed() {}
 
-    /** This member has handed over a shard in an orderly way. */
+    /** This member has completed the handover of a shard. */
     default void shardHandedOver() {}
 
     /** The ring has changed. */

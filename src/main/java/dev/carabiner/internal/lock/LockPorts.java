@@ -7,8 +7,8 @@ import dev.carabiner.internal.ports.Timers;
 import java.util.function.IntFunction;
 
 /**
- * What the lock service of a member needs from outside: clock, timers, messages to other members,
- * registers and an observer.
+ * The dependencies of a member's lock service: clock, timers, messages to other members, registers
+ * and an observer.
  */
 public record LockPorts(
         String memberId,

@@ -7,13 +7,13 @@ import java.time.Duration;
  * The settings of the lock service of a member.
  *
  * @param shards how many registers the lock table is divided into; the same on all members
- * @param replicated whether a majority keeps each write of a register. If not, one member may
- *     go on alone
+ * @param replicated whether a quorum stores each write of a register. If not, one member may
+ *     continue alone
  * @param durable whether the member has a data directory, so that each commit waits for a sync
- * @param coldStartGrace how long a register that was created anew grants nothing
+ * @param coldStartGrace the grace period of a newly created register
  * @param waitersPerMember how many waits one member keeps for its callers
  * @param waitBytes how much heap one member spends on waits
- * @param historyBytes how much it spends on past leases
+ * @param historyBytes how much heap one member spends on past leases
  */
 public record LockSettings(
         int shards,

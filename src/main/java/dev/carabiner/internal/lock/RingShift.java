@@ -4,7 +4,7 @@ import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.ring.MovedRange;
 
 /**
- * How much changed its owner with a new ring.
+ * How many shards and keys a new ring assigns to a different owner.
  *
  * @param shards how many shards of the lock table have another owner than before
  * @param share the share of all keys that have another owner than before, 0 to 1

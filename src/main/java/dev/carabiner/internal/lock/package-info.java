@@ -1,7 +1,7 @@
 /**
- * The lock service of a member. This package holds what both of its sides share: the division of
- * the lock table ({@link Shards}), the settings ({@link LockSettings}), the ports to the outside
- * ({@link LockPorts}), and the observer that receives figures ({@link LockObserver}).
+ * The lock service of a member. This package holds the types that coordinator and owner share: the
+ * division of the lock table ({@link Shards}), the settings ({@link LockSettings}), the ports to
+ * the outside ({@link LockPorts}), and the observer of measurements ({@link LockObserver}).
  *
  * <p>May use {@code dev.carabiner}, {@code values}, {@code ring}, {@code lock.rules} and
  * {@code ports}.
@@ -13,26 +13,25 @@
  *         reply ◄───────────────────────────────── only after the register has confirmed
  * </pre>
  *
- * <p>{@code coordinator} is the callers' side and {@code owner} the owner's side; neither knows the
+ * <p>{@code coordinator} serves callers and {@code owner} serves shards; neither depends on the
  * other. {@code service} joins them into the lock service of one member. {@code operations} and
  * {@code shareddata} use that service, and {@code member} starts and stops it. {@code keyed} is
  * separate: it carries messages of the application to the owners of keys.
  *
- * <p>Everything shared is a register, one value changed only by compare-and-set. The ring register
- * names the owner of each shard, usually the leader. It keeps the shard in memory, applies all commands that
- * arrived meanwhile as one batch, and commits the batch by one compare-and-set. So ownership is an
- * optimisation and never an authority: of two members that both believe they own a shard only one
- * can win the register, and the other steps back. Safety rests on no timer, session, membership
- * view or message.
+ * <p>All shared state is in registers. The ring register names the owner of each shard, usually the
+ * leader. The owner keeps the shard in memory, and commits each batch of commands with one
+ * compare-and-set. So ownership is only an optimisation. If two members both believe that they own
+ * a shard, only one wins the compare-and-set, and the other gives up the shard. Safety depends on
+ * no timer, session, membership view or message.
  *
  * <p>Invariants:
  *
  * <ul>
  *   <li>One event loop, the coordination context, owns all mutable state of the lock service.
- *   <li>No decision depends on what an observer hears or asks.
+ *   <li>No decision depends on an observer.
  * </ul>
  *
- * <p>The glossary is in {@code lock.rules}.
+ * <p>The page Glossary defines the terms.
  */
 @NullMarked
 @CheckReturnValue
