@@ -8,9 +8,9 @@ import io.vertx.core.shareddata.Lock;
 public interface MemberLocks {
     /**
      * Acquires a lock. May be called from any context; callers on one context are served in the
-     * order in which they asked.
+     * order of their requests.
      *
-     * @param gone completes if the caller is gone; its wait is then withdrawn
+     * @param gone completes if the caller is gone; its wait is then cancelled
      * @return completes on any context; fails with an {@link dev.carabiner.OperationFailure}, or
      *     with an {@link IllegalStateException} if this member has left
      */

@@ -30,21 +30,22 @@ import java.util.function.Supplier;
 
 /**
  * Serves {@code vertx.sharedData().getLock} for a member that may not have joined yet. The first
- * caller has the service started. Callers that come before it serves wait in line, and are passed
- * on in the order in which they came. If the start fails, they are told why, and the next caller
- * has it tried again.
+ * call starts the lock service. Callers wait in a queue until the service is ready, and are then
+ * forwarded to it in order of arrival. If the start fails, the queued callers fail with its cause,
+ * and the next call retries the start.
  *
- * <p>Later callers are passed on directly, which saves a change of thread. But while any caller is
- * still on its way through the line, they follow it there, or they could overtake it.
+ * <p>Later callers are forwarded directly, which saves a thread switch. But while any caller is
+ * still being handed to the queue's context, later callers take the same path, so that they cannot
+ * overtake it.
  */
 public final class QueueingLockProvider implements LockProvider {
     /**
-     * How long a caller waits for the start of the service even if its own time-out is shorter.
-     * This counts from the beginning of the start, so time-outs hold again afterwards if the
-     * service never comes up, as without a majority.
+     * How long a caller waits for the service to start, even if its own timeout is shorter. The
+     * time counts from the beginning of the start. So the callers' own timeouts apply again if the
+     * service never becomes ready, for example without a quorum.
      */
     static final Duration START_TIMEOUT = Duration.ofSeconds(10);
-    /** Pause before a service that has only just started is asked again. */
+    /** The delay before a retry, if a service that has only just started is still unavailable. */
     private static final Duration RETRY_DELAY = Duration.ofMillis(25);
 
     private final Vertx vertx;
@@ -53,15 +54,13 @@ public final class QueueingLockProvider implements LockProvider {
     private final Supplier<? extends Future<? extends MemberLocks>> start;
     private final Supplier<String> progress;
     private final Supplier<Future<Void>> depart;
-    /**
-     * Callers that have no answer yet. The code that removes a caller from this set must answer it.
-     */
+    /** Callers without a response. Code that removes a caller from this set must respond to it. */
     private final Set<Caller> unanswered = ConcurrentHashMap.newKeySet();
 
-    /** How many callers are on their way to the context of the queue. */
+    /** The number of callers handed to the queue's context that it has not processed yet. */
     private final AtomicInteger entering = new AtomicInteger();
 
-    /** The service, from when the line is empty until this member leaves. */
+    /** The service, from the time when the queue has been emptied until this member leaves. */
     private volatile Optional<MemberLocks> direct = Optional.empty();
 
     // Owned by the context of the queue.
@@ -73,8 +72,9 @@ public final class QueueingLockProvider implements LockProvider {
     private boolean over;
 
     /**
-     * @param start has the member join, or waits until it has; called again after a failure
-     * @param progress tells people what the member is waiting for
+     * @param start makes the member join, or waits until it has joined; called again after a
+     *     failure
+     * @param progress describes what the member is waiting for, for the message of a timeout
      * @param depart makes the member leave, for {@link #leave}
      */
     public QueueingLockProvider(
@@ -130,7 +130,7 @@ public final class QueueingLockProvider implements LockProvider {
             caller.removeHook = () -> Contexts.forget(context, hook);
             Contexts.onClose(context, hook);
         }
-        unanswered.add(caller); // First, so that a leave which begins now finds it.
+        unanswered.add(caller); // Add first, so that a concurrent leave() finds the caller.
         Optional<MemberLocks> service = direct;
         try {
             if (service.isPresent() && entering.get() == 0) {
@@ -236,8 +236,8 @@ public final class QueueingLockProvider implements LockProvider {
     }
 
     /**
-     * Returns whether the caller could be told. It could not if its context has ended, as that of a
-     * verticle with threads of its own does when it is undeployed.
+     * Responds to a caller, and returns false if its context has ended. The context of a verticle
+     * with its own threads ends when the verticle is undeployed.
      */
     private static boolean isTold(Runnable answer) {
         try {
@@ -261,8 +261,8 @@ public final class QueueingLockProvider implements LockProvider {
         } else if (young
                 && unanswered.contains(caller)
                 && code.filter(is -> is == ErrorCode.UNAVAILABLE).isPresent()) {
-            // The registers of a new cluster grant nothing for a moment. No lock is held, so asking
-            // again is safe.
+            // The registers of a new cluster grant nothing for a moment. No lock is held, so a
+            // retry is safe.
             var unused = timers.after(RETRY_DELAY, () -> pass(joined, caller));
         } else {
             fail(caller, cause);
@@ -270,8 +270,8 @@ public final class QueueingLockProvider implements LockProvider {
     }
 
     /**
-     * Creates the failure that callers of {@code getLock} have always got on a time-out, in type
-     * and wording.
+     * Creates the failure for a timeout, in the type and wording that callers of {@code getLock}
+     * know from Vert.x.
      */
     private static VertxException timedOut(Caller caller, String why) {
         return new VertxException(
@@ -279,10 +279,10 @@ public final class QueueingLockProvider implements LockProvider {
     }
 
     /**
-     * Leaves, and then answers every caller that still has no answer. A Vert.x that has closed runs
-     * no timer and completes nothing, so a caller that was left in line, or was about to ask again,
-     * would never hear. A start that is under way may never end, because Vert.x forgets what it was
-     * deploying while it closes.
+     * Leaves the cluster, and then fails every caller that still has no response. A closed Vert.x
+     * runs no timers and completes no futures, so a caller in the queue or between retries would
+     * wait forever. A start in progress may never end, because a closing Vert.x forgets the
+     * deployments that it has begun.
      */
     @Override
     public Future<Void> leave() {

@@ -21,14 +21,13 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
 /**
- * A lease held by an application that does not know of leases. It is renewed until it is released,
- * until an owner says that it is lost, or until its member has left. What happens to it is logged,
- * because a {@link Lock} has no way to report it.
+ * A lease behind the {@link Lock} interface, which has no notion of leases. It is renewed until it
+ * is released, until an owner reports it as lost, or until its member has left. Problems with the
+ * lease go to the log, because a {@link Lock} has no way to report them.
  *
- * <p>Two races are possible here, and both are harmless. A release names its own lease, so one that
- * comes late, twice, or after the lease was lost frees no other holder's lock. A renewal that was
- * under way when the release was sent, and arrives after it, finds a lease that has ended, and
- * revives nothing.
+ * <p>Two races are possible here, and both are harmless. A release names its own lease, so a late
+ * or duplicate release never frees another holder's lock. A renewal in flight may arrive after the
+ * release, but then finds that the lease has ended, and does not revive it.
  */
 final class SharedDataLock implements Lock, RenewalSchedule.Listener {
     /** All log messages about such locks share one logger. */
@@ -73,7 +72,7 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
         renewals.renewed(now, grant.ttlMillis());
     }
 
-    /** Gives the lock back. May be called from any thread, and repeatedly. */
+    /** Releases the lock. May be called from any thread, and more than once. */
     @Override
     public void release() {
         try {
@@ -81,14 +80,14 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
                 Future<Void> unused = giveBack();
             });
         } catch (RejectedExecutionException closed) {
-            // The Vert.x of this lock has closed, and gave back all held locks when it left.
+            // Vert.x has closed, and its member released all held locks when it left.
             LOG.log(Level.DEBUG, "lock {0} was released after its Vert.x had closed", key.lock());
         }
     }
 
     /**
-     * Gives the lock back, on the coordination context. Completes when an owner has confirmed that,
-     * or after {@code ttl} in vain.
+     * Releases the lock, on the coordination context. Completes when an owner has confirmed the
+     * release, or when the retries have failed for {@code ttl}.
      */
     Future<Void> giveBack() {
         if (state == State.LOST) {
@@ -143,8 +142,8 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
     }
 
     /**
-     * Warns when the lease may have expired. Only an owner can tell whether it is lost. Until one
-     * does, renewing goes on, and may still keep the lease.
+     * Warns when the lease may have expired. Only an owner knows whether it is lost. Until an owner
+     * reports a loss, renewals continue, and may still succeed.
      */
     private void unanswered() {
         if (!overdue && context.nanoTime() - renewedUntilNanos >= 0) {
@@ -158,8 +157,8 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
     }
 
     /**
-     * Ends the lock and logs the loss, once. The owner reports a loss at once or, if that message
-     * was lost, at the next renewal.
+     * Ends the lock and logs the loss, once. The owner reports a loss at once with a push or, if
+     * the push does not arrive, in its reply to the next renewal.
      */
     void lost(String how) {
         if (state == State.HELD) {

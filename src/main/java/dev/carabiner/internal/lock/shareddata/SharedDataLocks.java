@@ -26,28 +26,25 @@ import java.util.Optional;
 
 /**
  * Serves {@code vertx.sharedData().getLock} for a member that has joined. The locks are exclusive,
- * are granted in the order in which callers asked, and cost no thread. Such a lock has no time to
- * live of its own: its lease is renewed while the member lives, and is freed 10 s after the member
- * died. If a lease is lost all the same (because the member was cut off for so long), that is
- * logged, and its late release frees no other holder's lock.
+ * are granted in the order of the requests, and occupy no thread. The caller sets no time to live:
+ * the member renews the lease while it runs, and the lease expires 10 s after the member has died.
+ * A member that is cut off for that long also loses the lease. It logs the loss, and a late release
+ * frees no other holder's lock.
  */
 public final class SharedDataLocks implements MemberLocks {
     private static final Duration LEASE_TTL = Duration.ofSeconds(10);
 
     /**
-     * Longer waits count as this one, so that deadlines can be computed. There is no other bound: a
-     * wait takes one entry of memory, keeps its place however long it lasts, and ends with its
-     * caller's process.
+     * Longer waits are cut to this length, so that deadlines do not overflow. There is no other
+     * bound: a wait takes one entry in memory, keeps its place in the queue however long it lasts,
+     * and ends with its caller's process.
      */
     private static final Duration MAX_WAIT = Duration.ofDays(36_500);
 
-    /** For the link of these locks: the settings {@code locks.ttl} and {@code locks.wait} do not apply. */
+    /** The bounds of these locks. {@code locks.ttl} and {@code locks.wait} do not apply. */
     public static final LockBounds BOUNDS = new LockBounds(LEASE_TTL, LEASE_TTL, LEASE_TTL, MAX_WAIT);
 
-    /**
-     * How long a leaving member waits until the locks that it held are free; an owner answers
-     * in milliseconds.
-     */
+    /** How long a leaving member waits for its releases. An owner replies within milliseconds. */
     private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(1);
 
     private final HolderContext context;
@@ -60,7 +57,7 @@ public final class SharedDataLocks implements MemberLocks {
     private final Map<String, SharedDataLock> held = new LinkedHashMap<>();
     private boolean closed;
 
-    /** @param link answers on {@code context}; used for these locks only */
+    /** @param link responds on {@code context}; used for these locks only */
     public SharedDataLocks(HolderContext context, LockLink link, String memberName) {
         this.context = context;
         this.link = link;
@@ -82,7 +79,7 @@ public final class SharedDataLocks implements MemberLocks {
             return sinceNanos + millis * 1_000_000;
         }
 
-        /** Returns 0 when it is over: a last try can still find the lock free. */
+        /** Returns 0 after the deadline, so that a last try can still find the lock free. */
         long leftMillis(long nowNanos) {
             return Math.max(0, millis - (nowNanos - sinceNanos) / 1_000_000);
         }
@@ -170,12 +167,12 @@ public final class SharedDataLocks implements MemberLocks {
     }
 
     /**
-     * Ends the service of these locks, once no code works under a lock of this member any more.
-     * Fails the waits, refuses later calls, and gives back what is held, so that others need not
-     * wait for it to expire. The waits are withdrawn first: otherwise the next caller here would
-     * get what the last one gives back.
+     * Stops serving these locks. Call it once no code works under a lock of this member. Fails the
+     * waits, refuses later calls, and releases the held locks, so that others need not wait for
+     * their expiry. It cancels the waits first, or a released lock could go to another caller of
+     * this member.
      *
-     * @return done when everything is free, or after a second; never fails
+     * @return completes when all locks are free, or after a second; never fails
      */
     public Future<Void> close() {
         Promise<Void> done = Promise.promise();
