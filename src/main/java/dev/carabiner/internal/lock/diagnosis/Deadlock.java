@@ -17,21 +17,21 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Waits that wait for each other.
+ * A set of waits that block each other in a cycle.
  *
- * @param toBreak leases without which none of them would be in a cycle
+ * @param toBreak the leases that an operator can break to end all cycles among these waits
  */
 record Deadlock(List<WaitGraph.Blocked> waits, List<HeldLease> toBreak) {
-    /** After so many leases, the search for few of them ends, and all are named. */
+    /** After this many leases, the search stops choosing, and names all that still block a wait. */
     private static final int CHOICE_LIMIT = 4;
 
     private static final int SHOWN_LIMIT = 20;
 
     /**
-     * Chooses the leases that are in the way of most waits, and of those the youngest, which have the
-     * least work to lose.
+     * Chooses the leases to break, one at a time. Prefers the lease that blocks the most waits, and
+     * then the youngest, whose holder has the least work to lose.
      *
-     * @param without returns the graph as it would be without some leases
+     * @param without returns the graph as it would be without the given leases
      */
     static Deadlock of(List<WaitGraph.Blocked> cycle, Function<Set<GrantId>, WaitGraph> without) {
         Set<LeaseKey> own = cycle.stream().map(wait -> wait.request().key()).collect(Collectors.toSet());

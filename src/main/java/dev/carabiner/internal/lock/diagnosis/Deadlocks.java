@@ -18,18 +18,18 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Looks for deadlocks while this member has an old nested wait. Each one is reported by the coordinator
- * of its first wait, and nothing is broken.
+ * Searches for deadlocks while this member has an old {@link NestedWait}. The coordinator of a
+ * deadlock's first wait reports it. No member breaks a lease by itself.
  *
- * <p>A search asks all members for their waits, reads the locks, and asks again. It counts only waits
- * that were there both times. Each lease that they name was held from before its wait until its lock
- * was read. So all of them stood together when the first answers were in, and no cycle is pieced
- * together from different moments.
+ * <p>A search queries all members for their waits, reads the locks, and queries the members again.
+ * It counts only the waits that occur in both surveys. Each lease that such a wait names was held
+ * from before the wait until its lock was read. So all these waits and leases existed together at
+ * the end of the first survey, and no cycle is pieced together from different moments.
  */
 public final class Deadlocks {
     private static final System.Logger LOG = System.getLogger(Deadlocks.class.getName());
     private static final Duration SEARCH_INTERVAL = Duration.ofSeconds(1);
-    /** How many waits one search looks at, and how many deadlocks one member reports. */
+    /** How many waits one search examines, and how many deadlocks one member reports. */
     private static final int WAIT_LIMIT = 256;
 
     private static final int REPORT_LIMIT = 16;
@@ -90,7 +90,7 @@ public final class Deadlocks {
         });
     }
 
-    /** Keeps the waits that can be in a cycle by the names alone. Usually none is left, and no lock is read. */
+    /** The waits whose lock names could form a cycle. Usually none, so no lock is read. */
     private static List<NestedWait> suspects(List<NestedWait> all) {
         Set<String> wanted = all.stream().map(wait -> wait.lock().value()).collect(Collectors.toSet());
         Set<String> held = all.stream()

@@ -8,12 +8,12 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Function;
 
-/** The parts of this package at one member. */
+/** The lease history and the deadlock detection of one member. */
 public record Diagnosis(Surveys surveys, LeaseHistory history, NestedWaits waits, Deadlocks deadlocks) {
     private static final List<String> STANDBY_PREFIXES =
             List.of("election/", PartitionLocks.PREFIX, "carabiner.shards/");
 
-    /** Connects the parts. {@code read} asks the owner of a lock how it stands. */
+    /** Connects the parts. {@code read} queries the owner of a lock for its current state. */
     public static Diagnosis of(
             LockPorts ports, Surveys surveys, long historyBytes, Function<LockName, Future<LockView>> read) {
         NestedWaits waits = new NestedWaits(ports.ticker(), surveys);
@@ -24,7 +24,7 @@ public record Diagnosis(Surveys surveys, LeaseHistory history, NestedWaits waits
                 new Deadlocks(ports, surveys, waits, read));
     }
 
-    /** Whether a long wait for this lock is as it should be. Singletons are elections. */
+    /** Whether long waits are normal: for elections, singletons, partitions and work shards. */
     public static boolean isStandby(LockName lock) {
         return STANDBY_PREFIXES.stream().anyMatch(lock.value()::startsWith);
     }

@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** Joins what the members know of a lock's past, and says where that may be incomplete. */
+/** Merges all members' histories of a lock, and lists the reasons why leases may be missing. */
 final class HistoryDocument {
     private static final Comparator<PastLease> NEWEST_FIRST =
             Comparator.comparingLong(PastLease::token).reversed();

@@ -20,15 +20,19 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Remembers the leases that end at this member, and asks all members for those of a lock. Within a rate,
- * it gives the others copies, so that the history of a calm cluster outlives its owner.
+ * Records the leases that end at this member, and queries all members for the history of a lock. It
+ * sends copies to the other members at a limited rate, so that under light load the history
+ * survives the loss of the owner.
  */
 public final class LeaseHistory implements EndedLeases {
     private static final String COPIES = "copies";
     private static final Duration COPY_INTERVAL = Duration.ofSeconds(1);
-    /** How many leases of each kind are copied in that time. */
+    /** How many leases of each kind this member copies in one {@link #COPY_INTERVAL}. */
     private static final int COPY_LIMIT = 100;
-    /** Beyond that, one lease of each of so many locks, for a busy lock would leave a quiet one no room. */
+    /**
+     * Above {@link #COPY_LIMIT}, this many locks still get one lease each copied, so that a busy
+     * lock does not crowd out the quiet ones.
+     */
     private static final int LATE_LOCK_LIMIT = 200;
 
     private final LockPorts ports;
@@ -40,7 +44,7 @@ public final class LeaseHistory implements EndedLeases {
     private final long startedMillis;
     private long missedMillis;
 
-    /** Releases have a memory and a rate of their own, for they would push out all else. */
+    /** Released and lost leases have separate budgets, or releases would evict all losses. */
     private record Kind(PastLeases kept, List<JsonObject> copies, Set<LockName> late) {
         Kind(long bytes) {
             this(new PastLeases(bytes), new ArrayList<>(), new HashSet<>());
@@ -73,7 +77,7 @@ public final class LeaseHistory implements EndedLeases {
         }
     }
 
-    /** Also called when a member has left, and has taken along what it had not copied. */
+    /** Also called when a member has left, because the leases it had not copied are missing. */
     @Override
     public void missed() {
         missedMillis = ports.ticker().wallMillis();
@@ -119,7 +123,7 @@ public final class LeaseHistory implements EndedLeases {
         return new JsonObject();
     }
 
-    /** Has one lease more than was asked for, which shows that there are more. */
+    /** This member's history of a lock. One extra lease of each kind shows that more exist. */
     private JsonObject known(HistoryArgs args) {
         List<JsonArray> rows = Stream.of(released, lost)
                 .flatMap(kind -> kind.kept().newestFirst(args.lock()).limit(args.count() + 1L))

@@ -5,7 +5,7 @@ import dev.carabiner.internal.protocol.LogValues;
 import dev.carabiner.internal.values.LockName;
 import java.time.Duration;
 
-/** Logs the leases that end for one cause, within a rate, and counts the rest. */
+/** Logs the leases that are lost for one cause, at a limited rate, and counts the rest. */
 final class LossLog {
     private static final System.Logger LOG = System.getLogger(LossLog.class.getName());
     private static final Duration INTERVAL = Duration.ofSeconds(1);

@@ -11,10 +11,10 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
- * A wait whose caller releases none of some leases meanwhile.
+ * A wait whose caller holds other leases, and releases none of them while it waits.
  *
  * @param member the id of its coordinator
- * @param serial tells it from an earlier wait under the same lease id there
+ * @param serial distinguishes it from earlier waits with the same lease id at that coordinator
  */
 record NestedWait(String member, long serial, LeaseRequest request, List<LockOptions.Held> holding, long waitedMillis) {
     static NestedWait from(String member, JsonObject json) {

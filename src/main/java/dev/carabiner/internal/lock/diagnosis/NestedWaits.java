@@ -15,17 +15,17 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * The nested waits of this member's callers. Only their coordinator knows what they hold, so that is no
- * part of a request, and no repeat is compared by it.
+ * The nested waits of this member's callers. Only the coordinator knows which leases a waiter
+ * holds. They are not part of the {@link LeaseRequest}, so a retry may name different leases.
  */
 public final class NestedWaits {
-    /** How long all waits of a cycle must have lasted. */
+    /** How long each wait of a cycle must have lasted. Such a wait counts as old. */
     static final Duration LEAST_AGE = Duration.ofSeconds(5);
 
     private static final String TOPIC = "waits";
-    /** Waits beyond this are served as ever, and not looked at. */
+    /** The bytes for tracking waits. Further waits are served as usual, but not examined. */
     private static final long MEMORY_LIMIT = 8 << 20;
-    /** How much of the oldest waits a member tells: about a thousand. */
+    /** The bytes of waits in one response: about a thousand waits, oldest first. */
     private static final long ANSWER_LIMIT = 256 << 10;
 
     private static final int LEASE_BYTES = 64;
@@ -45,7 +45,7 @@ public final class NestedWaits {
         final LeaseRequest request;
         final List<LockOptions.Held> holding;
         final long size;
-        /** A repeat begins before the request that it replaces has ended. */
+        /** The acquires in flight for this wait. A retry overlaps the request it replaces. */
         int calls;
 
         Entry(LeaseRequest request, List<LockOptions.Held> holding) {
@@ -72,7 +72,7 @@ public final class NestedWaits {
         surveys.answer(TOPIC, question -> oldest());
     }
 
-    /** Notes a wait for as long as its acquire lasts, and returns the very future of that. */
+    /** Tracks a wait while its acquire is in flight, and returns the acquire's own future. */
     public <T> Future<T> during(LeaseRequest request, List<LockOptions.Held> holding, Supplier<Future<T>> acquire) {
         Entry known = entries.get(request.key());
         if (known == null ? bytes >= MEMORY_LIMIT : !known.request.equals(request)) {
@@ -109,7 +109,7 @@ public final class NestedWaits {
         return !entries.isEmpty() && entries.values().iterator().next().isOld();
     }
 
-    /** Returns the old waits of all members that answer, oldest first. */
+    /** Returns the old waits of all members that respond, oldest first. */
     Future<List<NestedWait>> askAll() {
         return surveys.askAll(TOPIC, new JsonObject()).map(answers -> answers.byMember().entrySet().stream()
                 .flatMap(answer -> Surveys.objects(answer.getValue(), TOPIC)

@@ -11,7 +11,7 @@ import java.time.Instant;
 /** A lease that has ended. Its times are on the wall clocks of its owners. */
 record PastLease(
         String holder, long token, LockMode mode, long acquiredMillis, long endedMillis, LockChange.Cause end) {
-    /** What this record, its string and its place in a list take beside the characters. */
+    /** The heap size of this record, its string and its list entry, without the characters. */
     private static final int FIXED_BYTES = 110;
 
     static PastLease of(LockStep.Ended ended) {
@@ -25,7 +25,7 @@ record PastLease(
                 ended.cause());
     }
 
-    /** Reads the form in which members tell each other. */
+    /** Parses the row format of {@link #toRow}, in which members exchange past leases. */
     static PastLease from(JsonArray row) {
         return new PastLease(
                 row.getString(0),

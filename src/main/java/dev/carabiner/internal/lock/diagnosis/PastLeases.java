@@ -13,23 +13,24 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Keeps past leases within a number of bytes. Room is made at the lock that has the most, so a busy lock
- * pushes out only its own. Names that are used once push out each other. Pure.
+ * Stores past leases within a byte limit. It evicts from the lock with the most leases, so a busy
+ * lock evicts only its own. In a flood of lock names that are used once, these names evict each
+ * other. It has no clock, thread or I/O.
  */
 final class PastLeases {
-    /** What a lock takes beside its name and its leases. */
+    /** The heap size of a lock's entry, without its name and its leases. */
     private static final int LOCK_BYTES = 260;
-    /** So many leases of a lock outlast a flood of names. */
+    /** The number of leases of a lock that survive a flood of names that are used once. */
     private static final int FLOOR = 32;
 
     private final long limitBytes;
     private final Map<LockName, OfLock> byLock = new HashMap<>();
-    /** By the number of their leases, and then by how long they have had that many. */
+    /** The locks by their number of leases, and then by how long they have had that number. */
     private final NavigableMap<Integer, Set<OfLock>> bySize = new TreeMap<>();
 
     private long bytes;
     private int largest;
-    /** The newest end among the locks that were dropped whole. */
+    /** The latest end of a lease among the locks that were evicted entirely. */
     private long forgottenMillis;
 
     private static final class OfLock {
@@ -67,7 +68,7 @@ final class PastLeases {
         boolean yields =
                 bytes > limitBytes && before + 1 >= largest && (before >= FLOOR || (before > 0 && !isFlooded()));
         if (before >= HistoryArgs.MAX_COUNT || yields) {
-            dropOldest(lock); // What a busy lock does nearly always. Its place stays.
+            dropOldest(lock); // The usual case for a busy lock. Its size and its place in bySize stay.
         } else {
             resized(lock, before);
         }

@@ -20,11 +20,11 @@ import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Puts a question to all members, this one too, and collects the answers that come in time. */
+/** Sends a query to all members, including this one, and collects the timely responses. */
 public final class Surveys {
     private static final int FIRST_FORMAT = 5;
     private static final Duration ANSWER_TIMEOUT = Duration.ofMillis(1_500);
-    /** Answers can be large, and are made on the loop that renews leases. */
+    /** Per topic, because responses can be large, and are built on the loop that renews leases. */
     private static final int OPEN_LIMIT = 4;
 
     private final LockPorts ports;
@@ -34,9 +34,9 @@ public final class Surveys {
     private final Map<Long, Open> open = new HashMap<>();
     private long lastNumber;
 
-    /** @param silent the names of the members that did not answer */
+    /** @param silent the names of the members that did not respond */
     record Answers(Map<Member, JsonObject> byMember, List<String> silent) {
-        /** Returns the objects in this list of all answers. */
+        /** Returns the objects in the array {@code field} of every response. */
         Stream<JsonObject> each(String field) {
             return byMember.values().stream().flatMap(answer -> objects(answer, field));
         }

@@ -23,11 +23,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Finds the waits that can never be granted, and the cycles among them. Pure.
+ * Finds the waits that can never be granted, and the cycles among them. A pure computation.
  *
- * <p>It begins with all waits as stuck, and lets go each one that fits beside the leases which stuck
- * waits keep, unless a stuck one is ahead of it. So a semaphore that another holder can free is no
- * deadlock (Holt 1972, graph reduction).
+ * <p>At first, all waits count as stuck. A lease is <b>pinned</b> while its holder is in a stuck
+ * wait. The reduction then removes each wait that is compatible with the pinned leases of its lock,
+ * unless a stuck wait is ahead of it in the queue. So a semaphore that another holder can free is
+ * no deadlock (Holt 1972, graph reduction).
  */
 final class WaitGraph {
     private final Map<LockName, LockView> locks;
@@ -40,12 +41,12 @@ final class WaitGraph {
     /**
      * A wait that is stuck.
      *
-     * @param by the leases in its way; empty if only the queue is
-     * @param waitsFor the waits that keep those leases, or the one ahead of it
+     * @param by the leases that block it; empty if only a wait ahead of it does
+     * @param waitsFor the waits that pin those leases, or else the first stuck wait in its queue
      */
     record Blocked(LeaseRequest request, long waitedMillis, List<HeldLease> by, Set<LeaseKey> waitsFor) {}
 
-    /** @param broken leases to take for gone, to see what breaking them would do */
+    /** @param broken the leases to treat as ended, to predict the effect of breaking them */
     WaitGraph(List<NestedWait> waits, Map<LockName, LockView> locks, Set<GrantId> broken) {
         this.locks = locks;
         this.broken = broken;
@@ -87,7 +88,7 @@ final class WaitGraph {
                 }
             }
         }
-        // Waits that reach themselves, and reach the same others, reach each other.
+        // Two waits that reach themselves and the same set of waits also reach each other.
         Map<BitSet, List<Blocked>> cycles = new LinkedHashMap<>();
         IntStream.range(0, all.size()).filter(one -> reach.get(one).get(one)).forEach(one -> cycles.computeIfAbsent(
                         reach.get(one), first -> new ArrayList<>())
@@ -137,7 +138,8 @@ final class WaitGraph {
                                 Set.of(found.keySet().iterator().next())));
             }
         }
-        // The view shows only the head of a long queue. A wait that holds the lock has its grant on the way.
+        // The view shows only the head of a long queue, so check the known waits too. A wait that
+        // is among the holders is not blocked: its grant is in flight.
         Set<LeaseKey> granted = held.stream().map(HeldLease::key).collect(Collectors.toSet());
         for (NestedWait wait : byLock.getOrDefault(lock.lock(), List.of())) {
             if (!granted.contains(wait.request().key()) && !Holders.admit(kept, wait.request())) {
@@ -147,7 +149,7 @@ final class WaitGraph {
         return found;
     }
 
-    /** A caller can speak only for leases of its own subject. */
+    /** The stuck waits that pin a lease. A wait can pin only leases of its own subject. */
     private Stream<LeaseKey> keepersOf(HeldLease lease) {
         return lease.isKept() || broken.contains(lease.id())
                 ? Stream.empty()

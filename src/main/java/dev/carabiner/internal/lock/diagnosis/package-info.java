@@ -1,12 +1,12 @@
 /**
- * Tells an operator who held a lock, and who is stuck. It only looks: no grant depends on it, and
- * nothing of it is in a register.
+ * Shows an operator who held a lock, and which waits are deadlocked. This package only observes: no
+ * grant depends on it, and it stores nothing in a register.
  *
  * <p>May use {@code dev.carabiner}, {@code values}, {@code lock}, {@code lock.messages},
  * {@code lock.rules}, {@code protocol}, {@code base.text}, {@code ports} and Vert.x.
  *
- * <p>Entry class: {@link Diagnosis}. All of it is owned by the coordination context. An idle member has
- * no timer here, and sends nothing.
+ * <p>Entry class: {@link Diagnosis}. The coordination context owns all state. On an idle member,
+ * this package runs no timer and sends no message.
  */
 @NullMarked
 @CheckReturnValue
