@@ -21,7 +21,7 @@ public final class EventDocuments {
             event.put("leaseId", change.key().leaseId().value());
         }
         event.put("holder", change.holder()).put("token", change.token().value());
-        // Released clients take any cause but "granted" and "renewed" for the end of a lease.
+        // Released clients treat any cause but "granted" and "renewed" as the end of a lease.
         String stands = LockChange.Cause.RENEWED.label();
         return switch (change.cause()) {
             case KEPT -> event.put("cause", stands).put("kept", true);

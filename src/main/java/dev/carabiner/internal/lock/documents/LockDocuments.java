@@ -18,8 +18,8 @@ public final class LockDocuments {
     private LockDocuments() {}
 
     /**
-     * The document for this reader, who sees lease ids only for leases and waits of its own
-     * subject, or all of them as an admin.
+     * Returns the document for a reader. It shows the lease ids of the reader's own subject only,
+     * unless the reader is an admin.
      */
     public static LockDocument of(LockView view, Optional<String> owner, int shard, Principal reader) {
         Optional<Integer> limit =

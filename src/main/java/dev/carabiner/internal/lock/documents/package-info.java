@@ -1,6 +1,6 @@
 /**
  * Translates the results of the lock rules into the documents, events and errors of the public
- * protocol. It stands apart from {@code protocol}, so that clients do not depend on the rules.
+ * protocol. It is separate from {@code protocol}, so that clients do not depend on the rules.
  *
  * <p>May use {@code dev.carabiner}, {@code values}, {@code lock.rules}, {@code protocol}, and JSON of
  * Vert.x.
