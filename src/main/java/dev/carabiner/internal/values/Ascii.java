@@ -1,6 +1,6 @@
 package dev.carabiner.internal.values;
 
-/** Recognizes the texts that most names are, which need none of the slower checks of Unicode. */
+/** Detects printable ASCII, so that most names can skip the slower checks for Unicode. */
 public final class Ascii {
     private Ascii() {}
 

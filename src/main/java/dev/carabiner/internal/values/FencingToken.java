@@ -6,8 +6,8 @@ import java.util.Optional;
  * A number that grows with every grant of a lock, so that a resource can refuse a client with an
  * older one (Gray and Cheriton 1989, section 3; Burrows 2006, section 2.4, calls it a sequencer).
  *
- * <p>A shard without history starts at the seconds since 1970, shifted left by 20 bits. This is
- * above every token that an earlier life of the cluster can have issued while its clock was right,
+ * <p>A shard without history starts at a <b>base</b>: the seconds since 1970, shifted left by 20
+ * bits. A base is above every token that an earlier cluster with a correct clock can have issued,
  * since no shard grants a million locks in a second. The value stays below 2^53 until the year
  * 2242, so JSON and JavaScript keep it exact.
  */
@@ -26,7 +26,7 @@ public record FencingToken(long value) implements Comparable<FencingToken> {
         }
     }
 
-    /** The token below the first one of a shard without history. */
+    /** The base for a shard without history. The shard's first grant gets a higher token. */
     public static FencingToken baseAt(long wallMillis) {
         return new FencingToken(Math.max(0, wallMillis / 1000) << SECOND_BITS);
     }
@@ -46,13 +46,13 @@ public record FencingToken(long value) implements Comparable<FencingToken> {
         return new FencingToken(Math.min(MAX, ((value >> SECOND_BITS) + 1) << SECOND_BITS));
     }
 
-    /** The token after this one. It is never a base, for that would start a grace at the next claim. */
+    /** The next token. Skips a base, which would start a grace period at the shard's next claim. */
     public FencingToken next() {
         FencingToken next = new FencingToken(value + 1);
         return next.isBase() ? next.next() : next;
     }
 
-    /** The last token of a shard that goes on from another base. That neither starts nor ends a grace. */
+    /** A shard's last token after a move to a new base. Neither starts nor ends a grace period. */
     public FencingToken movedTo(FencingToken base) {
         return isBase() ? base : base.next();
     }
@@ -71,7 +71,7 @@ public record FencingToken(long value) implements Comparable<FencingToken> {
         return Long.toString(value);
     }
 
-    // Written out, because those of a record are slow until the JIT has optimized them.
+    // Explicit, because a record's generated methods are slow until the JIT has optimized them.
     @Override
     public boolean equals(Object other) {
         return other instanceof FencingToken that && value == that.value;

@@ -1,8 +1,8 @@
 package dev.carabiner.internal.values;
 
 /**
- * The id that a holder chooses for its lease: 1 to 128 printable characters. By it, the owner
- * recognizes a repeated request.
+ * The id that a holder chooses for its lease: 1 to 128 printable characters. The owner uses it to
+ * recognize a retry.
  */
 public record LeaseId(String value) {
     /** The longest id, in UTF-16 units. */
@@ -18,7 +18,7 @@ public record LeaseId(String value) {
         }
     }
 
-    /** Whether the character prints, and no terminal or log takes it for a control code. */
+    /** Whether the character is printable: no terminal or log treats it as a control code. */
     public static boolean isPrintable(int codePoint) {
         return switch (Character.getType(codePoint)) {
             case Character.CONTROL,

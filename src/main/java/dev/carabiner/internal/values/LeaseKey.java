@@ -7,7 +7,7 @@ public record LeaseKey(LockName lock, LeaseId leaseId) {
         return lock + "#" + leaseId;
     }
 
-    // Written out, because those of a record are slow until the JIT has optimized them.
+    // Explicit, because a record's generated methods are slow until the JIT has optimized them.
     @Override
     public boolean equals(Object other) {
         return other instanceof LeaseKey that && leaseId.value().equals(that.leaseId.value()) && lock.equals(that.lock);

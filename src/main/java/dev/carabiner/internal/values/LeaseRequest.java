@@ -9,9 +9,10 @@ import java.nio.charset.StandardCharsets;
  * @param limit how many permits the lock has in all; 1 unless the mode is {@link LockMode#PERMIT}
  * @param ttlMillis how long a grant lasts without a renewal
  * @param holder free text shown to people
- * @param metadata a JSON object as text, kept as it came
+ * @param metadata a JSON object as text, stored unchanged
  * @param subject the subject of the caller; empty if callers are not authenticated
- * @param otherLimits whether it may share a semaphore with requests of other limits; from format 5 on
+ * @param otherLimits whether the request may share a semaphore with requests that have another
+ *     limit; since format 5
  */
 public record LeaseRequest(
         LeaseKey key,
@@ -29,7 +30,7 @@ public record LeaseRequest(
     /** The longest subject, in bytes of UTF-8. The register stores it with each lease. */
     public static final int MAX_SUBJECT_BYTES = 256;
 
-    /** About what a register needs for a lease beside its texts. */
+    /** The approximate size of a lease in a register, without its strings. */
     private static final int FIXED_BYTES = 100;
 
     public LeaseRequest {
@@ -63,7 +64,7 @@ public record LeaseRequest(
         this(key, mode, permits, limit, ttlMillis, holder, metadata, subject, false);
     }
 
-    /** Whether it asks for permits, and conflicts with another such request of another limit. */
+    /** Whether this is a request for permits that allows no other limits. */
     public boolean fixesLimit() {
         return mode == LockMode.PERMIT && !otherLimits;
     }
@@ -72,7 +73,7 @@ public record LeaseRequest(
         return new LeaseRequest(key, LockMode.SHARED, 1, 1, ttlMillis, holder, metadata, subject);
     }
 
-    /** Returns about how many bytes the lease takes in its register. */
+    /** Returns the approximate size of the lease in its register. */
     public int bytes() {
         return FIXED_BYTES
                 + bytes(key.lock().value())

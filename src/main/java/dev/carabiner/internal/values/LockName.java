@@ -53,7 +53,7 @@ public record LockName(String value) implements Comparable<LockName> {
         return value;
     }
 
-    // Written out, because those of a record are slow until the JIT has optimized them.
+    // Explicit, because a record's generated methods are slow until the JIT has optimized them.
     @Override
     public boolean equals(Object other) {
         return other instanceof LockName that && value.equals(that.value);
