@@ -8,9 +8,7 @@ import java.util.Optional;
  * @param host name or address; an IPv6 address without brackets
  */
 public record Endpoint(String host, int port) {
-    /**
-     * Reads {@code HOST:PORT}, with or without brackets around the host; empty for any other text.
-     */
+    /** Parses {@code HOST:PORT}, where the host may be in brackets; empty for other text. */
     public static Optional<Endpoint> find(String text) {
         int colon = text.lastIndexOf(':');
         String host = text.substring(0, Math.max(0, colon)).replaceAll("^\\[|]$", "");

@@ -16,15 +16,11 @@ final class Greetings {
     private static final String SAME_MEMBER = "this is the same member";
     private static final String CONNECTED_ALREADY = "connected already";
 
-    /**
-     * How long a connected member has to prove that it is alive, when a same-name member appears.
-     */
+    /** How long a connected member has to prove it is alive when a same-name member appears. */
     private static final long PROBE_TIMEOUT_NANOS = Duration.ofMillis(500).toNanos();
 
     private static final Duration PROBE_INTERVAL = Duration.ofMillis(50);
-    /**
-     * How long a refused member counts as present. If it still runs, it sends a new hello by then.
-     */
+    /** How long a refused member counts as present. If it runs, it dials again by then. */
     private static final long REFUSED_TIMEOUT_NANOS = Duration.ofSeconds(3).toNanos();
 
     private final Connections connections;
@@ -143,8 +139,7 @@ final class Greetings {
         if (ofThisCluster) {
             refused.put(hello.life(), new Refused(hello, ticker.nanoTime()));
         }
-        // On one host, members of all clusters dial the same ports, so such a refusal is not
-        // logged.
+        // Members of all clusters on one host dial the same ports, which is not worth a warning.
         if (ofThisCluster || !connection.isLocal()) {
             refusals.accept(hello.name() + ": " + reason);
         }

@@ -177,9 +177,7 @@ public final class Mesh {
         return context;
     }
 
-    /**
-     * Returns the address at which this member accepts connections. May be called from any thread.
-     */
+    /** Returns the address at which this member listens. May be called from any thread. */
     public Endpoint address() {
         return address;
     }
@@ -195,9 +193,7 @@ public final class Mesh {
         connections.all().forEach(MeshConnection::sayHello);
     }
 
-    /**
-     * Adds a listener, which is called with all notices of another member whenever it sends them.
-     */
+    /** Adds a listener that receives all notices of a peer whenever the peer sends them. */
     public void onNotices(Consumer<Map<String, String>> listener) {
         noticeListeners.add(listener);
     }
@@ -221,10 +217,7 @@ public final class Mesh {
         return seeds.areOverdue(now) || (seeds.areDialled() && strangers.isEmpty());
     }
 
-    /**
-     * Returns a configured seed where an unknown peer listens, with the reason; empty if there is
-     * none.
-     */
+    /** Returns a configured seed where an unknown peer listens, if any, with the reason. */
     public Optional<String> stranger() {
         return seeds.stranger();
     }
@@ -248,9 +241,7 @@ public final class Mesh {
         return connections.format();
     }
 
-    /**
-     * Returns how long a member may be silent now, given the stalls of this member and its peers.
-     */
+    /** Returns how long a member may be silent, given the recent stalls here and at the peers. */
     public Duration timeout() {
         return Duration.ofNanos(heartbeats.longestTimeoutNanos());
     }
@@ -470,10 +461,7 @@ public final class Mesh {
         return flushed(ticker.nanoTime() + FLUSH_TIMEOUT.toNanos()).compose(sent -> closeAll());
     }
 
-    /**
-     * Waits until all messages are written, because the member that takes over the shards needs
-     * them.
-     */
+    /** Waits until all messages are written, because the next owner of the shards needs them. */
     private Future<Void> flushed(long untilNanos) {
         if (connections.all().stream().allMatch(MeshConnection::isIdle) || ticker.nanoTime() - untilNanos >= 0) {
             return Future.succeededFuture();
@@ -516,13 +504,11 @@ public final class Mesh {
 
         @Override
         public void greeted(MeshConnection connection, Hello hello) {
-            // A member of another cluster is refused for its cluster name, whatever its
-            // certificate.
+            // Another cluster is refused for its name, so its certificates are not checked.
             Optional<String> refusal =
                     connection.isOfCluster(greetings.cluster()) ? certificateRefusal(connection) : Optional.empty();
             if (refusal.isPresent()) {
-                // The hello of such a peer cannot be trusted, so the handshake policy never sees
-                // it.
+                // This hello cannot be trusted, so the handshake policy never sees it.
                 refusals.note(hello.name() + ": " + refusal.get());
                 connection.verdict(refusal);
             } else {

@@ -28,10 +28,7 @@ final class MeshConnection {
 
     /** The most bytes in one write. */
     private static final int WRITE_LIMIT = 64 << 10;
-    /**
-     * The most bytes in unfinished writes. Later messages stay in the queue, where urgent ones can
-     * pass them.
-     */
+    /** The most bytes in unfinished writes. The rest queues, where urgent messages can pass. */
     private static final int UNDER_WAY_LIMIT = 128 << 10;
 
     /**
@@ -178,9 +175,7 @@ final class MeshConnection {
         return peerRefusal;
     }
 
-    /**
-     * Returns the certificate of the peer, then those of its issuers; empty if it has shown none.
-     */
+    /** Returns the peer's certificate, then those of its issuers; empty if it has shown none. */
     List<X509Certificate> certificates() {
         try {
             return socket.peerCertificates().stream()

@@ -26,13 +26,9 @@ final class Seeds {
 
     private static final Duration FIRST_RETRY_DELAY = Duration.ofMillis(50);
     private static final Duration LONGEST_RETRY_DELAY = Duration.ofSeconds(2);
-    /**
-     * The interval between checks of a seed while a member is connected at each of its addresses.
-     */
+    /** The interval between checks of a seed that has a connected member at each address. */
     private static final long RECHECK_INTERVAL_NANOS = Duration.ofSeconds(10).toNanos();
-    /**
-     * How long a member searches for others before it continues without those that do not respond.
-     */
+    /** How long a member searches before it continues without those that do not respond. */
     private static final long SEARCH_TIMEOUT_NANOS = Duration.ofSeconds(3).toNanos();
     /** How long a seed may lack a member before a warning. Members need that long to restart. */
     private static final long REPORT_DELAY_NANOS = Duration.ofSeconds(30).toNanos();
@@ -49,9 +45,7 @@ final class Seeds {
     private final RandomGenerator random;
     private long sinceNanos;
 
-    /**
-     * Whether the search cannot end yet, because the cluster has not supplied its addresses yet.
-     */
+    /** Whether the search stays open, because the cluster has not supplied its addresses. */
     private boolean expecting;
 
     /** Finds all addresses of a host. */
@@ -74,10 +68,7 @@ final class Seeds {
         private int addresses;
 
         private boolean dialling;
-        /**
-         * Whether a dial has ended. For a guessed address, an unclear failure does not count at
-         * first.
-         */
+        /** Whether a dial has ended. The first unclear failures of a guess do not count. */
         private boolean dialled;
 
         private int dials;
@@ -155,9 +146,7 @@ final class Seeds {
                 .toList();
     }
 
-    /**
-     * Whether an incarnation responded last at a configured seed whose host has only one address.
-     */
+    /** Whether an incarnation responded last at a configured seed with only one address. */
     boolean isListed(String life) {
         return places.stream()
                 .anyMatch(place -> place.isNamed() && place.addresses == 1 && place.lives.containsValue(life));

@@ -2,10 +2,7 @@ package dev.carabiner.internal.mesh;
 
 /** The kinds of messages between members, the most urgent first. Each has a queue of its own. */
 public enum Traffic {
-    /**
-     * Messages of the consensus. If the queue is full, they are dropped: the consensus sends them
-     * again.
-     */
+    /** Messages of the consensus, which sends them again if a full queue drops them. */
     CONSENSUS(16, 10_000, 16 << 20),
     /** Messages of the lock service. */
     LOCKS(17, 100_000, 64 << 20),

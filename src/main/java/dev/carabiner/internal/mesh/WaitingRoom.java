@@ -24,9 +24,7 @@ final class WaitingRoom {
             this.sinceNanos = sinceNanos;
         }
 
-        /**
-         * Each kind of traffic has its own bounds, so large messages cannot exclude urgent ones.
-         */
+        /** Each kind of traffic has its own bounds, so large messages block no urgent one. */
         boolean add(WaitingMessage waiting) {
             Load load = loads.computeIfAbsent(waiting.traffic(), fresh -> new Load());
             long bytes = load.bytes + waiting.message().length();

@@ -47,9 +47,7 @@ final class LockListing {
         return page(args, ENTRY_LIMIT, reader);
     }
 
-    /**
-     * Reads a page with at most {@code entries} holders and waiters, or with one larger document.
-     */
+    /** Reads a page of at most {@code entries} holders and waiters, or one larger document. */
     Future<LockPage> page(ListArgs args, int entries, Principal reader) {
         long deadlineNanos = ticker.nanoTime() + LockCoordinator.ANSWER_TIMEOUT.toNanos();
         return select(args).compose(names -> new Reading(names, entries, deadlineNanos, reader).readFrom(0));
@@ -115,9 +113,7 @@ final class LockListing {
             });
         }
 
-        /**
-         * Adds a document unless its lock is free. Returns false if the page has no room for it.
-         */
+        /** Adds a document unless its lock is free. Returns false if it does not fit. */
         private boolean take(LockDocument document) {
             int size = document.holders().size() + document.waiters().size();
             if (size == 0) {

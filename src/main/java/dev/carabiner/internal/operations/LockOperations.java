@@ -291,8 +291,7 @@ public final class LockOperations {
             Future<LockRouter.Answered> call, Class<T> expected, Function<T, R> result) {
         return call.map(answered -> {
             if (answered.reply() instanceof LockReply.Refused refused) {
-                // The errors of these operations do not show the lock's state, so the reader does
-                // not matter.
+                // These errors do not show the lock's state, so the reader does not matter.
                 throw RefusalErrors.of(refused, Principal.ANYBODY);
             }
             return result.apply(expected.cast(answered.reply()));

@@ -69,8 +69,7 @@ public final class MemberDrain {
     /** Drains the named member, which may be this one. */
     Future<JsonObject> drain(DrainArgs args) {
         JsonObject result = new JsonObject().put("name", args.name()).put("drained", true);
-        // Refresh the ring, so that a member that has just joined is found, and one that has just
-        // left is not.
+        // Refresh the ring: the target may have joined or left a moment ago.
         return ring.refresh()
                 .recover(silent -> Future.failedFuture(LockFailures.unavailable(
                         "the ring register is not responding; the cluster may have no quorum")))

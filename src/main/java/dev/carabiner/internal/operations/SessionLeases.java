@@ -137,9 +137,7 @@ public final class SessionLeases {
         return Future.join(calls).transform(all -> Future.succeededFuture(new RenewedAll(Arrays.asList(outcomes))));
     }
 
-    /**
-     * One lease of a bulk renewal: its index in the request, and its subscription sequence number.
-     */
+    /** One lease of a bulk renewal, with its index and its subscription's sequence number. */
     private record Renewal(int index, GrantId grant, long asked) {}
 
     private RenewedAll.Outcome answered(Renewal renewal, LockReply reply) {

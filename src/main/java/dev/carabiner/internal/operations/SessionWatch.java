@@ -62,10 +62,7 @@ final class SessionWatch implements Watches.Watcher {
         this.events = events;
     }
 
-    /**
-     * Carries out {@code watch.start}. If a state cannot be read, the request fails, and adds no
-     * topic.
-     */
+    /** Carries out {@code watch.start}. Fails, and adds no topic, if a state cannot be read. */
     Future<JsonObject> start(WatchArgs args) {
         if (ended) {
             return Future.failedFuture(closed());

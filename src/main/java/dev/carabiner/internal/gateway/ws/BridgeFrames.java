@@ -53,9 +53,7 @@ final class BridgeFrames implements Subprotocol {
     enum Framing {
         /** One bridge message in each WebSocket message. */
         NONE,
-        /**
-         * SockJS: client messages are strings in an array, and server messages begin with a letter.
-         */
+        /** Client messages are strings in an array; server messages begin with a letter. */
         SOCKJS
     }
 
@@ -121,9 +119,7 @@ final class BridgeFrames implements Subprotocol {
         listener.ask(request);
     }
 
-    /**
-     * Returns the address on which the client expects the response, if the message has a valid one.
-     */
+    /** Returns the address for the response, if the message has a valid one. */
     private static Optional<String> toAnswer(JsonObject frame) {
         String field = frame.getValue("type") instanceof String type ? ANSWERED_TO.getOrDefault(type, "") : "";
         return frame.getValue(field) instanceof String address && address.length() <= MAX_REPLY_ADDRESS
@@ -230,10 +226,7 @@ final class BridgeFrames implements Subprotocol {
         }
     }
 
-    /**
-     * Reports only failures: the client notices a successful registration by the events that
-     * it receives.
-     */
+    /** Encodes only failures: the events show a client that its registration succeeded. */
     private record Registering(Reply failing) implements Reply {
         @Override
         public Optional<String> success(JsonObject result) {

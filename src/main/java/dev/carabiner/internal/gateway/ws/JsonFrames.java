@@ -14,10 +14,7 @@ import java.util.Optional;
  * the id of its request.
  */
 public final class JsonFrames implements Subprotocol {
-    /**
-     * The subprotocol that a client offers to receive the events {@code hello}, {@code welcome} and
-     * {@code ping}.
-     */
+    /** A client that offers this subprotocol gets the events hello, welcome and ping. */
     private static final String NAME = "carabiner.v1";
 
     private final Optional<JsonObject> hello;
@@ -26,9 +23,7 @@ public final class JsonFrames implements Subprotocol {
         this.hello = hello;
     }
 
-    /**
-     * Returns the form for a client that offered no subprotocol, and so gets none of those events.
-     */
+    /** Returns the form for a client that offered no subprotocol, without those events. */
     public static JsonFrames plain() {
         return new JsonFrames(Optional.empty());
     }

@@ -4,9 +4,7 @@ import dev.carabiner.OperationFailure;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 
-/**
- * The content of one message, parsed so that the intake can decide whether to admit or queue it.
- */
+/** One message, parsed so that the intake can decide whether to admit or queue it. */
 final class ParsedMessage implements Subprotocol.Listener {
     // Written only while the message is parsed.
     private Optional<Subprotocol.Request> request = Optional.empty();

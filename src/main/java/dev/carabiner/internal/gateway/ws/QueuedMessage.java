@@ -13,9 +13,7 @@ import java.util.concurrent.TimeUnit;
  * times the memory. Not a record, because two equal messages are two requests.
  */
 final class QueuedMessage {
-    /**
-     * The estimated size of the objects around a message, and of those around each of its leases.
-     */
+    /** The estimated memory overhead of a message, and of each of its leases. */
     private static final int OVERHEAD_BYTES = 180;
 
     final String text;

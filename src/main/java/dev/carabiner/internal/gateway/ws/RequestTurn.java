@@ -15,9 +15,7 @@ record RequestTurn(int tokens, long queuedMillis, List<Subprotocol.Request> canc
     static final RequestTurn FREE = new RequestTurn(0, 0, List.of());
     static final RequestTurn PAID = new RequestTurn(1, 0, List.of());
 
-    /**
-     * Adds to a result what the owner cannot know: the time queued, or the acquires removed here.
-     */
+    /** Adds to a result what the owner cannot know: time queued, or acquires removed here. */
     JsonObject amend(JsonObject result) {
         if (queuedMillis > 0 && result.getValue("waited") instanceof Number waited) {
             return result.copy().put("waited", waited.longValue() + queuedMillis);

@@ -79,9 +79,7 @@ final class SocketBacklog {
         }
     }
 
-    /**
-     * Appends a message to the urgent queue, after promoting the earlier messages of its leases.
-     */
+    /** Promotes the earlier messages of the same leases, then appends to the urgent queue. */
     void addUrgent(QueuedMessage message) {
         for (String lease : message.leases) {
             List.copyOf(ordinary.of(lease)).forEach(this::promote);

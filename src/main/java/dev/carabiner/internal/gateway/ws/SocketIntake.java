@@ -46,14 +46,10 @@ final class SocketIntake {
     private final ReadBackpressure backpressure;
     private final Outlet outlet;
     private final SocketBacklog backlog;
-    /**
-     * Messages not parsed yet, because reading is paused: at most those of one WebSocket message.
-     */
+    /** Messages left unparsed while reading pauses: at most those of one WebSocket message. */
     private final Deque<String> unread = new ArrayDeque<>();
 
-    /**
-     * Set while admission pauses: until the borrowed rate tokens are due, or after a full batch.
-     */
+    /** Set until the borrowed rate tokens are due, and briefly after a full batch. */
     private boolean resting;
 
     private boolean busy;
@@ -140,9 +136,7 @@ final class SocketIntake {
         proceed();
     }
 
-    /**
-     * Drops the messages that were not admitted. The client retries them when the socket closes.
-     */
+    /** Drops the messages that were not admitted. The client retries them after the close. */
     void close() {
         closed = true;
         unread.clear();
@@ -284,9 +278,7 @@ final class SocketIntake {
         }
     }
 
-    /**
-     * Refuses a request. A message without a request is invalid, and gets its own error instead.
-     */
+    /** Refuses a request. An invalid message has none, and gets its own error instead. */
     private void refuse(ParsedMessage message, OperationFailure why) {
         message.request()
                 .ifPresentOrElse(request -> outlet.refuse(request, why), () -> outlet.begin(message, RequestTurn.FREE));

@@ -108,10 +108,7 @@ final class SocketOutput {
         return (full || congested) && nowNanos - fullSinceNanos > timeout.toNanos();
     }
 
-    /**
-     * Returns whether a write failed because the connection broke, and not because one side
-     * closed it.
-     */
+    /** Whether a write failed because the connection broke, and not because it was closed. */
     boolean isBroken() {
         return broken;
     }

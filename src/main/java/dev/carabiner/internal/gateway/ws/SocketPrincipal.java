@@ -161,9 +161,7 @@ final class SocketPrincipal {
                 : Optional.of("the credential has expired, or was revoked or changed");
     }
 
-    /**
-     * Whether the client can reconnect with the same credential, because only its rights changed.
-     */
+    /** Whether the credential still serves for a new socket, because only its rights changed. */
     boolean canComeBack() {
         return caller.filter(authenticator::isChanged).isPresent();
     }

@@ -52,9 +52,7 @@ interface Subprotocol {
         /** Receives the response to an invalid message. */
         void say(String text);
 
-        /**
-         * Receives the reason why a message is invalid. Its response, if any, goes to {@link #say}.
-         */
+        /** Receives the error of an invalid message, apart from any response to it. */
         default void refused(OperationFailure why) {}
     }
 

@@ -75,9 +75,7 @@ final class WebSocketConnection {
      * frame that follows.
      */
     private boolean stopping;
-    /**
-     * Set once, when either side ends the connection; afterwards nothing is sent or carried out.
-     */
+    /** Set when either side ends the connection. Nothing is sent or carried out afterwards. */
     private boolean over;
 
     private long overSinceNanos;
@@ -126,10 +124,7 @@ final class WebSocketConnection {
         });
     }
 
-    /**
-     * Sets a further action for when the connection is gone. Call this once, right after
-     * the constructor.
-     */
+    /** Sets an action for when the connection is gone. Call once, right after construction. */
     void onClosed(Runnable action) {
         socket.closeHandler(closed -> {
             // While reading pauses, the close frame does not reach onFrame.
@@ -327,8 +322,7 @@ final class WebSocketConnection {
         try {
             answer = request.reply().success(result);
         } catch (RuntimeException bug) {
-            // The result contains a value that is not JSON. Without a response, the client would
-            // wait forever.
+            // The result is not valid JSON. Without a response, the client would wait forever.
             fail(request, bug);
             return;
         }

@@ -127,10 +127,7 @@ public final class WebSocketGateway {
         }
     }
 
-    /**
-     * Checks the handshake before the server does, because the server would report errors in its
-     * own format.
-     */
+    /** Checks the handshake before the server, which would report errors in its own format. */
     private static boolean isHandshake(HttpServerRequest request) {
         String connection = String.valueOf(request.getHeader("Connection")).toLowerCase(Locale.ROOT);
         return connection.contains("upgrade")
