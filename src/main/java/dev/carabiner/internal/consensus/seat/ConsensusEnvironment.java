@@ -10,13 +10,13 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * What consensus needs from the machine on which it runs.
+ * The ports and limits with which a member runs the consensus.
  *
  * @param timers of the coordination context
- * @param random for the time-outs of elections
- * @param listener hears what is applied
+ * @param random for election timeouts
+ * @param listener observes generations, elections and applied entries
  * @param timeout how long a member may be silent now; longer on machines that stall
- * @param storage what the member keeps beyond its process
+ * @param storage the state that survives a restart
  */
 public record ConsensusEnvironment(
         Timers timers,
@@ -39,7 +39,7 @@ public record ConsensusEnvironment(
             Supplier<Duration> timeout) {
         this(timers, ticker, random, logLimits, listener, tokens, timeout, Storage.NONE);
     }
-    /** For registers without tokens, with the shortest time-out. */
+    /** For registers without fencing tokens, with the shortest timeout. */
     public ConsensusEnvironment(
             Timers timers, Ticker ticker, RandomGenerator random, LogLimits logLimits, ConsensusListener listener) {
         this(timers, ticker, random, logLimits, listener, Tokens.NONE, () -> Seat.TIMEOUT);
@@ -54,7 +54,6 @@ public record ConsensusEnvironment(
         return new JournalStorage.Environment(timers, ticker, random, logLimits.bytes());
     }
 
-    /** Returns this environment with another storage. */
     public ConsensusEnvironment with(Storage other) {
         return new ConsensusEnvironment(timers, ticker, random, logLimits, listener, tokens, timeout, other);
     }

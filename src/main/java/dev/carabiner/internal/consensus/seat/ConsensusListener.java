@@ -5,15 +5,14 @@ import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.Version;
 
-/** Sees what the members of a group do, for tests that compare them. */
+/** Observes the consensus of a member. Tests use it to compare the members of a group. */
 public interface ConsensusListener {
-    /** Sees nothing. */
     ConsensusListener NONE = new ConsensusListener() {};
 
     /**
-     * A member has reached a generation.
+     * A member has reached a generation, and has the registers with which it begins.
      *
-     * @param registers equal to those of another member if their values are
+     * @param registers equal to those of another member if their values are equal
      */
     default void begins(String member, Generation generation, Object registers) {}
 
@@ -22,6 +21,6 @@ public interface ConsensusListener {
     /** A member is about to leave its group, in which it has reached this generation. */
     default void leaves(String member, Generation generation) {}
 
-    /** A member has applied an entry of the log. If this throws, the entry counts as failed. */
+    /** A member has applied a log entry. If this method throws, the state machine fails. */
     default void applied(String member, Version at, Operation operation, Answer answer) {}
 }

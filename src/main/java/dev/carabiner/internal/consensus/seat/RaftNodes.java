@@ -12,11 +12,11 @@ import io.microraft.transport.Transport;
 import java.util.List;
 import java.util.function.BiConsumer;
 
-/** Configures the nodes of MicroRaft. Its times are those of the {@link SeatClock}. */
+/** Configures MicroRaft nodes. All durations here are on the {@link SeatClock}. */
 final class RaftNodes {
     private RaftNodes() {}
 
-    /** Returns a builder of a follower that goes on from a state, and sends its messages through {@code post}. */
+    /** Returns a builder for a follower that resumes with the term, vote and log of a state. */
     static RaftNode.RaftNodeBuilder builder(
             SeatState state, Voter self, LogLimits logLimits, BiConsumer<String, RaftMessage> post) {
         return RaftNode.newBuilder()

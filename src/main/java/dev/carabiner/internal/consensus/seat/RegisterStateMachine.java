@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The registers in the course of one generation, until it is sealed. If it fails, it applies
- * nothing more, and the seat ends: MicroRaft would log the failure and go on, on one member only.
+ * The Raft state machine of one generation: applies committed entries to the registers, and refuses
+ * all entries after the seal. If an entry throws, it applies nothing more, and the seat ends.
+ * MicroRaft would log the exception and continue, so one voter would diverge.
  */
 final class RegisterStateMachine implements StateMachine {
     private final Generation generation;
@@ -33,7 +34,7 @@ final class RegisterStateMachine implements StateMachine {
     enum Event {
         /** The first entry of the generation was applied. */
         FIRST,
-        /** The log should end. */
+        /** The log has reached its limit, so the leader should seal the generation. */
         FULL,
         SEALED,
         /** The registers may differ from those of the other voters. */
@@ -55,7 +56,7 @@ final class RegisterStateMachine implements StateMachine {
         this.log = log;
     }
 
-    /** Hears of each entry that is applied. */
+    /** Receives each applied entry with its result. */
     @FunctionalInterface
     interface Log {
         void applied(Version at, Operation operation, Answer answer);
@@ -111,7 +112,7 @@ final class RegisterStateMachine implements StateMachine {
         listener.accept(Event.FAILED);
     }
 
-    /** Returns why it has failed, once it has. */
+    /** Returns the cause of {@link Event#FAILED}. Throws before that event. */
     Throwable failure() {
         return failure.orElseThrow();
     }
@@ -121,7 +122,7 @@ final class RegisterStateMachine implements StateMachine {
         listener.accept(Event.SEALED);
     }
 
-    /** Returns the seal, once there is one. */
+    /** Returns the seal. Throws before {@link Event#SEALED}. */
     Operation.Seal seal() {
         return seal.orElseThrow();
     }
@@ -131,7 +132,7 @@ final class RegisterStateMachine implements StateMachine {
     }
 
     /**
-     * Returns registers in which these further entries are applied too, up to a seal.
+     * Returns a copy of the registers with further entries applied, up to the first seal.
      *
      * @param entries by their index
      */
@@ -149,7 +150,7 @@ final class RegisterStateMachine implements StateMachine {
         return all;
     }
 
-    /** Returns about how many bytes the applied entries take. */
+    /** Returns the approximate size of the applied entries, in bytes. */
     long written() {
         return written;
     }

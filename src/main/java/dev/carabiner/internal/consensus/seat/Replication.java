@@ -17,45 +17,45 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when the appends of a leader leave. MicroRaft sends an entry to all
- * followers at once, and then nothing until they answer. Messages are most of what a commit costs,
- * so this class sends fewer:
+ * Decides when a leader sends its appends (AppendEntries requests). MicroRaft sends an entry to all
+ * followers at once, and then nothing until they respond. Messages are most of the cost of a
+ * commit, so this class sends fewer:
  *
  * <ul>
- *   <li>An append leaves at the end of the turn of the event loop, with all entries of that turn.
+ *   <li>It sends an append at the end of the event loop's iteration, with all new entries.
  *   <li>Where the leader and one follower are a majority, only one follower gets an entry at once:
- *       the one that asked for it, or else the one with the shorter round trip. For the other
- *       one it waits up to {@link #CATCH_UP_DELAY}, and leaves with later entries. A follower that
- *       fails therefore delays a commit by that time.
- *   <li>Where voters have disks, each append costs two syncs. So while one is in flight, no other one
- *       leaves for the same purpose, and the entries that arrive meanwhile share the next. The same
- *       follower gets them all, for no follower applies an entry early. The other one catches up every
- *       {@link #STORED_LAG_LIMIT}, unless a commit is overdue.
- *   <li>An append that only tells how far the log is committed is left out. The next append tells
- *       the same, or else the next heartbeat.
+ *       the one that requested the operation, or else the one with the shorter round trip. The
+ *       other one gets it within {@link #CATCH_UP_DELAY}, together with later entries. A follower
+ *       that fails therefore delays a commit by that time.
+ *   <li>If such a generation has durable voters, each append costs two syncs. So while one commit
+ *       is in flight, new entries wait, and share the next append. The faster follower gets them
+ *       all, because no follower applies an entry early. The other one catches up every
+ *       {@link #STORED_LAG_LIMIT}, or sooner if a commit is overdue.
+ *   <li>It drops an append that only carries the commit index. The next append or heartbeat carries
+ *       that index too.
  * </ul>
  *
- * <p>A new leader has to find where the log of a follower ends. MicroRaft steps back by one entry
- * for each round trip. This class doubles the step each time.
+ * <p>A new leader has to find the last entry at which a follower's log matches its own. MicroRaft
+ * decrements {@code nextIndex} by one for each round trip. This class doubles the step each time.
  *
- * <p>Raft bears messages that are late or lost, and a leader may send any part of its log. But the
- * entries must be those of the leader: the seat calls {@link #end} before another leader can change
- * its log.
+ * <p>All this is safe, because Raft tolerates late and lost messages, and a leader may send any
+ * part of its log. But the entries must be the leader's: the seat calls {@link #end} before another
+ * leader can change its log.
  */
 final class Replication {
     static final Duration CATCH_UP_DELAY = Duration.ofMillis(5);
 
-    /** How many entries may wait. */
+    /** The number of entries that a follower may lag before the leader sends them. */
     static final int HELD_LIMIT = 32;
 
-    /** How long entries that are committed may wait where voters have disks, and how many. */
+    /** With durable voters: for how long, and by how many entries, the second follower may lag. */
     static final Duration STORED_LAG_LIMIT = Duration.ofMillis(50);
 
     static final int STORED_HELD_LIMIT = 512;
 
     private static final int APPEND_BYTES_LIMIT = 512 << 10;
 
-    /** How many appends a follower gets at the end of a generation. They fit into its queue. */
+    /** The most appends for one follower after the seal. That many fit into its send queue. */
     private static final int LAST_APPENDS_LIMIT = 8;
 
     private final Generation generation;
@@ -65,11 +65,11 @@ final class Replication {
     private final Ticker ticker;
     private final BiConsumer<String, RaftMessage> send;
 
-    // Owned by the context of the member.
+    // Owned by the coordination context.
     private final Map<String, Follower> followers = new LinkedHashMap<>();
     private @Nullable Follower quickest;
 
-    /** The last entry for whose commit the leader itself waits. */
+    /** The last entry that the fastest follower should get at once, rather than its requester. */
     private long awaitedIndex;
 
     private boolean flushing;
@@ -78,22 +78,22 @@ final class Replication {
     private static final class Follower {
         private final String id;
 
-        /** What MicroRaft sent last. */
+        /** The last append that MicroRaft produced for this follower. */
         private AppendEntriesRequest append;
 
-        /** Whether that append has not left yet. */
+        /** Whether that append is still held back. */
         private boolean held;
 
         private long appendedNanos;
         private long sentNanos;
         private long sentIndex;
         private long matchIndex;
-        /** How far before {@link #append} the leader looks for the end of this follower's log. */
+        /** How many entries before {@link #append} the leader probes for a match. */
         private long stepBack;
 
         private long roundTripNanos;
 
-        /** When the oldest append without an answer left. */
+        /** When the oldest unacknowledged append was sent. */
         private OptionalLong unansweredNanos = OptionalLong.empty();
 
         /** The last entry that this follower should get without a delay. */
@@ -104,12 +104,12 @@ final class Replication {
             this.append = append;
         }
 
-        /** Returns the entry that the leader hopes to find in its log, as long as none has matched. */
+        /** Returns the {@code prevLogIndex} to try, as long as no entry has matched. */
         long soughtIndex() {
             return Math.max(0, append.getPreviousLogIndex() - stepBack);
         }
 
-        /** Returns how long its last answer took, or the next one, if that takes longer already. */
+        /** Returns the last round trip, or the age of the append in flight if that is longer. */
         long delayNanos(long nowNanos) {
             return Math.max(roundTripNanos, nowNanos - unansweredNanos.orElse(nowNanos));
         }
@@ -128,7 +128,7 @@ final class Replication {
         this.send = send;
     }
 
-    /** Takes an append that MicroRaft sends. */
+    /** Takes an append from MicroRaft, and sends it, holds it back or drops it. */
     void offer(String to, AppendEntriesRequest append) {
         long nowNanos = ticker.nanoTime();
         Follower follower = followers.computeIfAbsent(to, id -> new Follower(id, append));
@@ -141,7 +141,7 @@ final class Replication {
         if (follower.held) {
             flushSoon();
         } else if (follower.matchIndex == 0 && follower.stepBack > 0) {
-            // With one entry, because MicroRaft ignores a match at index 0.
+            // The probe carries one entry, because MicroRaft ignores a match at index 0.
             post(follower, RaftMessages.cut(rest(append, follower.soughtIndex()), 1));
         } else {
             post(follower, append);
@@ -149,13 +149,13 @@ final class Replication {
     }
 
     private static boolean tellsOnlyTheCommit(AppendEntriesRequest append) {
-        // The others wait for the first entries of a generation.
+        // Followers wait for the commit of a generation's first entries, so that is never delayed.
         return append.getLogEntries().isEmpty()
                 && append.getCommitIndex() > Generation.OPENING
                 && append.getFlowControlSequenceNumber() == 0;
     }
 
-    /** Notes that an operation is about to become the next entry. */
+    /** Decides which followers get the next entry at once. Call this before it is appended. */
     void proposes(Operation operation) {
         long index = log.lastIndex() + 1;
         Follower requester = requesterOf(operation);
@@ -169,7 +169,7 @@ final class Replication {
         flushSoon();
     }
 
-    /** Notes that a follower lacks the entry before an append. Returns the refusal for MicroRaft. */
+    /** Steps back after a failed consistency check. Returns the response to pass to MicroRaft. */
     RaftMessage refused(String from, AppendEntriesFailureResponse refusal) {
         Follower follower = followers.get(from);
         if (follower == null
@@ -178,11 +178,11 @@ final class Replication {
             return refusal;
         }
         follower.stepBack = Math.min(2 * follower.stepBack + 1, log.lastIndex());
-        // MicroRaft sends the next append only if the refusal fits the one that it has sent itself.
+        // MicroRaft sends the next append only if the rejection matches its own last append.
         return RaftMessages.expecting(refusal, follower.append.getPreviousLogIndex() + 1);
     }
 
-    /** Whether a follower lacks an entry that it has acknowledged, because its journal is an old copy. */
+    /** Whether a follower lacks an entry that it acknowledged: its journal is an old copy. */
     boolean hasForgotten(String from, AppendEntriesFailureResponse refusal) {
         Follower follower = followers.get(from);
         return follower != null
@@ -191,7 +191,7 @@ final class Replication {
                 && refusal.getExpectedNextIndex() <= follower.matchIndex + 1;
     }
 
-    /** Notes that a follower has all entries up to an index. */
+    /** Records that a follower has acknowledged all entries up to an index. */
     void matched(String from, long index) {
         Follower follower = followers.get(from);
         if (follower != null) {
@@ -206,13 +206,13 @@ final class Replication {
         }
     }
 
-    /** Whether the follower that asked for an operation has acknowledged its entry. */
+    /** Whether the follower that requested an operation has acknowledged its entry. */
     boolean requesterHas(Operation operation, long index) {
         Follower requester = requesterOf(operation);
         return requester != null && requester.matchIndex >= index;
     }
 
-    /** Returns the follower that asked for an operation, if it has answered in this term. */
+    /** Returns the follower that requested an operation, if its log has matched in this term. */
     private @Nullable Follower requesterOf(Operation operation) {
         Follower follower = operation instanceof Operation.Requested requested
                 ? followers.get(generation.voters().get(requested.voter()))
@@ -280,9 +280,8 @@ final class Replication {
     }
 
     /**
-     * Sends each follower the rest of the log, up to some megabytes, and tells it how far that is
-     * committed. Call this when the generation is sealed: a follower without the seal has to ask for
-     * all registers.
+     * Sends each follower the rest of the log, up to about 4 MiB, and the commit index. Call this
+     * when the generation is sealed: a follower that misses the seal has to download all registers.
      */
     void finish() {
         for (Follower follower : followers.values()) {
@@ -293,7 +292,7 @@ final class Replication {
         }
     }
 
-    /** Returns an append of this leader, which must still lead, with all of its log behind an index. */
+    /** Returns an append with all entries after an index. This seat must still be the leader. */
     private AppendEntriesRequest rest(AppendEntriesRequest like, long previousIndex) {
         return RaftMessages.builder(like)
                 .setPreviousLogTerm(log.termAt(previousIndex))
@@ -317,7 +316,7 @@ final class Replication {
         }
     }
 
-    /** Drops all that belongs to the term, because the seat does not lead any more. */
+    /** Forgets the state of the followers, because this seat is no longer the leader. */
     void end() {
         followers.clear();
         quickest = null;

@@ -34,48 +34,45 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * One node of MicroRaft: the part of this member in one generation. All methods are
- * called on the context of the member.
+ * The Raft node of this member in one generation: a wrapper around one MicroRaft node. Used on the
+ * coordination context. The package documentation traces a commit and an election.
  *
- * <p>Four faults of MicroRaft 0.7 are mended here:
+ * <p>It works around four faults of MicroRaft 0.7. A comment with its bold name marks each
+ * workaround:
  *
  * <ul>
- *   <li><b>term</b>: it counts answers of earlier terms, and could take an entry for replicated
- *       that has been overwritten since. Such answers are dropped.
- *   <li><b>commit</b>: an append that comes late can set its commit index back. It then comes
- *       without one.
- *   <li><b>silence</b>: a follower that once missed its leader, and heard it again, never starts
- *       another election.
- *   <li><b>term of a refusal</b>: a refused pre-vote does not teach a higher term, so two of three
- *       members can wait for each other for ever.
+ *   <li><b>term</b>: a leader counts responses from earlier terms, and could commit an entry that a
+ *       follower has overwritten since. The seat drops such responses.
+ *   <li><b>commit</b>: a late append can lower the commit index. The seat passes it on without one.
+ *   <li><b>silence</b>: a follower that timed out once, and then received from its leader again,
+ *       never starts another election.
+ *   <li><b>term of a refusal</b>: a node ignores the higher term in a refused pre-vote, so two of
+ *       three voters can wait for each other for ever.
  * </ul>
  *
- * <p>The last two are mended by a vote request that no voter grants: MicroRaft goes to its term,
- * and forgets what it waited for. A living leader loses its leadership by it, so it happens only if a
- * majority of the voters hears no leader.
+ * <p>For the last two, the seat hands MicroRaft a vote request that no voter can grant. MicroRaft
+ * adopts its term, and drops its unfinished pre-vote. A higher term also deposes a working leader,
+ * so the seat does this only if a majority of the voters reports no leader.
  *
- * <p>The appends of a leader leave at once. All else that leaves a seat waits until the
- * {@code Storage} has what it implies.
+ * <p>A leader's appends do not wait for its disk. Every other Raft message, and every result of an
+ * applied entry, waits until the {@code Storage} has synced the state on which it depends.
  */
 public final class Seat {
     static final Duration HEARTBEAT = Duration.ofMillis(100);
 
-    /** On the {@link SeatClock}, which may run slowly. */
+    /** How long a follower waits for its leader, on the {@link SeatClock}, which may run slowly. */
     public static final Duration TIMEOUT = Duration.ofMillis(500);
-    /**
-     * How long a leader may be silent before this seat counts it as gone, even if
-     * MicroRaft does not.
-     */
+    /** How long a leader may be silent before this seat ignores it, even if MicroRaft does not. */
     private static final Duration LEADER_TIMEOUT = TIMEOUT.multipliedBy(2);
 
     private static final Duration ELECTION_DELAY = Duration.ofMillis(150);
-    /** How many bytes of operations may be under way. */
+    /** How many bytes of operations may be in flight. */
     private static final long MAX_PENDING_BYTES = 32 << 20;
 
-    /** By how many times an election may take longer, after those before it have failed. */
+    /** The largest factor by which failed elections widen the random part of the next timeout. */
     private static final int PATIENCE_LIMIT = 8;
 
-    /** An answer may wait for two syncs of the follower, and then for two of the leader. */
+    /** A response may wait for two syncs of the follower, and then for two of the leader. */
     private static final int SYNCS_IN_A_TIMEOUT = 4;
 
     private static final Duration DISK_TIMEOUT_LIMIT = Duration.ofSeconds(4);
@@ -96,8 +93,8 @@ public final class Seat {
     private final Map<String, Long> silentNanos = new HashMap<>();
 
     /**
-     * The time-out that the disk of this member calls for. A leader keeps the one that it was elected with, so
-     * it gives way if its disk becomes slow. If all disks are, the next leader has a longer one.
+     * The timeout that this member's disk needs. A leader keeps the value from its election, so it
+     * steps down if its disk becomes slow. If all disks are slow, the next leader waits longer.
      */
     private Duration diskTimeout = Duration.ZERO;
 
@@ -106,12 +103,9 @@ public final class Seat {
     private int heardTerm;
     private long pendingBytes;
     private boolean founder;
-    /**
-     * Whether this seat was the last to lead: it has led, and has helped no other one to
-     * lead since.
-     */
+    /** Whether this seat has been the leader, and has granted no vote since. */
     private boolean ledLast;
-    /** The term in which this seat led last. */
+    /** The last term in which this seat was the leader. */
     private int ledTerm;
     /** The index of the first entry of that term. */
     private long ledIndex;
@@ -121,7 +115,7 @@ public final class Seat {
     private boolean ended;
 
     /**
-     * @param parked whether the generation has too few voters to serve. It then takes only
+     * @param parked whether the generation has too few voters to serve. The seat then accepts only
      *     internal operations
      */
     public Seat(
@@ -184,10 +178,10 @@ public final class Seat {
     }
 
     /**
-     * Begins to take part.
+     * Starts the Raft node as a follower.
      *
-     * @param first the voter that should lead; empty if that is open. It need not ask the others,
-     *     and they leave it a moment for its election
+     * @param first the preferred leader; empty if there is none. It does not wait for pre-votes,
+     *     and the other voters delay their own pre-votes by two heartbeats
      */
     public void start(String first) {
         heard();
@@ -195,7 +189,7 @@ public final class Seat {
         leavesFirstUntilNanos = first.isEmpty() || founder ? 0 : 2 * HEARTBEAT.toNanos();
         var unused = node.start();
         if (founder && generation.voters().size() > 1) {
-            // The others agree: the seal that names this member was committed by a majority.
+            // Grant the pre-votes locally: the seal or the forming has already chosen this voter.
             others().limit(generation.majority() - 1L)
                     .forEach(voter -> node.handle(RaftMessages.preVoted(
                             generation.toString(), voter, node.getTerm().getTerm() + 1, true)));
@@ -213,7 +207,8 @@ public final class Seat {
 
     private void post(String to, RaftMessage message) {
         if (message instanceof VoteRequest && isUntimelyVote(message)) {
-            // This candidate steps down, or it would raise its term unheard, beyond that of a better one.
+            // Step down. Otherwise this candidate would raise its term with each withheld request,
+            // beyond the term of a candidate with a longer log.
             executor.afterwards(() -> enterTerm(message.getTerm() + 1));
         }
         if (ended || teaching || Generation.isVacant(to) || isUntimelyVote(message)) {
@@ -238,7 +233,10 @@ public final class Seat {
                 .isPresent();
     }
 
-    /** Runs a task when an entry is stored, and MicroRaft has ended its turn. A single voter applies it before. */
+    /**
+     * Runs a task when an entry is synced and MicroRaft is idle. Being applied does not imply this:
+     * a single voter applies an entry before its sync.
+     */
     private void afterStored(long index, Runnable task) {
         log.afterStored(index, () -> executor.afterwards(task));
     }
@@ -247,9 +245,7 @@ public final class Seat {
         return generation.isFirst() && !founder && stateMachine.lastApplied() == 0 && !mayHaveServed();
     }
 
-    /**
-     * Whether another voter may be elected first. If it is not, this seat sends its message later.
-     */
+    /** Delays a pre-vote while another voter has precedence. Returns whether it did. */
     private boolean awaitsTurn(String to, RaftMessage message) {
         Duration left = Duration.ofNanos(leavesFirstUntilNanos - clock.agedNanos());
         if (left.isNegative() || left.isZero()) {
@@ -263,10 +259,10 @@ public final class Seat {
         return true;
     }
 
-    /** Takes a message of another seat of the same generation. */
+    /** Receives a Raft message from another seat of the same generation. */
     public void receive(String from, RaftMessage message) {
         if (message instanceof AppendEntriesSuccessResponse appended) {
-            // MicroRaft counts the leader among those that have an entry.
+            // MicroRaft counts the leader toward the majority, so the leader must sync first.
             log.afterStored(appended.getLastLogIndex(), () -> handle(from, message));
         } else if (!isUntimelyVote(message)) {
             handle(from, message);
@@ -292,7 +288,7 @@ public final class Seat {
             node.handle(RaftMessages.committing(append, committed(append)));
         } else if (message instanceof AppendEntriesFailureResponse refusal) {
             if (refusal.getTerm() == term && replication.hasForgotten(from, refusal)) {
-                enterTerm(term + 1); // Only a new leader looks before an entry that was acknowledged.
+                enterTerm(term + 1); // Step down: only a new leader resends acknowledged entries.
             } else {
                 node.handle(replication.refused(from, refusal));
             }
@@ -305,12 +301,12 @@ public final class Seat {
     }
 
     /**
-     * Returns up to which entry the log is committed once this seat has accepted an append.
+     * Returns the commit index that holds once this follower has accepted an append.
      *
-     * <p>An entry of the present term is committed when a majority has it (Raft, section 5.4.2).
-     * Where two voters are a majority, those are the leader and this seat. So this seat need not
-     * wait until the leader has its answer and tells it so. Only the leader commits a seal: see
-     * {@link #successors}. Where voters have disks, the leader may not have stored the entry yet.
+     * <p>An entry of the current term is committed when a majority has it (Raft, section 5.4.2).
+     * Where two voters are a majority, the leader and this follower suffice, so the follower need
+     * not wait for the leader's commit index. There are two exceptions. Only the leader commits a
+     * seal: see {@link #successors}. And with durable voters, the leader may not have synced yet.
      */
     private long committed(AppendEntriesRequest append) {
         List<LogEntry> entries = append.getLogEntries();
@@ -342,15 +338,15 @@ public final class Seat {
         silentNanos.clear();
     }
 
-    /** Another voter hears no leader. */
+    /** Records that another voter has received nothing from a leader for an election timeout. */
     public void heardSilence(String from) {
         silentNanos.put(from, clock.agedNanos());
     }
 
     /**
-     * The connection to another voter has ended. If it leads, this seat need not wait for the
-     * time-out. The voters stand one after the other, so that they do not split their votes. If the
-     * leader lives, those that still hear it refuse.
+     * Handles a closed connection. If the peer was the leader, this seat skips the election
+     * timeout. The remaining voters start their elections one after the other, to avoid a split
+     * vote. If the leader still runs, the voters that are connected to it refuse the pre-vote.
      */
     public void lost(String peer) {
         if (!ended && leader().filter(peer::equals).isPresent()) {
@@ -384,7 +380,7 @@ public final class Seat {
         }
     }
 
-    /** Takes MicroRaft to a later term, if a majority of the voters hears no leader. */
+    /** Forces a later term, if a majority that includes this seat reports no leader. */
     private void teach(int term) {
         long now = clock.agedNanos();
         long silent = silentNanos.values().stream()
@@ -398,16 +394,14 @@ public final class Seat {
 
     private void enterTerm(int term) {
         teaching = true;
-        // A last term of -1 is older than that of any log, also of an empty one.
+        // Every log, even an empty one, is more up to date than a last term of -1: no vote is
+        // granted.
         node.handle(
                 RaftMessages.vote(generation.toString(), others().findFirst().orElseThrow(), term, -1, 0, false));
         teaching = false;
     }
 
-    /**
-     * Whether this seat has heard no leader for so long that there is none, or its connection
-     * has closed.
-     */
+    /** Whether the leader has been silent for {@link #LEADER_TIMEOUT}, or has disconnected. */
     private boolean isLeaderSilent() {
         return clock.agedNanos() - leaderHeardNanos >= LEADER_TIMEOUT.toNanos();
     }
@@ -416,15 +410,12 @@ public final class Seat {
         return self.equals(node.getTerm().getLeaderEndpoint());
     }
 
-    /**
-     * Whether this seat leads, and has committed an entry of its term, and so all that its log
-     * had before.
-     */
+    /** Whether this seat leads and has committed an entry of its term, and so all earlier ones. */
     public boolean isConfirmed() {
         return isLeader() && stateMachine.lastApplied() >= ledIndex;
     }
 
-    /** Whether this seat has applied an entry of the present term, and so all that earlier leaders committed. */
+    /** Whether this seat has applied an entry of the current term, and so all earlier commits. */
     public boolean hasCaughtUp() {
         return log.lastApplied() > 0
                 && log.termAt(log.lastApplied()) == node.getTerm().getTerm();
@@ -439,7 +430,11 @@ public final class Seat {
         return Optional.ofNullable(node.getTerm().getLeaderEndpoint()).map(endpoint -> ((Voter) endpoint).id());
     }
 
-    /** Replicates an operation, if this seat leads, and answers once. */
+    /**
+     * Appends an operation to the log, or refuses it if this seat is not the leader or cannot
+     * accept it now. Calls {@code done} once: for an applied entry, only after this member has
+     * synced it.
+     */
     public void propose(Operation operation, Consumer<Answer> done) {
         if (ended || !isLeader() || !isOpen() || (parked && !operation.isInternal())) {
             done.accept(new Answer.Refused(Answer.Reason.NO_LEADER));
@@ -474,8 +469,8 @@ public final class Seat {
     }
 
     /**
-     * Whether the voter that asked for an operation has found this answer in its own log already:
-     * see {@link #committed}.
+     * Whether the follower that requested an operation has already applied its entry, and so needs
+     * no response: see {@link #committed}.
      */
     public boolean isKnownToRequester(Operation operation, Answer answer) {
         return appliesEarly()
@@ -489,7 +484,7 @@ public final class Seat {
         return stateMachine.lastApplied() >= Generation.OPENING || !generation.isFirst();
     }
 
-    /** Whether the group may have begun to serve with the help of this seat. */
+    /** Whether the group may have begun to serve with this seat in its quorum. */
     public boolean mayHaveServed() {
         return !generation.isFirst() || log.lastIndex() >= Generation.OPENING;
     }
@@ -500,17 +495,14 @@ public final class Seat {
                 generation.group(), generation.number(), node.getTerm().getTerm(), log.termAt(last), last);
     }
 
-    /** Returns the registers with all entries that may be committed. */
+    /** Returns the registers with the unapplied entries too, because those may be committed. */
     public Registers withTail() {
         return stateMachine.with(log.unapplied());
     }
 
-    /**
-     * Returns the voters of each generation that may have begun after this one without this
-     * seat's knowledge.
-     */
+    /** Returns the voters of each later generation that may have begun unknown to this seat. */
     public Stream<List<String>> successors() {
-        // If this seat was the last to lead, it alone can have committed a seal.
+        // If this seat was the last leader, no other seat can have committed its seal.
         return log.unapplied().values().stream()
                 .filter(entry -> entry instanceof Operation.Seal && !ledLast)
                 .map(seal -> ((Operation.Seal) seal).voters());
@@ -525,9 +517,8 @@ public final class Seat {
     }
 
     /**
-     * @param appended whether the operation got into the log. Then it may be applied even if
-     *     MicroRaft says that this node does not lead: another node may have the entry, and
-     *     lead later
+     * @param appended whether the operation reached the log. Then it may be committed even if
+     *     MicroRaft reports "not leader": another voter may have the entry, and be elected
      */
     private static Answer answer(Throwable failure, boolean appended) {
         if (appended) {
@@ -566,7 +557,7 @@ public final class Seat {
         });
     }
 
-    /** Ends this seat for good. Operations under way are answered as unknown. */
+    /** Stops this Raft node for good. Operations in flight end as unknown. */
     public void end() {
         if (!ended) {
             var unused = node.terminate();

@@ -12,21 +12,21 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * The clock that MicroRaft sees. MicroRaft counts its time-outs in whole seconds, so this clock
- * runs ten times as fast, and its timers are set to a tenth.
+ * The clock that MicroRaft reads. MicroRaft counts timeouts in whole seconds, so this clock runs
+ * ten times as fast, and the delays of its timers are divided by ten.
  *
- * <p>A stall of this member makes no other one look silent: however long the event loop stood
- * still, the clock advances by two heartbeats at most. What others said meanwhile is read before
- * the next time-out.
+ * <p>A pause of this member must not make the others seem silent. So however long the event loop
+ * was blocked, the clock advances by two heartbeats at most. The member then reads the messages
+ * that arrived meanwhile before the next timeout.
  *
- * <p>The time-out of MicroRaft is fixed. Where members may be silent for longer, this clock runs
- * more slowly by that factor. Heartbeats follow timers, and keep their pace.
+ * <p>MicroRaft's timeout is fixed. Where members may be silent for longer, this clock runs more
+ * slowly by that factor. Heartbeats follow timers, and keep their interval.
  */
 final class SeatClock extends Clock {
     static final int SPEED = 10;
 
     private static final Duration HEARTBEAT = Duration.ofSeconds(1).dividedBy(SPEED);
-    /** Later than any time-out: MicroRaft compares with 0 what it has not heard yet. */
+    /** Larger than any timeout, because MicroRaft uses the time 0 for "never received". */
     private static final long FIRST_MILLIS = 1_000_000;
 
     private final Ticker ticker;
@@ -40,7 +40,7 @@ final class SeatClock extends Clock {
         this.lastNanos = ticker.nanoTime();
     }
 
-    /** Advances. Call this at the begin of each turn of the event loop. */
+    /** Advances the clock. The executor calls this before it runs MicroRaft. */
     void turn() {
         long now = ticker.nanoTime();
         long least = Seat.TIMEOUT.toMillis();
@@ -50,26 +50,26 @@ final class SeatClock extends Clock {
         lastNanos = now;
     }
 
-    /** Lets this much time pass at once. */
+    /** Moves the clock forward at once. */
     void skip(Duration time) {
         agedNanos += time.toNanos();
     }
 
-    /** Returns how long this seat has been awake. */
+    /** Returns the seat's age: real time without pauses, slowed down or skipped ahead. */
     long agedNanos() {
         return agedNanos;
     }
 
-    /** Returns the delay of a timer that MicroRaft sets. */
+    /** Converts the delay of a MicroRaft timer to real time. */
     static Duration real(Duration raft) {
         return Duration.ofNanos(raft.toNanos() / SPEED);
     }
 
     /**
-     * Returns randomness for MicroRaft, which adds up to 100 ms of its time to each time-out of an
-     * election. That is too little after the division: candidates would hinder each other.
+     * Returns the source of the random part of election timeouts. MicroRaft's own range is 100 ms
+     * on this clock, or 10 ms of real time, which would cause split votes.
      *
-     * @param least is added, for the syncs of the candidate and its voters
+     * @param least a fixed addition, for the syncs of the candidate and its voters
      * @param patience multiplies the range, where votes have to wait for slow disks
      */
     static Random wide(RandomGenerator random, Supplier<Duration> least, IntSupplier patience) {

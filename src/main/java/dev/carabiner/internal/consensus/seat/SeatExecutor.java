@@ -8,8 +8,8 @@ import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Runs the tasks of a seat on its event loop: at once, or after the task that runs now. So when a
- * message has been handed to MicroRaft, it has been handled.
+ * Runs MicroRaft's tasks on the calling event loop: at once, or after the task that is running. So
+ * when a call from outside into MicroRaft returns, MicroRaft has done its work.
  */
 final class SeatExecutor implements RaftNodeExecutor {
     private final Timers timers;
@@ -45,8 +45,8 @@ final class SeatExecutor implements RaftNodeExecutor {
     }
 
     /**
-     * Runs a task when MicroRaft has nothing more to do in this turn: all that it had to tell
-     * others is on its way then, and the task may use the seat, or end it.
+     * Runs a task when MicroRaft has no tasks left. It has then produced all its messages, and the
+     * task may safely use the seat, or end it.
      */
     void afterwards(Runnable task) {
         if (running) {
@@ -70,13 +70,13 @@ final class SeatExecutor implements RaftNodeExecutor {
                     execute(task);
                 }
             };
-            // The time-outs of elections are longer, and must keep their random lengths.
+            // Only heartbeats may fire early. Election timeouts must keep their random lengths.
             Timers.Timer unused =
                     real.equals(Seat.HEARTBEAT) ? timers.within(real, unlessEnded) : timers.after(real, unlessEnded);
         }
     }
 
-    /** Ends all timers. */
+    /** Keeps all scheduled tasks from running. */
     void end() {
         ended = true;
     }

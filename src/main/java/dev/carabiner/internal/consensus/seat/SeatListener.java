@@ -6,17 +6,17 @@ import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.Registers;
 import io.microraft.model.message.RaftMessage;
 
-/** What a {@link Seat} needs from its member. */
+/** Sends the messages of a {@link Seat}, and receives its events. */
 public interface SeatListener {
     void send(String to, RaftMessage message);
 
-    /** Tells another voter that this seat hears no leader. */
+    /** Notifies another voter that this seat has timed out waiting for a leader. */
     void tellSilence(String to);
 
-    /** An operation that this member sent to the leader has ended with this answer. */
+    /** This seat has applied an operation that its member forwarded to the leader. */
     void answered(long call, Answer answer);
 
-    /** Whether this seat may help a voter to lead, perhaps itself, whose log ends there. */
+    /** Whether this seat may vote for a candidate, even itself: see {@code RestartCheck}. */
     boolean mayVoteFor(String voter, Packet.LogEnd candidate);
 
     /** The generation has committed its first entry. */
@@ -25,12 +25,12 @@ public interface SeatListener {
     /** This seat has become the leader. */
     void leads();
 
-    /** The generation is sealed, and this is what the next one begins with. */
+    /** The seal is applied. The next generation begins with these registers. */
     void sealed(Operation.Seal seal, Registers registers);
 
-    /** This seat leads, and its log should end. */
+    /** This seat is the leader, and should seal the generation because its log is full. */
     void full();
 
-    /** The registers of this seat cannot be trusted any more. */
+    /** Applying an entry has failed, so this seat's registers may differ from the other voters'. */
     void failed(Throwable cause);
 }

@@ -15,13 +15,13 @@ import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
 /**
- * Shows the log of a seat, and hands its changes to the storage. MicroRaft tells its entries to its
- * store, and to nothing else. A log begins at index 1 and is never compacted, because its generation
- * ends instead.
+ * Gives a seat access to its Raft log, and passes changes of term, vote and log to the storage. It
+ * is a {@code RaftStore} because MicroRaft exposes its entries to nothing else. A log begins at
+ * index 1 and is never compacted: its generation is sealed instead.
  *
- * <p>MicroRaft takes this store for one without a disk. Its own flush would block the event loop, and
- * it acknowledges entries after a flush has failed. The seat waits here instead, before it lets
- * anything leave.
+ * <p>MicroRaft treats this store as one without a disk. Its own flush would block the event loop,
+ * and it acknowledges entries even after a failed flush. Instead, the seat holds back messages and
+ * results with {@code afterStored}.
  */
 public final class SeatLog extends NopRaftStore {
     /** How many of the last entries are not packed, because they may still be sent or applied. */
@@ -68,23 +68,23 @@ public final class SeatLog extends NopRaftStore {
         storage.append(state, out -> JournalRecords.cut(out, index));
     }
 
-    /** Begins to store all entries. A leader does so while its followers do. */
+    /** Starts to sync all entries. A leader does so in parallel with its followers. */
     void store() {
         storage.flush();
     }
 
-    /** Runs a task when term, vote and all entries are stored. */
+    /** Runs a task when term, vote and all entries are synced. */
     void afterStored(Runnable task) {
         storage.afterAllBut(0, task);
     }
 
-    /** Runs a task when the entries up to an index are stored. */
+    /** Runs a task when the entries up to an index are synced. */
     void afterStored(long index, Runnable task) {
-        // Each entry behind it is a later change.
+        // Each later entry is a later record in the journal, and need not be synced.
         storage.afterAllBut(Math.max(0, lastIndex() - index), task);
     }
 
-    /** Whether an entry that is not applied ends the generation. */
+    /** Whether an unapplied entry is a seal. */
     boolean hasSeal() {
         return hasSeal(after(lastApplied()));
     }
@@ -106,20 +106,17 @@ public final class SeatLog extends NopRaftStore {
         return lastApplied.getAsLong();
     }
 
-    /** Returns the term of an entry; 0 for index 0, which stands before the first entry. */
+    /** Returns the term of an entry; 0 for index 0, which precedes the first entry. */
     int termAt(long index) {
         return index == 0 ? 0 : entries.get((int) index - 1).getTerm();
     }
 
-    /** Returns the entries behind an index, as a view that is valid until the log changes. */
+    /** Returns the entries after an index, as a view that is valid until the log changes. */
     List<LogEntry> after(long index) {
         return entries.subList((int) index, entries.size());
     }
 
-    /**
-     * Returns the entries that are not applied, by their index. A majority may have committed them
-     * without the knowledge of this seat.
-     */
+    /** Returns the unapplied entries by index. They may be committed unknown to this seat. */
     NavigableMap<Long, Operation> unapplied() {
         NavigableMap<Long, Operation> unapplied = new TreeMap<>();
         after(lastApplied()).forEach(entry -> unapplied.put(entry.getIndex(), (Operation) entry.getOperation()));
