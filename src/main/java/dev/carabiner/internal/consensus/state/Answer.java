@@ -3,30 +3,31 @@ package dev.carabiner.internal.consensus.state;
 import io.vertx.core.buffer.Buffer;
 import java.util.Optional;
 
-/** What became of an operation. */
+/** The result of an {@link Operation}: applied, refused, or unknown. */
 public sealed interface Answer {
     /**
-     * It was applied.
+     * The entry was committed and applied. A write may still have found another version.
      *
-     * @param at its place in the history
-     * @param version of the register after it
-     * @param value of the register, if it was read and had ever been written
+     * @param at the generation and log index of the entry
+     * @param version of the register afterwards; equal to {@code at} if a write succeeded
+     * @param value of the register, if a read found a version other than {@code known}; for a batch
+     *     or a count, its encoded result
      */
     record Applied(Version at, Version version, Optional<Buffer> value) implements Answer {}
 
-    /** It was not applied, and will not be. The same operation may be sent again. */
+    /** The operation was not applied, and will not be. It is safe to retry. */
     record Refused(Reason reason) implements Answer {}
 
-    /** It may have been applied, or may still be. */
+    /** The operation may have been applied, or may still be. */
     record Unknown() implements Answer {}
 
     /** Why an operation was refused. */
     enum Reason {
-        /** The member that was asked does not lead, or leads another generation. */
+        /** The receiver is not the leader of that generation, or the generation does not serve. */
         NO_LEADER(1),
-        /** The generation was sealed before. */
+        /** The generation is sealed, or its seal is in flight. */
         SEALED(2),
-        /** Too many operations are under way. */
+        /** Too many operations are in flight. */
         BUSY(3);
 
         private final int code;
@@ -35,7 +36,7 @@ public sealed interface Answer {
             this.code = code;
         }
 
-        /** Returns the number that stands for it in a message. */
+        /** Returns its number on the wire. */
         public int code() {
             return code;
         }

@@ -11,18 +11,18 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * Counters that start at 0. Each result is kept until the member that asked has heard it, so an
- * operation that was sent twice counts once.
+ * Counters that start at 0. Each result is kept until the requesting member has acknowledged it, so
+ * a retried operation counts once (the client sessions of Ongaro's dissertation, section 6.3).
  */
 public final class Counters {
     /** The first format with {@linkplain Operation.Count#sparse sparse} counts. */
     public static final int SPARSE_FORMAT = 5;
 
-    /** The most counters of one cluster before that, those at zero included. */
+    /** The most counters of one cluster before that format, including those at zero. */
     public static final int MAX = 10_000;
 
-    // The most counters that are not zero, and the length of all their names. Entries that are stored
-    // depend on these, so they never change.
+    // The most counters that are not zero, and the total length of their names. The results of
+    // stored entries depend on these limits, so they must never change.
     static final int SPARSE_LIMIT = 250_000;
     static final int CHARACTER_LIMIT = 16_000_000;
 
@@ -52,7 +52,7 @@ public final class Counters {
         }
     }
 
-    /** The results that a member may still ask for, by the number of the operation. */
+    /** The results of the operations that one member may still retry, by their numbers. */
     private record Session(long open, TreeMap<Long, Long> results) {
         Session copy() {
             return new Session(open, new TreeMap<>(results));
@@ -60,11 +60,11 @@ public final class Counters {
     }
 
     /**
-     * Carries out an operation, or finds the result of its first copy.
+     * Applies an operation, or returns the stored result if it is a retry.
      *
-     * @return the value of the counter after the operation; for one with an expected value 1 if the
-     *     counter had it, else 0. Empty if there are too many counters, or the member has heard the
-     *     result before
+     * @return the value of the counter afterwards; for a compare-and-set, 1 if it succeeded, else
+     *     0. Empty if there are too many counters, or the member has already acknowledged the
+     *     result
      */
     OptionalLong count(Operation.Count operation) {
         Session session = sessions.computeIfAbsent(operation.member(), first -> new Session(0, new TreeMap<>()));
@@ -141,8 +141,8 @@ public final class Counters {
     }
 
     /**
-     * Cuts counters that no longer change into pieces. What the formats before 5 can hold stays in one,
-     * because their members keep only the last.
+     * Splits counters that no longer change into pieces. Up to {@link #MAX} counters stay in one
+     * piece, because a member with a format before 5 keeps only the last piece.
      */
     List<Counters> pieces() {
         if (values.size() <= MAX) {

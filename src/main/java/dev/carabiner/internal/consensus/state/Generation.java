@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One Raft group, whose voters never change.
+ * A stretch of a group's history with a fixed set of voters, and a Raft log of its own.
  *
- * @param group the id of the group of registers; a new one each time registers are formed from
- *     nothing, or one member goes on with them alone
+ * @param group the id of the group; a new one each time members form a group from nothing, or one
+ *     member continues alone with the registers
  * @param number greater than those of all generations before it, also of those of earlier groups
- * @param voters the ids of members, each of one life or one data directory, and of seats that are vacant; an odd number
+ * @param voters the ids of incarnations, data directories and vacant seats; an odd number
  */
 public record Generation(String group, long number, List<String> voters) {
     /**
-     * The entry with which a new group begins to serve. A member that has it never takes part in
-     * another group instead.
+     * The index of the entry with which a new group begins to serve. A member that has this entry
+     * never abandons the forming for another group.
      */
     public static final long OPENING = 2;
 
@@ -35,33 +35,37 @@ public record Generation(String group, long number, List<String> voters) {
     }
 
     /**
-     * Returns the first generation of a new group. It is numbered by the time and by its founder,
-     * so that no version of a register occurs in two groups.
+     * Returns the first generation of a new group. Its number derives from the time and the
+     * founder, so that no version of a register occurs in two groups.
      */
     public static Generation first(long wallMillis, String founder, List<String> voters) {
         long number = (wallMillis << FOUNDER_BITS) + (founder.hashCode() & ((1 << FOUNDER_BITS) - 1));
         return new Generation(number + "/" + founder, number, voters);
     }
 
-    /** Returns the first generation of a group that one member begins with the registers of another. */
+    /** Returns the first generation of a group that continues an older group's registers. */
     public static Generation continuing(long wallMillis, String founder) {
         Generation plain = first(wallMillis, founder, List.of(founder));
         return new Generation(plain.number + CONTINUED + founder, plain.number, plain.voters);
     }
 
-    /** Whether this member has begun the group with the registers of another, and still votes alone. */
+    /** Whether a member began this group with an older one's registers, and still votes alone. */
     public boolean isCarriedBy(String member) {
         return voters.equals(List.of(member)) && group.equals(birth() + CONTINUED + member);
     }
 
-    /** Whether this group was formed from nothing while that one existed. Before format 5, only the founder tells. */
+    /**
+     * Whether this group was formed from nothing, later than the other one. Before format 5, an id
+     * does not mark a continued group, so a founder that votes in {@code other} counts as that
+     * mark.
+     */
     public boolean isEmptyBeside(Generation other) {
         return birth() > other.birth()
                 && !group.startsWith(birth() + CONTINUED)
                 && other.members().noneMatch(voter -> group.equals(birth() + "/" + voter));
     }
 
-    /** Returns these voters, and vacant seats up to the number given. A vacant seat never votes. */
+    /** Pads the voters with vacant seats, up to {@code seats}. A vacant seat never votes. */
     public static List<String> withVacant(List<String> voters, int seats) {
         List<String> all = new ArrayList<>(voters);
         for (int i = 1; all.size() < seats; i++) {
@@ -79,7 +83,7 @@ public record Generation(String group, long number, List<String> voters) {
         return voters.stream().filter(voter -> !isVacant(voter));
     }
 
-    /** Whether a voter has a data directory, and so can come back without what it had not synced. */
+    /** Whether a voter has a data directory, and so can return without its unsynced entries. */
     public boolean hasDurableVoter() {
         return voters.stream().anyMatch(VoterIds::isDurable);
     }
@@ -88,12 +92,12 @@ public record Generation(String group, long number, List<String> voters) {
         return new Generation(group, number + 1, seal.voters());
     }
 
-    /** Whether this is that generation, or a later one of its group. */
+    /** Whether this is the given generation, or a later one of the same group. */
     public boolean isAtLeast(String otherGroup, long otherNumber) {
         return group.equals(otherGroup) && number >= otherNumber;
     }
 
-    /** Whether this generation was formed from nothing. */
+    /** Whether this is the first generation of its group. */
     public boolean isFirst() {
         return birth() == number;
     }
@@ -113,17 +117,14 @@ public record Generation(String group, long number, List<String> voters) {
     }
 
     /**
-     * Returns the time after which this generation began, at the latest, in milliseconds
-     * since 1970.
+     * Returns the time that the number encodes, in milliseconds since 1970. A new group must begin
+     * at a later time, to get higher numbers.
      */
     public long millis() {
         return number >> FOUNDER_BITS;
     }
 
-    /**
-     * Whether this group goes on, and the other one ends, if members meet that know the one and the
-     * other: the one with more voters does, then the older one.
-     */
+    /** Whether this group survives if it meets the other: the larger one does, then the older. */
     public boolean outlasts(Generation other) {
         int bySize = Integer.compare(other.voters.size(), voters.size());
         int byAge = bySize == 0 ? Long.compare(birth(), other.birth()) : bySize;
@@ -134,7 +135,7 @@ public record Generation(String group, long number, List<String> voters) {
         return birth(group);
     }
 
-    /** Returns the number with which the id of a group begins; -1 if it is no such id. */
+    /** Returns the number with which the id of a group begins; -1 if the id is malformed. */
     private static long birth(String group) {
         int slash = group.indexOf('/');
         if (slash < 1 || slash > BIRTH_DIGITS_LIMIT || slash == group.length() - 1) {

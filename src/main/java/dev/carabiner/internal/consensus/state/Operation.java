@@ -4,18 +4,18 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.OptionalLong;
 
-/** What an entry of the log does. Reads are entries too, so they see all writes before them. */
+/** The command in a Raft log entry. Reads are entries too, so they see all earlier writes. */
 public sealed interface Operation {
     /** Writes a register if it still has the expected version. */
     record Write(String register, Version expected, Buffer next) implements Operation {}
 
-    /** Writes more behind the value of a register, if it still has the expected version. */
+    /** Appends bytes to the value of a register, if it still has the expected version. */
     record Extend(String register, Version expected, Buffer more) implements Operation {}
 
     /**
      * Reads a register.
      *
-     * @param known the answer leaves out the value if it still has this version
+     * @param known the result omits the value if the register still has this version
      */
     record Read(String register, Version known) implements Operation {
         public Read(String register) {
@@ -24,11 +24,11 @@ public sealed interface Operation {
     }
 
     /**
-     * The writes, or the reads, that one member has gathered. Each part stands or falls alone. The
-     * answer has a byte for each: 1 if its register had the version that the part names, else 0. So a
-     * read gets no value here, and the answer stays small.
+     * The writes, or the reads, of one member in one log entry. Each part succeeds or fails alone.
+     * The result has a byte for each: 1 if its register had the version that the part names, else
+     * 0. A read gets no value here, so the result stays small.
      *
-     * @param parts encoded, one behind the other; they are read only to be applied
+     * @param parts encoded in sequence; they are decoded only to be applied
      */
     record Turn(boolean onlyReads, Buffer parts) implements Operation {
         public List<Operation> decoded() {
@@ -47,12 +47,12 @@ public sealed interface Operation {
     }
 
     /**
-     * Changes a counter. Has its effect once, however often it is sent.
+     * Changes a counter. Takes effect once, however often it is retried.
      *
      * @param expected writes {@code value} if the counter has this value; empty: adds {@code value}
-     * @param member the life of the member that counts
+     * @param member the id of the requesting member
      * @param number of the operation, among those of this member
-     * @param open the lowest number of which the member may still ask for the result
+     * @param open the lowest number that the member may still retry; it acknowledges all below
      * @param sparse whether a counter at zero takes no room, and the limits of format 5 apply
      */
     record Count(
@@ -64,14 +64,14 @@ public sealed interface Operation {
         }
     }
 
-    /** Forgets what was kept for a member that counted, because it has gone. */
+    /** Drops the counter results that were kept for a member, because it leaves or has gone. */
     record Forget(String member) implements Operation {}
 
     /**
-     * Ends the generation. The first seal that is applied counts.
+     * Ends the generation. Only the first seal that is applied takes effect.
      *
      * @param voters of the next generation; none: the group ends, and its members join another one
-     * @param first the voter that should lead it
+     * @param first the preferred leader of the next generation; empty if there is none
      */
     record Seal(List<String> voters, String first) implements Operation {
         public Seal {
@@ -80,31 +80,31 @@ public sealed interface Operation {
     }
 
     /**
-     * An operation that another voter has sent to the leader. That voter sees in its own log what
-     * came of it.
+     * An operation that a follower has forwarded to the leader. The follower learns the result when
+     * it applies the entry itself.
      *
-     * @param voter the place of the voter in its generation
-     * @param call the number of the call, among those of the voter
+     * @param voter the index of the follower in {@link Generation#voters}
+     * @param call the number of the call, among those of the follower
      */
     record Requested(int voter, long call, Operation operation) implements Operation {}
 
-    /** Lets all registers issue only tokens above a floor: see {@code TokenFloor}. */
+    /** Makes all registers issue only fencing tokens above a floor: see {@code TokenFloor}. */
     record Raise(long floor) implements Operation {}
 
-    /** Does nothing. A leader begins its term with it. */
+    /** The no-op entry with which a leader begins its term (Raft, section 8). */
     record Begin() implements Operation {}
 
-    /** Returns the operation without its sender. */
+    /** Returns the operation without its {@link Requested} wrapper. */
     default Operation plain() {
         return this instanceof Requested requested ? requested.operation() : this;
     }
 
-    /** Whether the operation concerns the group alone, and tells no caller anything. */
+    /** Whether the operation concerns only the group, so that a parked generation accepts it. */
     default boolean isInternal() {
         return this instanceof Seal || this instanceof Forget || this instanceof Raise;
     }
 
-    /** Whether it does no harm to send the operation again when its outcome is not known. */
+    /** Whether the operation is safe to retry when its result is unknown. */
     default boolean isRepeatable() {
         return this instanceof Read || this instanceof Count;
     }

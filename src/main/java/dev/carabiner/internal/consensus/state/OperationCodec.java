@@ -85,7 +85,8 @@ public final class OperationCodec {
         List<Operation> parts = new ArrayList<>();
         for (BinaryReader in = new BinaryReader(encoded); !in.isAtEnd(); ) {
             int kind = in.tag();
-            // A register copies what it is extended by, and keeps what it is set to.
+            // A slice suffices for Extend, whose bytes the register copies. It retains those of a
+            // Write.
             parts.add(kind == EXTEND ? new Operation.Extend(in.text(), version(in), in.slice()) : part(in, kind));
         }
         return parts;
@@ -123,7 +124,7 @@ public final class OperationCodec {
         return new Version(in.number(), in.number());
     }
 
-    /** Returns how much memory an operation takes, more or less. */
+    /** Returns the approximate memory size of an operation, in bytes. */
     public static int bytes(Operation operation) {
         Operation plain = operation.plain();
         if (plain instanceof Operation.Turn turn) {

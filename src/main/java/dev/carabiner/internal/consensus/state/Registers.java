@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** The values of all registers, at one place of the history. */
+/** The replicated state: all registers and counters, as of one log index. */
 public final class Registers {
     private static final Entry NOTHING = new Entry(Version.NONE, GrowingBytes.of(Buffer.buffer()));
 
@@ -25,7 +25,7 @@ public final class Registers {
 
     private record Entry(Version version, GrowingBytes value) {}
 
-    /** Carries out an operation. Depends on nothing but the registers and its arguments. */
+    /** Applies an operation. The result depends only on the registers and the arguments. */
     public Answer apply(Version at, Operation operation) {
         if (operation instanceof Operation.Read read) {
             Entry present = entries.get(read.register());
@@ -55,11 +55,11 @@ public final class Registers {
     }
 
     private Answer written(Version at, String register, Operation write) {
-        boolean unused = holds(at, write); // The version tells the same.
+        boolean unused = holds(at, write); // The version in the result shows the outcome.
         return found(at, entries.get(register), false);
     }
 
-    /** Whether the register has the version that an operation names. If so, a write is carried out. */
+    /** Whether the register has the version that an operation names. If so, applies a write. */
     private boolean holds(Version at, Operation operation) {
         if (operation instanceof Operation.Extend extend) {
             Entry present = entries.getOrDefault(extend.register(), NOTHING);
@@ -93,7 +93,7 @@ public final class Registers {
         return result.isPresent() ? Optional.of(Buffer.buffer().appendLong(result.getAsLong())) : Optional.empty();
     }
 
-    /** Returns the members that have counted, and not been forgotten. */
+    /** Returns the members for which counter results are kept. */
     public Collection<String> counting() {
         return counters.members();
     }
@@ -107,7 +107,7 @@ public final class Registers {
                         withValue ? Optional.of(entry.value().toBuffer()) : Optional.empty());
     }
 
-    /** Returns registers that change apart from these. */
+    /** Returns an independent copy. */
     public Registers copy() {
         Registers copy = new Registers();
         copy.entries.putAll(entries);
@@ -116,8 +116,8 @@ public final class Registers {
     }
 
     /**
-     * Returns a copy in which all values have new versions, which no other value ever had: they
-     * belong to this generation, and stand before its log.
+     * Returns a copy in which each value has a version that was never used before: one of this
+     * generation with an index of 0 or less, which precedes its log.
      */
     public Registers renewed(Generation generation) {
         Registers copy = copy();
@@ -128,7 +128,7 @@ public final class Registers {
         return copy;
     }
 
-    /** Returns a copy in which each lease has its full term again. */
+    /** Returns a copy without lease checkpoints, so that each lease has its full ttl again. */
     public Registers withoutCheckpoints(Tokens tokens) {
         Registers copy = copy();
         copy.entries.replaceAll(
@@ -145,11 +145,11 @@ public final class Registers {
         return tokens.floorAbove(values, wallMillis);
     }
 
-    /** Writes each register that could issue a token at or below the floor. */
+    /** Rewrites each register that could issue a fencing token at or below the floor. */
     public void raise(Version at, Tokens tokens, long floor, boolean incomplete) {
         Entry last = entries.get(Tokens.FLOOR);
         if (!incomplete && last != null && last.value().toBuffer().getLong(0) >= floor) {
-            return; // Each member of a group that has ended asks, and reading all values takes long.
+            return; // Each member of an ended group requests this, and reading all values is slow.
         }
         entries.put(Tokens.FLOOR, new Entry(at, GrowingBytes.of(Buffer.buffer().appendLong(floor))));
         entries.replaceAll((name, entry) -> tokens.raise(name, entry.value().toBuffer(), floor, incomplete)
@@ -157,7 +157,7 @@ public final class Registers {
                 .orElse(entry));
     }
 
-    /** Cuts the values into pieces of this size, without a copy. The last pieces have the counters. */
+    /** Splits the values into pieces of this size, without copying. The counters come last. */
     public List<Registers> pieces(int bytes) {
         List<Registers> pieces = new ArrayList<>();
         Registers piece = new Registers();

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds and raises the fencing tokens in registers, whose values the consensus cannot read. A port.
- * All voters must get the same results, so these depend on nothing but the arguments.
+ * Finds and raises the fencing tokens in registers, whose values are opaque to the consensus. A
+ * port. All voters must get the same results, so these depend only on the arguments.
  */
 public interface Tokens {
     /** The register with the last floor to which the others were raised, as a {@code long}. */
@@ -32,13 +32,13 @@ public interface Tokens {
 
     /**
      * Returns the format in which a value is written; 0 if it names none. A value is written in a
-     * format only after the ring register has said that all members know it.
+     * format only after the ring register records that all members know that format.
      */
     default int formatOf(String register, Buffer value) {
         return 0;
     }
 
-    /** Returns a floor above all tokens that a group with about these values can have issued by now. */
+    /** Returns a floor above all tokens that a group with roughly these values can have issued. */
     long floorAbove(Map<String, Buffer> registers, long wallMillis);
 
     /**
@@ -48,7 +48,7 @@ public interface Tokens {
      */
     Optional<Buffer> raise(String register, Buffer value, long floor, boolean incomplete);
 
-    /** Returns a value without its records of how far leases have run; empty if it is no shard. */
+    /** Returns a value without its lease checkpoints; empty if the register is not a shard. */
     default Optional<Buffer> withoutCheckpoints(String register, Buffer value) {
         return Optional.empty();
     }

@@ -3,10 +3,10 @@ package dev.carabiner.internal.consensus.state;
 import java.util.Comparator;
 
 /**
- * The place of an entry in the history of the group. The version of a value is the place of the
- * write that made it, so no version is ever used again.
+ * The position of a log entry in the history of the group. The version of a value is the position
+ * of the write that produced it, so no version is ever reused.
  *
- * @param index in the log of that generation, from 1
+ * @param index in the log of that generation, from 1; less for a value from an older group
  */
 public record Version(long generation, long index) implements Comparable<Version> {
     /** The version of a register that was never written. */
@@ -25,7 +25,7 @@ public record Version(long generation, long index) implements Comparable<Version
         return generation + ":" + index;
     }
 
-    // Written out, because those of a record are slow until the JIT has optimized them.
+    // Written out, because a record's generated methods are slow until the JIT optimizes them.
     @Override
     public boolean equals(Object other) {
         return other instanceof Version that && generation == that.generation && index == that.index;

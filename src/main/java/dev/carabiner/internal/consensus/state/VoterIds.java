@@ -3,8 +3,8 @@ package dev.carabiner.internal.consensus.state;
 import java.util.Optional;
 
 /**
- * The ids of <b>durable</b> members: those that have a data directory. Such an id stands for the
- * directory, and so outlives a process. Any other id stands for one process.
+ * The ids of <b>durable</b> members: those that have a data directory. Such an id identifies the
+ * directory, and so survives a restart. Any other id identifies one incarnation.
  */
 public final class VoterIds {
     private static final String DURABLE = "dir:";
