@@ -10,34 +10,36 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Knows the latest generation that this member has reached, and decides which one it takes part in.
- * A member never goes back, and never has a second seat in one generation.
+ * Tracks the latest generation that this member has reached, and decides which one it takes part
+ * in. A member never returns to an earlier generation, and never has two seats in one.
  */
 public final class GenerationTracker {
     private final String self;
     /** The number of the latest generation that this member has reached, for each group. */
     private final Map<String, Long> reached = new HashMap<>();
 
-    /** The groups that may have served with the help of this member, among those that it has left. */
+    /** The groups that this member has left, and that may have served with it in their quorum. */
     private final Set<String> served = new HashSet<>();
-    /** What {@link #reached} said of a group when this member last gave up a seat in it. */
+    /** For each group, its value in {@link #reached} when this member last gave up a seat there. */
     private final Map<String, Long> givenUp = new HashMap<>();
 
     /** The group that this member left last; empty if there is none. */
     private String left = "";
 
     private Optional<Packet.Start> latest = Optional.empty();
-    /** Whether this member has the registers with which that generation begins. */
+    /** Whether this member has the registers with which the latest generation begins. */
     private boolean holds;
 
     private boolean committed;
 
-    /** @param self the id of this life of the member */
+    /**
+     * @param self the id of this member in the consensus
+     */
     public GenerationTracker(String self) {
         this.self = self;
     }
 
-    /** Goes on where an earlier process with the same id has stopped. */
+    /** Restores the state that an earlier incarnation with the same data directory has stored. */
     void restore(
             LeftGroups before, Optional<SeatState> seat, Optional<Packet.Start> copy, Optional<Generation> followed) {
         givenUp.putAll(before.reached());
@@ -49,7 +51,7 @@ public final class GenerationTracker {
                 .or(() -> followed.map(generation -> new Packet.Start(generation, "", new Registers())));
         present().ifPresent(present -> reached.put(present.group(), present.number()));
         holds = seat.isPresent() || copy.isPresent();
-        // A first generation gets its opening only when it has committed.
+        // The leader of a first generation appends the opening entry only after its first commit.
         committed = seat.filter(
                         state -> state.generation().isFirst() && state.entries().size() >= Generation.OPENING)
                 .isPresent();
@@ -60,21 +62,19 @@ public final class GenerationTracker {
     }
 
     /**
-     * A generation begins, and this member has the registers for it.
+     * Moves to a generation for which this member has the initial registers.
      *
-     * @return whether it is later than all that this member knew of its group, or this member knew
-     *     no group. Then its present seat has to end, and it takes one in the new generation if it
-     *     is a voter there
+     * @return whether the generation {@linkplain #isLater is later}, and so became the present one.
+     *     The caller then ends its seat, and takes a new one if it is a voter of this generation
      */
     public boolean begins(Packet.Start start) {
         return reaches(start, true);
     }
 
     /**
-     * A generation has begun in which this member has no part. It only needs to know the leader.
+     * Moves to a generation in which this member does not vote, and only needs to know the leader.
      *
-     * @return whether it is later than all that this member knew of its group, or this member
-     *     knew no group
+     * @return whether the generation {@linkplain #isLater is later}, and so became the present one
      */
     public boolean follows(Generation generation) {
         return reaches(new Packet.Start(generation, "", new Registers()), false);
@@ -92,9 +92,9 @@ public final class GenerationTracker {
     }
 
     /**
-     * Another member knows this generation.
+     * Records an announcement that the present generation has committed.
      *
-     * @return whether it is later than all that this member has reached
+     * @return whether the announced generation {@linkplain #isLater is later}
      */
     public boolean hears(Generation generation, boolean hasCommitted) {
         committed |= hasCommitted && isPresent(generation);
@@ -106,10 +106,7 @@ public final class GenerationTracker {
         return left;
     }
 
-    /**
-     * Returns the number of the latest generation of a group in which this member can take no
-     * seat any more.
-     */
+    /** Returns the latest generation of a group in which this member can take no new seat. */
     public long reached(String group) {
         return reached.getOrDefault(group, 0L);
     }
@@ -130,10 +127,11 @@ public final class GenerationTracker {
     }
 
     /**
-     * Gives up the seat that a generation has for this member, unless this member is in its group.
+     * Gives up this member's seat in a generation of a group to which the member does not belong.
      *
-     * @param evenUntaken whether to do so also if this member could still take the seat
-     * @return what to tell its members; empty if this member has the seat, or may take it
+     * @param evenUntaken whether to give up the seat even if this member could still take it
+     * @return the packet for that group's members; empty if this member has no seat to give up
+     *     there, or may still take it
      */
     public Optional<Packet.Left> renounce(Generation generation, boolean evenUntaken) {
         String group = generation.group();
@@ -150,14 +148,13 @@ public final class GenerationTracker {
     }
 
     /**
-     * Forgets the present group, to join another one. This member can come back in a
-     * later generation.
+     * Forgets the present group, to join another one. The member can return in a later generation.
      *
-     * @param mayHaveServed whether the group may have served with the help of this member
+     * @param mayHaveServed whether the group may have served with this member in its quorum
      */
     public void leave(boolean mayHaveServed) {
         present().filter(present -> mayHaveServed).ifPresent(present -> served.add(present.group()));
-        // Only those that had a seat must not have another one in the same generation.
+        // Only a voter is barred from the generation that it leaves. Others may reach it again.
         latest.map(Packet.Start::generation)
                 .filter(present -> !isVoter())
                 .ifPresent(present -> reached.put(present.group(), present.number() - 1));
@@ -167,7 +164,7 @@ public final class GenerationTracker {
         committed = false;
     }
 
-    /** The present generation has committed an entry. */
+    /** Records that the present generation has committed an entry. */
     public void commits() {
         committed = true;
     }
@@ -176,7 +173,7 @@ public final class GenerationTracker {
         return committed;
     }
 
-    /** Whether this member has the registers of a generation that has committed nothing, as far as it knows. */
+    /** Whether this member has the initial registers, and knows of no commit in the generation. */
     public boolean holdsLatest() {
         return holds && !committed;
     }
@@ -190,10 +187,7 @@ public final class GenerationTracker {
         return latest.map(Packet.Start::generation);
     }
 
-    /**
-     * Returns the present generation with the registers with which it began, if this member
-     * has those.
-     */
+    /** Returns the present generation with its initial registers, if this member has them. */
     public Optional<Packet.Start> start() {
         return latest.filter(start -> holds);
     }

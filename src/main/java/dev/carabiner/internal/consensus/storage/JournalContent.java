@@ -20,12 +20,12 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
-/** What a member finds in its journal when it starts. */
+/** The state that a member reads from its journal when it starts. */
 public final class JournalContent {
-    /** How many numbers one process has for sure, if the wall clock goes back. */
+    /** How many call numbers each incarnation has for certain, even if the wall clock goes back. */
     private static final long NUMBERS_OF_A_PROCESS = 1L << 32;
 
-    /** How many numbers there are for each millisecond of the wall clock, as a power of two. */
+    /** The base-2 logarithm of the call numbers for each millisecond of the wall clock. */
     private static final int NUMBER_BITS = 20;
 
     private final JournalFile file;
@@ -49,7 +49,7 @@ public final class JournalContent {
     }
 
     /**
-     * Reads a journal. That takes as long as the file is large, so do it off the event loop.
+     * Parses a journal. The time grows with the file, so do not call this on an event loop.
      *
      * @throws IllegalArgumentException if it is intact, but not of a form that this release knows
      */
@@ -118,17 +118,20 @@ public final class JournalContent {
         log.subList(index - 1, log.size()).clear();
     }
 
-    /** Returns the frames, and what was found behind them. */
+    /** Returns the frames, and any torn tail or damage after them. */
     public JournalFile file() {
         return file;
     }
 
-    /** Returns whose journal it is; empty if there is none, or its beginning is damaged. */
+    /** Returns the identity of the journal; empty if there is none, or its beginning is damaged. */
     public Optional<JournalHead> head() {
         return head;
     }
 
-    /** Returns why the content cannot be trusted. A file gets its name only when its checkpoint is whole. */
+    /**
+     * Returns why the content cannot be trusted. An incomplete checkpoint is damage, because a file
+     * is renamed to {@code journal} only after its checkpoint is synced.
+     */
     public Optional<String> damage() {
         return file.damage().or(() -> whole ? Optional.empty() : Optional.of("it ends within its checkpoint"));
     }
@@ -138,7 +141,7 @@ public final class JournalContent {
         return seat.map(SeatState::generation).or(() -> follows);
     }
 
-    /** Whether it holds the registers, and not only says who does. */
+    /** Whether the journal holds a seat with its registers, and not only the ids of the voters. */
     public boolean hasSeat() {
         return seat.isPresent();
     }
@@ -159,7 +162,7 @@ public final class JournalContent {
      * @param name of the member; empty if it takes that of the journal
      */
     public Optional<String> refusal(Optional<String> name, Map<String, String> settings) {
-        // A start that the cluster has refused leaves a head, and must not bind the next one.
+        // A start that the cluster refused leaves only a head, which must not bind the next start.
         return head.filter(found -> generation().isPresent() || damage().isPresent())
                 .flatMap(found -> new TreeMap<>(settings)
                         .entrySet().stream()
@@ -179,13 +182,13 @@ public final class JournalContent {
                         + " (expected: the same " + key + ", or another directory)");
     }
 
-    /** Returns the id to go on with. A voter that may have forgotten something must not come back. */
+    /** Returns the directory's id: a new one after damage, as a voter must never lose state. */
     public String nextId(RandomGenerator random) {
         return head.filter(found -> damage().isEmpty()).map(JournalHead::id).orElseGet(() -> HexFormat.of()
                 .toHexDigits(random.nextLong()));
     }
 
-    /** Returns the next {@link JournalHead#firstNumber}. The clock covers a journal that is an old copy. */
+    /** Returns the next {@link JournalHead#firstNumber}. Uses the clock in case of an old copy. */
     public long nextNumber(long wallMillis) {
         return Math.max(
                 head.map(JournalHead::firstNumber).orElse(0L) + NUMBERS_OF_A_PROCESS, wallMillis << NUMBER_BITS);
@@ -203,7 +206,7 @@ public final class JournalContent {
         return follows;
     }
 
-    /** Whether it holds the registers of a parked generation, in which the member does not vote. */
+    /** Whether the journal holds the registers of a parked generation, without a seat in it. */
     public boolean hasCopy() {
         return copy.isPresent();
     }

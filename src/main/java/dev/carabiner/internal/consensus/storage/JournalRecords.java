@@ -50,7 +50,7 @@ public final class JournalRecords {
         OperationCodec.write(out.tag(ENTRY).number(entry.getTerm()), (Operation) entry.getOperation());
     }
 
-    /** Drops the entry at this index, and all behind it. */
+    /** Writes a record that truncates the log: drops this index and all later ones. */
     public static void cut(BinaryWriter out, long index) {
         out.tag(CUT).number(index);
     }
@@ -60,7 +60,7 @@ public final class JournalRecords {
                 .text(each.getValue()));
     }
 
-    /** All that a journal holds beside its head. */
+    /** The state that a journal holds besides its head. */
     record Kept(
             LeftGroups left,
             Optional<SeatState> seat,
@@ -68,7 +68,7 @@ public final class JournalRecords {
             Optional<Packet.Start> copy,
             Optional<Map<String, String>> names) {}
 
-    /** Returns the frames with which a file begins. They show the state of this moment, whenever they are encoded. */
+    /** Returns the first frames of a file. They capture the state now, and encode it later. */
     static List<Supplier<Buffer>> checkpoint(JournalHead head, Kept kept) {
         List<Consumer<BinaryWriter>> frames = new ArrayList<>();
         frames.add(out -> {

@@ -22,16 +22,17 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Keeps the state of a durable member in its journal: a seat, or else the generation that it knows
- * of, with a copy of its registers if that is parked, and the groups that it has left.
+ * Stores the state of a durable member in its journal. That is its seat, or else the last
+ * generation that it knows, with a copy of the registers if that generation is parked. The journal
+ * also lists the groups that the member has left.
  *
- * <p>Memory always has all that the file has, and perhaps more. So after a failure nothing is read
- * back: the member writes a new file from its memory, every five seconds until that succeeds.
+ * <p>Memory always holds everything that the file holds. So after a failure the member reads
+ * nothing back: it writes a new file from memory, every five seconds until that succeeds.
  */
 public final class JournalStorage extends Storage {
     public static final Duration RETRY_DELAY = Duration.ofSeconds(5);
 
-    /** Terms and cuts can grow a file without an entry being committed, and so without a seal. */
+    /** Bounds the file: terms and truncations can grow it without a commit, and so a seal. */
     private static final int LOGS_IN_A_FILE_LIMIT = 3;
 
     /** The first format of the cluster whose journals have names and copies. */
@@ -52,13 +53,13 @@ public final class JournalStorage extends Storage {
     private Optional<Packet.Start> copy;
     private Optional<Map<String, String>> names;
 
-    /** Whether these differ from what the journal was given. */
+    /** Whether the fields above have changes that were not passed to the journal yet. */
     private boolean changed;
 
     /** The position of the last checkpoint. */
     private long checkpoint;
 
-    /** What has given way to another group, until its file is written. */
+    /** The state of a group that has yielded, until {@code journal.superseded} is synced. */
     private Optional<List<Supplier<Buffer>>> superseded = Optional.empty();
 
     private Predicate<Generation> parks = generation -> false;
@@ -69,7 +70,7 @@ public final class JournalStorage extends Storage {
     private Runnable failed = () -> {};
 
     /**
-     * What a journal needs from its member.
+     * The ports and limits that a journal needs from its member.
      *
      * @param timers of the coordination context
      * @param logBytesLimit the size of a log at which its generation is sealed
@@ -102,12 +103,12 @@ public final class JournalStorage extends Storage {
     }
 
     /**
-     * Writes what was found into a new file, before the member says anything. After {@code kill -9},
-     * it may have read bytes that were only in the cache of the operating system. A damaged journal is
-     * moved aside, and none of it is used.
+     * Writes the content into a new file, before the member sends any packet. After {@code kill
+     * -9}, the member may have read bytes that were only in the cache of the operating system. A
+     * damaged journal is moved aside, and none of it is used.
      *
-     * @param head with the {@linkplain JournalContent#nextId id} and {@linkplain JournalContent#nextNumber
-     *     number} that {@code found} gives
+     * @param head with the {@linkplain JournalContent#nextId id} and
+     *     {@linkplain JournalContent#nextNumber number} that {@code found} gives
      * @return fails if the disk does; the old file is still there then
      */
     public static Future<JournalStorage> open(
@@ -124,7 +125,7 @@ public final class JournalStorage extends Storage {
         });
     }
 
-    /** Writes what waits, and then nothing more. Completes when that is done or has failed. */
+    /** Writes the pending records, and then nothing more. Completes even if that write fails. */
     public Future<Void> close() {
         if (!closing) {
             closing = true;
@@ -182,7 +183,7 @@ public final class JournalStorage extends Storage {
         journal.flush();
     }
 
-    /** Writes nothing yet: a member that goes on alone must never have a file without its registers. */
+    /** Writes nothing yet: a member that continues alone needs its registers in every file. */
     @Override
     public void leave() {
         seat = Optional.empty();

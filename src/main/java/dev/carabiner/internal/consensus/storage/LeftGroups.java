@@ -4,10 +4,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The seats that a member has given up for good. Others rely on that, so it must outlast a restart.
+ * The seats that a member has given up for good. Others rely on them, so they survive a restart.
  *
- * @param reached for each group, the latest generation in which the member can take no seat any more
- * @param served the groups that may have served with its help
+ * @param reached for each group, the latest generation in which the member can take no new seat
+ * @param served the groups that may have served with the member in their quorum
  * @param last the group that it left last; empty if there is none
  */
 public record LeftGroups(Map<String, Long> reached, Set<String> served, String last) {

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What Raft must not forget of a seat: its term, its vote and its log. For a durable member, this
- * outlives the {@code Seat}, and another one continues with it.
+ * Raft's persistent state for one seat: current term, vote and log. In a durable member it outlives
+ * the {@code Seat}, and a new one resumes from it after a restart or a disk failure.
  */
 public final class SeatState {
     private final Packet.Start start;
@@ -28,7 +28,7 @@ public final class SeatState {
         return start.generation();
     }
 
-    /** Returns the log itself, which begins at index 1. */
+    /** Returns the mutable log, not a copy. Its first entry has index 1. */
     public List<LogEntry> entries() {
         return entries;
     }
@@ -37,7 +37,7 @@ public final class SeatState {
         return term;
     }
 
-    /** Returns the voter that got the vote of the present term; empty if none did. */
+    /** Returns the candidate that got this seat's vote in the current term; empty if none did. */
     public String vote() {
         return vote;
     }

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * What a member keeps beyond its process. This class keeps nothing, so nothing waits for it; a
+ * The stable storage of a member. This base class stores nothing, and runs each task at once. A
  * durable member has a {@link JournalStorage}. Used on the coordination context.
  */
 public sealed class Storage permits JournalStorage {
@@ -19,78 +19,78 @@ public sealed class Storage permits JournalStorage {
 
     Storage() {}
 
-    /** Returns the number above which this process numbers its calls and counts. */
+    /** Returns the number above which this incarnation numbers its calls and counts. */
     public long firstNumber() {
         return 0;
     }
 
     /**
-     * Tells the tracker what an earlier process had reached.
+     * Loads the state of the previous incarnation into the tracker.
      *
-     * @param parks tells the generations of which a member without a seat keeps a copy
-     * @param failed runs when the seat has to end for now, because the storage is not sound
+     * @param parks whether a generation is parked; a member without a seat then stores a copy
+     * @param failed runs when the storage fails, so that the seat stops until it has recovered
      */
     public void restore(GenerationTracker generations, Predicate<Generation> parks, Runnable failed) {}
 
-    /** Returns the seat that is kept, which may be one of an earlier generation. */
+    /** Returns the stored seat, which may belong to an earlier generation. */
     public Optional<SeatState> seat() {
         return Optional.empty();
     }
 
-    /** Whether a seat may run. After a failure, it may not until all is stored again. */
+    /** Whether a seat may run. False from a failure until the whole state is stored again. */
     public boolean isSound() {
         return true;
     }
 
-    /** Takes a failure that is not one of the disk. Returns whether the seat is kept, to run again later. */
+    /** Handles a failure of the state machine. Returns whether the seat can resume later. */
     public boolean survives(Throwable cause) {
         return false;
     }
 
-    /** Keeps a new seat, in place of all that was kept before. */
+    /** Stores a new seat, which replaces the former seat or copy. */
     public void begin(SeatState seat, LeftGroups left) {}
 
-    /** Keeps a change of a seat, unless a later one has begun. */
+    /** Stores a change of a seat's term, vote or log, unless a later seat has begun. */
     public void append(SeatState of, Consumer<BinaryWriter> record) {}
 
-    /** Begins to store all changes, because something will wait for them soon. */
+    /** Starts to sync all changes, because a task will wait for them soon. */
     public void flush() {}
 
     /** Forgets the group with the next {@link #save} or {@link #begin}. */
     public void leave() {}
 
-    /** Keeps what the tracker has reached without a seat. Returns whether that is stored by now. */
+    /** Stores the tracker's progress outside a seat. Returns whether that is synced by now. */
     public boolean save(GenerationTracker generations) {
         return true;
     }
 
-    /** Runs a task when all is stored, except perhaps for so many of the last changes of the seat. */
+    /** Runs a task when everything is synced, except perhaps the last {@code changes} records. */
     public void afterAllBut(long changes, Runnable task) {
         task.run();
     }
 
-    /** Whether the journal has records of format 5: it then keeps names and copies, and a seat over a stop. */
+    /** Whether the journal has format 5, and so stores names, copies, and a seat across a stop. */
     public boolean isUpgraded() {
         return false;
     }
 
-    /** Keeps the names of voters that have no directory. Does nothing before the cluster writes format 5. */
+    /** Stores the names of voters without a directory, once the cluster writes format 5. */
     public void name(Map<String, String> voters, int format) {}
 
-    /** Returns the names that were kept. */
+    /** Returns the stored names, by the ids of their voters. */
     public Map<String, String> names() {
         return Map.of();
     }
 
-    /** Returns the registers with which a parked generation began, if they are kept without a seat in it. */
+    /** Returns the initial registers of a parked generation, if they are stored without a seat. */
     public Optional<Packet.Start> copy() {
         return Optional.empty();
     }
 
-    /** Keeps the seat or the copy in a file of its own, because it is about to be forgotten. */
+    /** Saves the seat or the copy as {@code journal.superseded}, before the member forgets it. */
     public void setAside() {}
 
-    /** Returns how long a sync has taken of late. */
+    /** Returns a moving average of the duration of a sync. */
     public Duration syncTime() {
         return Duration.ZERO;
     }
