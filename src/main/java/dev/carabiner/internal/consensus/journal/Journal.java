@@ -19,20 +19,20 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
- * Writes records and new files in the order in which they are given, and runs tasks once these are
- * on the disk. A sync costs more than all else, so records are written only when a task waits, and then
- * all together (group commit).
+ * A write-ahead log. Writes records and new files in the order of the calls, and runs tasks once
+ * those are synced. A sync is the main cost, so records wait for a task, a flush or the next tick,
+ * and are then written together (group commit). Used on the coordination context.
  */
 public final class Journal {
-    /** A frame takes no further record when it has so many bytes. */
+    /** The size at which a frame accepts no further record. */
     public static final int FRAME_BYTES_LIMIT = 1 << 20;
 
-    /** How much of a checkpoint one turn of the event loop encodes, and one sync covers. */
+    /** How much of a checkpoint one iteration of the event loop encodes, and one sync covers. */
     private static final int CHECKPOINT_WRITE_BYTES = 4 << 20;
 
     private static final Duration TICK_INTERVAL = Duration.ofMillis(100);
 
-    /** After so many ticks without progress, the disk has failed. Ticks do not count a pause of this process. */
+    /** The ticks without progress after which the disk counts as failed. A pause adds no ticks. */
     private static final int STALL_TICKS_LIMIT = 100;
 
     /** How many frames and files may wait for the disk. */
@@ -52,7 +52,7 @@ public final class Journal {
             new PriorityQueue<>(Comparator.comparingLong(Waiter::position).thenComparingLong(Waiter::number));
     private long position;
     private long synced;
-    /** Up to where the disk is asked for. */
+    /** The position up to which a sync was requested. */
     private long wanted;
 
     private boolean scheduled;
@@ -61,7 +61,7 @@ public final class Journal {
     private boolean busy;
     private int stalledTicks;
 
-    /** Whether there is a file to append to, or will be when the jobs before are done. */
+    /** Whether there is a file to append to, or will be when the queued jobs are done. */
     private boolean open;
 
     private boolean closed;
@@ -69,7 +69,10 @@ public final class Journal {
     private int frames;
     private long fileBytes;
 
-    /** Whether the last frame has records. Damage to it would look like a write that never completed. */
+    /**
+     * Whether the last frame has records. Damage to it would look like a torn write, so an idle
+     * journal appends an empty frame after it.
+     */
     private boolean exposed;
 
     private long positionAtTick;
@@ -89,7 +92,7 @@ public final class Journal {
 
     private record Waiter(long position, long number, Runnable task) {}
 
-    /** Creates a journal that takes records after its first {@link #replace}. */
+    /** Creates a journal that accepts records after its first {@link #replace}. */
     public Journal(Disk disk, Timers timers, Ticker ticker, RandomGenerator random, JournalListener listener) {
         this.disk = disk;
         this.timers = timers;
@@ -100,10 +103,10 @@ public final class Journal {
     }
 
     /**
-     * Begins a new file. This is the only way on after a failure.
+     * Begins a new file. After a failure, only this method makes the journal usable again.
      *
-     * @param checkpoint the content of its first frames, one at least. Each is asked for when it is
-     *     written, so no turn of the event loop encodes them all
+     * @param checkpoint the content of its first frames, one at least. Each is encoded only when it
+     *     is written, so no iteration of the event loop encodes them all
      */
     public void replace(Iterator<Supplier<Buffer>> checkpoint) {
         open = true;
@@ -112,7 +115,7 @@ public final class Journal {
         flush();
     }
 
-    /** Writes a whole file beside the journal. {@link #replace} must follow at once. */
+    /** Writes a checkpoint to {@code journal.superseded}. {@link #replace} must follow at once. */
     public void writeAside(Iterator<Supplier<Buffer>> checkpoint) {
         replace(checkpoint);
         jobs.getLast().name = JournalFile.SUPERSEDED_NAME;
@@ -132,12 +135,12 @@ public final class Journal {
         }
     }
 
-    /** Returns the position of what was given last. */
+    /** Returns the position of the last record or checkpoint that was added. */
     public long position() {
         return position;
     }
 
-    /** Whether all up to a position is on the disk. */
+    /** Whether everything up to a position is synced. */
     public boolean isSynced(long until) {
         return until <= synced;
     }
@@ -147,7 +150,7 @@ public final class Journal {
         return appendedBytes;
     }
 
-    /** Runs a task when all up to a position is on the disk; never, if the disk fails before. */
+    /** Runs a task when everything up to a position is synced; never, if the disk fails first. */
     public void afterSync(long until, Runnable task) {
         Waiter first = waiters.peek();
         if (until <= synced && (first == null || first.position() > synced)) {
@@ -158,12 +161,12 @@ public final class Journal {
         }
     }
 
-    /** Begins to write all that was given, although no task waits for it yet. */
+    /** Starts to write and sync all records, although no task waits for them yet. */
     public void flush() {
         demand(position);
     }
 
-    /** Writes what waits, and then nothing more. Runs the task afterwards, unless the disk fails. */
+    /** Writes the pending records, and nothing later. Runs the task, unless the disk fails. */
     public void close(Runnable done) {
         closed = true;
         position++;
@@ -184,7 +187,7 @@ public final class Journal {
         wanted = Math.max(wanted, until);
         if (!busy && !scheduled && wanted > synced) {
             scheduled = true;
-            // At the end of the turn, so that all its records share one sync.
+            // Wait for the end of this iteration, so that all its records share one sync.
             Timers.Timer unused = timers.after(Duration.ZERO, () -> {
                 scheduled = false;
                 work();
@@ -231,7 +234,7 @@ public final class Journal {
                 .compose(created -> writeCheckpoint(JournalFile.header(salt), checkpoint))
                 .compose(whole -> disk.rename(JournalFile.NEW_NAME, name))
                 .compose(renamed -> disk.syncDirectory())
-                // Half a file would keep a full disk full.
+                // An incomplete file would keep a full disk full.
                 .recover(failure -> disk.delete(JournalFile.NEW_NAME).transform(gone -> Future.failedFuture(failure)));
     }
 

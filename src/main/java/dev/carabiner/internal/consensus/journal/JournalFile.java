@@ -10,13 +10,14 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * The frames of a journal, and their layout. The page {@code journal-format.md} describes each byte.
+ * The frames of a journal, and their layout. The page {@code journal-format.md} describes each
+ * byte.
  *
  * @param format the number that the file states; 0 if its header is damaged
- * @param frames the content of each whole frame, up to the first that is not
- * @param tornBytes how many bytes at the end belong to a write that never completed. Zeros
- *     behind it are room for later frames, and do not count
- * @param damage what is wrong with bytes that were synced once
+ * @param frames the content of each intact frame, up to the first bad one
+ * @param tornBytes how many bytes at the end belong to a write that never completed. Trailing zeros
+ *     are preallocated for later frames, and do not count
+ * @param damage describes a corruption of bytes that had been synced
  */
 public record JournalFile(int format, List<Buffer> frames, int tornBytes, Optional<String> damage) {
     /** The format that this release writes. It reads this one and all earlier ones. */
@@ -28,10 +29,10 @@ public record JournalFile(int format, List<Buffer> frames, int tornBytes, Option
     /** The name under which the last damaged file is kept. */
     public static final String DAMAGED_NAME = "journal.damaged";
 
-    /** The last journal whose state had to give way to another group. */
+    /** The name of the file with the state of the last group that yielded to another one. */
     public static final String SUPERSEDED_NAME = "journal.superseded";
 
-    /** The name of a file that is not whole yet. */
+    /** The name of a new file until its checkpoint is synced. */
     static final String NEW_NAME = "journal.new";
 
     /** All formats have this header, so that each release can tell a later format from damage. */
@@ -52,7 +53,9 @@ public record JournalFile(int format, List<Buffer> frames, int tornBytes, Option
         frames = List.copyOf(frames);
     }
 
-    /** @param salt random; no frame of another file, and no value of a user, passes as a frame of this one */
+    /**
+     * @param salt random, so that neither another file's frame nor a user's value passes as a frame
+     */
     static Buffer header(long salt) {
         Buffer header = Buffer.buffer(HEADER_BYTES).appendLong(MAGIC).appendInt(FORMAT);
         header.appendLong(salt);
@@ -119,7 +122,7 @@ public record JournalFile(int format, List<Buffer> frames, int tornBytes, Option
                 && bytes.getInt(at + CONTENT_SUM_AT) == sum(bytes.slice(at + FRAME_HEADER_BYTES, length));
     }
 
-    /** Even the header of a later frame proves that the bad one was synced. */
+    /** Whether a later frame exists. Even its header proves that the bad frame had been synced. */
     private static boolean hasSuccessor(ByteBuffer bytes, int from, long salt, int bad) {
         for (int at = from; at <= bytes.limit() - FRAME_HEADER_BYTES; at++) {
             if (bytes.getInt(at + NUMBER_AT) > bad && isFrameHeader(bytes, at, salt)) {

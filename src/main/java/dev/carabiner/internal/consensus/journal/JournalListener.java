@@ -1,8 +1,7 @@
 package dev.carabiner.internal.consensus.journal;
 
-/** Hears how the disk of a member does, on the coordination context. */
+/** Receives the syncs and failures of a member's disk, on the coordination context. */
 public interface JournalListener {
-    /** Hears nothing. */
     JournalListener NONE = new JournalListener() {};
 
     /**
@@ -13,7 +12,7 @@ public interface JournalListener {
      */
     default void synced(long nanos, long fileBytes) {}
 
-    /** The member cannot keep its state, and does not vote until it has {@link #recovered}. */
+    /** The member cannot store its state, and does not vote until it has {@link #recovered}. */
     default void failed(Throwable cause) {}
 
     /** The member has written its whole state again. */
