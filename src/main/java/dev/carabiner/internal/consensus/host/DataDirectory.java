@@ -30,11 +30,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** The data directory of this member, from its lock to the end of the member. */
+/** The data directory of this member, from taking its file lock until the member stops. */
 public final class DataDirectory {
     private static final Logger LOG = System.getLogger(DataDirectory.class.getName());
 
-    /** Several times what a member writes, and less than an array holds. */
+    /** Several times the largest journal that a member writes, and small enough for an array. */
     private static final long JOURNAL_BYTES_LIMIT = 2_000_000_000;
 
     /** The JDK keeps a native buffer for the thread, as large as its largest read. */
@@ -51,7 +51,7 @@ public final class DataDirectory {
     private final boolean resumes;
     private final JournalWatch watch;
 
-    // Owned by the coordination context, from start on.
+    // Owned by the coordination context, once start() is called.
     private JournalContent found;
     private boolean closed;
     private Optional<FileDisk> disk = Optional.empty();
@@ -69,9 +69,9 @@ public final class DataDirectory {
     }
 
     /**
-     * Makes the directory if it is missing, locks it, and reads its journal, all on a worker. Changes no journal.
+     * Creates the directory if needed, locks it, and only reads its journal, all on a worker.
      *
-     * @return empty if {@code data.dir} is not set; fails with one line for the operator if it cannot be used
+     * @return empty if {@code data.dir} is not set; else may fail with one line for the operator
      */
     public static Future<Optional<DataDirectory>> open(Vertx vertx, String clusterName, CarabinerOptions options) {
         if (options.dataDir().isEmpty()
@@ -145,7 +145,7 @@ public final class DataDirectory {
         return readFile(directory.resolve(JournalFile.NAME));
     }
 
-    /** The same, for a journal of any name. */
+    /** Like {@link #read}, for a journal file of any name. */
     public static JournalContent readFile(Path journal) throws IOException {
         try (FileChannel file = FileChannel.open(journal)) {
             long size = file.size();
@@ -175,7 +175,7 @@ public final class DataDirectory {
                         + " (expected: a directory that this user can read and write, with free space)");
     }
 
-    /** Returns what has failed, in the words of the operating system if it has any. */
+    /** Describes a failure, with the operating system's message if there is one. */
     public static String describe(Throwable failure) {
         if (failure instanceof AccessDeniedException denied) {
             return denied.getFile() + ": Permission denied";
@@ -196,7 +196,7 @@ public final class DataDirectory {
         return resumes;
     }
 
-    /** Returns the hello of a member that has this directory. */
+    /** Returns the hello with a notice of this directory's id. */
     public Hello introduce(Hello hello) {
         return hello.noticing(MemberIds.DIRECTORY, id);
     }
@@ -212,7 +212,7 @@ public final class DataDirectory {
     /** Writes the first file of this process. Call this on the coordination context. */
     Future<JournalStorage> start(Context context, String memberName, ConsensusEnvironment environment) {
         JournalContent content = found;
-        found = JournalContent.none(); // It would keep the first registers in memory for good.
+        found = JournalContent.none(); // Otherwise the initial registers would stay in memory.
         FileDisk files = new FileDisk(path, lock, task -> context.runOnContext(now -> task.run()));
         disk = Optional.of(files);
         JournalHead head = new JournalHead(
@@ -237,7 +237,7 @@ public final class DataDirectory {
         });
     }
 
-    /** Writes the journal again if it is gone. If that fails, the disk has failed. */
+    /** Rewrites the journal if it was deleted or replaced. A failed rewrite is a disk failure. */
     private Future<Void> verify(JournalStorage open) {
         return disk.orElseThrow().verify().recover(cause -> {
             if (open.isSound() && cause instanceof DirectoryLock.Tampered) {
@@ -279,7 +279,7 @@ public final class DataDirectory {
         }
     }
 
-    /** Gives up the lock of a directory that was never started. */
+    /** Releases the file lock of a directory that was never started. */
     public void abandon() {
         try {
             lock.close();
@@ -289,8 +289,9 @@ public final class DataDirectory {
     }
 
     /**
-     * Writes what waits, and gives up the lock. Ends within seconds; on a disk that hangs, the lock stays until the
-     * disk responds. Call this on the coordination context, after {@link #start}.
+     * Writes the pending records, and releases the file lock. Ends within seconds; if the disk
+     * hangs, the lock stays until it responds. Call this on the coordination context, after
+     * {@link #start}.
      */
     Future<Void> close() {
         FileDisk files = disk.orElseThrow();

@@ -14,16 +14,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The exclusive lock on the file {@code lock} of a data directory. It ends with the process at the latest. */
+/** The exclusive lock on a data directory's file {@code lock}. It never outlives the process. */
 final class DirectoryLock implements Closeable {
     /**
-     * Begins the system property for each file that this process has locked, which all class loaders
-     * see. POSIX ends a lock when the process closes any channel to its file, so a second member of
-     * this process must not even open it.
+     * The prefix of a system property for each file that this process has locked; all class loaders
+     * see it. POSIX releases a lock when the process closes any channel to the file, so a second
+     * member in this process must not even open it.
      */
     private static final String LOCKED = "dev.carabiner.locked:";
 
-    /** Channels to files that other code of this process has locked. They stay open for that reason. */
+    /** Channels to files that other code in this process has locked. Closing would unlock them. */
     private static final Set<FileChannel> STRAYS = ConcurrentHashMap.newKeySet();
 
     private final Path directory;
@@ -42,7 +42,7 @@ final class DirectoryLock implements Closeable {
         this.fileKey = keyOf(path);
     }
 
-    /** Reports that a file is certainly not what this member left there, unlike an error while looking. */
+    /** Reports that a file was certainly deleted or replaced, not merely that a check failed. */
     static final class Tampered extends IOException {
         private static final long serialVersionUID = 1L;
 
@@ -88,7 +88,7 @@ final class DirectoryLock implements Closeable {
         }
     }
 
-    /** Returns what tells a file from another one of its name, as far as the file system can; empty if there is none. */
+    /** Returns the identity of a file, if the file system has one; empty if the file is missing. */
     static Optional<Object> keyOf(Path path) throws IOException {
         try {
             return Optional.of(Objects.requireNonNullElse(
@@ -99,9 +99,9 @@ final class DirectoryLock implements Closeable {
     }
 
     /**
-     * Makes sure that the directory is still this member's, and locks it again if the file was deleted.
+     * Checks that this member still owns the directory, and locks it again if the file was deleted.
      *
-     * @throws IOException if it is not
+     * @throws IOException if the member no longer owns it
      */
     void confirm() throws IOException {
         if (!keyOf(directory).equals(directoryKey)) {

@@ -6,9 +6,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Finds out which lives have ended, by dialling their addresses. If another life answers there, a
- * life is over for good. If nothing listens, it is over too, unless a firewall refuses the
- * connection; so the address is dialled again from time to time. Used on the coordination context.
+ * Detects which incarnations have ended, by dialling their addresses. Another incarnation at the
+ * address is proof. A refused connection is weaker evidence, because a firewall can cause it, so
+ * such an address is dialled again at intervals. Used on the coordination context.
  */
 final class EndedLives {
     private static final long DIAL_INTERVAL_NANOS = 500_000_000;
@@ -27,16 +27,18 @@ final class EndedLives {
 
     private record Look(Answer answer, long dialledNanos) {}
 
-    /** @param found runs each time a life was found to have ended */
+    /**
+     * @param found runs each time a dial shows that an incarnation has ended
+     */
     EndedLives(Mesh mesh, Runnable found) {
         this.mesh = mesh;
         this.found = found;
     }
 
     /**
-     * Whether this life has ended. The answer follows some milliseconds after the first question.
+     * Whether an incarnation has ended. Dials in the background, so the first call returns false.
      *
-     * @param certainly whether only another life at its address is proof
+     * @param certainly whether only another incarnation at its address counts as proof
      */
     boolean contains(Life life, boolean certainly) {
         if (mesh.connected().contains(life.id())) {

@@ -22,11 +22,11 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import org.jspecify.annotations.Nullable;
 
-/** A real directory. One thread of its own does all the waiting, so no event loop and no worker does. */
+/** A real directory. A thread of its own does all I/O, so no event loop or worker blocks. */
 final class FileDisk implements Disk {
     private static final System.Logger LOG = System.getLogger(FileDisk.class.getName());
 
-    /** A small file gets no room ahead, for its member is hardly busy. */
+    /** The size from which a file is preallocated with zeros. A smaller one is rarely written. */
     private static final int ROOM_FROM_BYTES = 64 << 10;
 
     private static final int ROOM_BYTES_LIMIT = 256 << 10;
@@ -57,7 +57,7 @@ final class FileDisk implements Disk {
         this.completions = completions;
     }
 
-    /** Returns the attributes that give permissions to a new file, where the file system has such. */
+    /** Returns the attributes that set the permissions of a new file; none without POSIX. */
     static FileAttribute<?>[] permitting(Path place, String permissions) {
         return isPosix(place)
                 ? new FileAttribute<?>[] {
@@ -70,7 +70,7 @@ final class FileDisk implements Disk {
         return place.getFileSystem().supportedFileAttributeViews().contains("posix");
     }
 
-    /** Syncs the names in a directory, and blocks. Windows cannot open a directory for that. */
+    /** Syncs the entries of a directory, and blocks. Windows cannot open a directory for that. */
     static void syncNames(Path directory) throws IOException {
         if (isPosix(directory)) {
             try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
@@ -108,7 +108,8 @@ final class FileDisk implements Disk {
             written.ifPresent(known -> known.wrote(writtenBytes, rest));
             writtenBytes = write(open, rest, writtenBytes);
             int room = (int) Math.min(writtenBytes / 8, ROOM_BYTES_LIMIT);
-            // A sync that changes the size also writes the inode, which takes half as long again.
+            // Preallocate: a sync that changes the size also writes the inode, and takes 50%
+            // longer.
             if (writtenBytes > fileBytes && writtenBytes >= ROOM_FROM_BYTES && length < room) {
                 fileBytes = write(open, ByteBuffer.allocate(room), writtenBytes);
             }
@@ -134,13 +135,13 @@ final class FileDisk implements Disk {
     @Override
     public Future<Void> delete(String name) {
         return run(() -> {
-            closeFile(); // An open file keeps its room.
+            closeFile(); // A deleted file occupies its space while it is open.
             lock.confirm();
             Files.deleteIfExists(directory.resolve(name));
         });
     }
 
-    /** Fails if the file that is being written is no longer in the directory, or that is no longer this member's. */
+    /** Fails if the open file was deleted or replaced, or this member has lost the directory. */
     Future<Void> verify() {
         return run(() -> {
             lock.confirm();
@@ -150,7 +151,7 @@ final class FileDisk implements Disk {
         });
     }
 
-    /** Closes the file and then the lock, behind the operation that is in flight. Later operations fail. */
+    /** Closes the file and then the lock, after the operation in flight. Later operations fail. */
     Future<Void> close() {
         Future<Void> closed = run(() -> {
             try (lock) {
@@ -161,7 +162,7 @@ final class FileDisk implements Disk {
         return closed;
     }
 
-    /** Returns the position behind the bytes. */
+    /** Returns the position after the written bytes. */
     private static long write(FileChannel open, ByteBuffer bytes, long position) throws IOException {
         long end = position;
         while (bytes.hasRemaining()) {

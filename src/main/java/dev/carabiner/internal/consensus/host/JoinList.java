@@ -2,7 +2,7 @@ package dev.carabiner.internal.consensus.host;
 
 import dev.carabiner.config.CarabinerOptions;
 
-/** What {@code cluster.join} lets a member do that finds no group. */
+/** Whether {@code cluster.join} lets a member form a group when it finds none. */
 enum JoinList {
     /** The member forms a group with the others. */
     SUFFICIENT,
@@ -10,7 +10,7 @@ enum JoinList {
     /** The list does not name this member, so it waits for those that it names. */
     WITHOUT_THIS_MEMBER,
 
-    /** The list names fewer members than there are voters, so only an operator can say that no group exists. */
+    /** The list has fewer entries than voters: only an operator can rule out another group. */
     TOO_SHORT;
 
     /**

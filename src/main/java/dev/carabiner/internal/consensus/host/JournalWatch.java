@@ -11,11 +11,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
 
-/** Counts what the journal does, and logs when its disk fails or is slow. Any thread may read the counts. */
+/** Counts the journal's syncs and failures, and logs a failed or slow disk. Any thread may read. */
 final class JournalWatch implements JournalListener {
     private static final Logger LOG = System.getLogger(JournalWatch.class.getName());
 
-    /** Other voters take a leader for gone that waits so long. */
+    /** The shortest election timeout. Voters replace a leader whose syncs take this long. */
     private static final Duration SLOW_SYNC = Duration.ofMillis(500);
 
     private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);

@@ -4,13 +4,14 @@ import dev.carabiner.internal.mesh.Endpoint;
 import java.util.Optional;
 
 /**
- * One life of a member, as the consensus names it: {@code ID@HOST:PORT}.
+ * One run of a member, from its start to its end. Its text {@code ID@HOST:PORT} is the id in the
+ * consensus of a member without a data directory.
  *
- * @param id of this start of the member
+ * @param id of this run of the member
  * @param address at which the others reach its mesh
  */
 record Life(String id, String address) {
-    /** Reads what {@link #toString} writes. */
+    /** Parses the result of {@link #toString}. */
     static Life of(String text) {
         int at = text.indexOf('@');
         return at < 0 ? new Life(text, "") : new Life(text.substring(0, at), text.substring(at + 1));

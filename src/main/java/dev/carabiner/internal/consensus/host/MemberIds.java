@@ -14,20 +14,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Translates between the ids of the mesh, which stand for processes, and those of the consensus. The id
- * of a durable member has no address, for that may change. So members tell each other where they have
- * met such members. Used on the coordination context.
+ * Translates between the ids of the mesh, which identify incarnations, and those of the consensus.
+ * The id of a durable member has no address, because that may change. So each member publishes the
+ * addresses of the durable members to which it is connected. Used on the coordination context.
  */
 final class MemberIds {
     /** The notice with the id of the sender's data directory. */
     static final String DIRECTORY = "directory";
 
-    /** The notice with pairs {@code DIRECTORY@ADDRESS} of the durable members that the sender is connected to. */
+    /** The notice with the sender's connected durable members, as {@code DIRECTORY@ADDRESS}. */
     private static final String MET = "met";
 
     private static final Pattern DIRECTORY_ID = Pattern.compile("[0-9a-f]{16}");
 
-    /** A hello has room for this beside the other notices. Voters come first. */
+    /** How much of that list fits into a hello beside the other notices. Voters come first. */
     private static final int MET_LENGTH_LIMIT = 1_500;
 
     private static final Duration DIAL_INTERVAL = Duration.ofMillis(500);
@@ -36,10 +36,10 @@ final class MemberIds {
     private final Life own;
     private final String self;
 
-    /** The processes in which connected durable members run. */
+    /** The incarnations of the connected durable members, by their ids in the consensus. */
     private final Map<String, Life> durable = new HashMap<>();
 
-    /** Those in which durable voters ran until their connections closed. */
+    /** The last incarnations of durable voters whose connections have closed. */
     private final Map<String, Life> lastSeen = new HashMap<>();
 
     private final Map<String, Long> dialledNanos = new HashMap<>();
@@ -56,7 +56,7 @@ final class MemberIds {
         return self;
     }
 
-    /** Returns how the consensus names a connected member; empty if it has not said who it is yet. */
+    /** Returns the consensus id of a peer; empty until its hello and address are known. */
     Optional<String> of(String process) {
         return mesh.helloOf(process).flatMap(hello -> mesh.addressOf(process).map(address -> {
             Life life = new Life(process, address);
@@ -76,7 +76,7 @@ final class MemberIds {
                 .toList();
     }
 
-    /** Returns the process behind an id; empty for a durable member that is not connected. */
+    /** Returns the incarnation for a consensus id; empty for a disconnected durable member. */
     Optional<Life> lifeOf(String id) {
         if (id.equals(self)) {
             return Optional.of(own);
@@ -84,7 +84,7 @@ final class MemberIds {
         return VoterIds.isDurable(id) ? Optional.ofNullable(durable.get(id)) : Optional.of(Life.of(id));
     }
 
-    /** Whether a member is one of these processes, or was when it was last connected. */
+    /** Whether a member is one of these incarnations, or was when it was last connected. */
     boolean isAmong(String id, List<Set<String>> processes) {
         return lifeOf(id)
                 .or(() -> Optional.ofNullable(lastSeen.get(id)))
@@ -101,7 +101,7 @@ final class MemberIds {
         durable.values().removeIf(life -> life.id().equals(process));
     }
 
-    /** Tells the others where the durable members are. */
+    /** Publishes the addresses of the connected durable members, and drops outdated entries. */
     void look(List<String> voters) {
         StringBuilder pairs = new StringBuilder();
         durable.entrySet().stream()
@@ -121,7 +121,7 @@ final class MemberIds {
         dialledNanos.values().removeIf(at -> now - at >= DIAL_INTERVAL.toNanos());
     }
 
-    /** Dials a durable member where another member has met it, if there is no connection yet. */
+    /** Dials a durable member that is not connected, at an address that a peer has published. */
     void meet(String id) {
         if (lifeOf(id).isEmpty() && !dialledNanos.containsKey(id)) {
             mesh.connected().stream()

@@ -40,21 +40,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of this member in keeping the registers, over the mesh. All methods may be called from
- * any thread, and answer on the context of the caller.
+ * Runs this member's {@link Consensus} on the mesh, and gives access to the registers. Any thread
+ * may call its methods, and their futures complete on the context of the caller.
  */
 public final class MemberRegisters implements LiveMembers {
     private static final Duration LOOK_INTERVAL = Duration.ofMillis(100);
-    /**
-     * How long a member still counts as alive after the connection to it has closed
-     * without a reason.
-     */
+    /** How long a disconnected member still counts as alive, unless it is known to have ended. */
     private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(1);
 
     /** The notice with the zone of a member. */
     private static final String ZONE = "zone";
 
-    /** The notice by which a member says that it does not look after the ring, as an application before its first lock. */
+    /** The notice "I do not maintain the ring", as from an application before its first lock. */
     private static final String IDLE = "idle";
 
     private final Vertx vertx;
@@ -73,10 +70,10 @@ public final class MemberRegisters implements LiveMembers {
     private volatile long groupBornMillis;
     private volatile long registerBytes;
 
-    /** Whether this member looks after the ring, and its leader does not. */
+    /** Whether this member maintains the ring and the leader does not. */
     private volatile boolean standsIn;
 
-    /** What happens on the coordination context, and belongs to it. */
+    /** The state and the work that are confined to the coordination context. */
     private final class Part implements Contacts {
         private final MemberIds ids;
         private final RegisterBus bus;
@@ -181,7 +178,7 @@ public final class MemberRegisters implements LiveMembers {
             }
         }
 
-        /** Notes the group before the membership sees the ring, which may be before the next look. */
+        /** Records the group first, as the membership may get the ring before the next tick. */
         Future<@Nullable Buffer> read(String name) {
             Future<@Nullable Buffer> value = register(name).read();
             return name.equals(VertxRegisters.RING)
@@ -250,7 +247,7 @@ public final class MemberRegisters implements LiveMembers {
             return registers.computeIfAbsent(name, consensus()::register);
         }
 
-        /** A member that has only just started may not know yet that the cluster has room for more counters. */
+        /** Retries if a member that has just started learns of a format with higher limits. */
         Future<Long> count(String counter, OptionalLong expected, long value) {
             int before = writtenFormat();
             return consensus()
@@ -296,7 +293,7 @@ public final class MemberRegisters implements LiveMembers {
             if (VoterIds.isDurable(id)) {
                 ids.meet(id);
             } else {
-                // That dials the member. If it lives, the connection stays.
+                // The check dials the member. If it is running, the connection stays open.
                 boolean unused = hasEnded(id);
             }
         }
@@ -306,7 +303,7 @@ public final class MemberRegisters implements LiveMembers {
             return mesh.hasSearched() && (directory.isEmpty() || !isRefused());
         }
 
-        /** Such a member is about to fail its start. It must not leave a group of its own in its directory. */
+        /** Whether this member's start is about to fail. It must then store no group of its own. */
         private boolean isRefused() {
             return mesh.outdated().isPresent()
                     || (mesh.connected().isEmpty()
@@ -315,8 +312,8 @@ public final class MemberRegisters implements LiveMembers {
 
         @Override
         public boolean hasEnded(String id) {
-            // A firewall can refuse connections to a member that lives. That is harmless only if it
-            // takes so many members to form a group that none can form beside a living one.
+            // A firewall can refuse connections to a running member. That is harmless only if
+            // forming needs so many members that no group can form beside a working one.
             return hasEnded(id, plan.strict() && founders() == 0);
         }
 
@@ -361,7 +358,7 @@ public final class MemberRegisters implements LiveMembers {
         }
     }
 
-    /** Who this member is. The id is that of this life, and the name that of all its lives. */
+    /** The identity of this member. The id changes with each incarnation; the name does not. */
     public record Self(String id, String name, Optional<DataDirectory> directory) {}
 
     private MemberRegisters(Vertx vertx, Mesh mesh, Self member, boolean loopback, CarabinerOptions options) {
@@ -377,7 +374,7 @@ public final class MemberRegisters implements LiveMembers {
     }
 
     /**
-     * Begins to take part. Fails if the journal cannot be written, and gives up the directory then.
+     * Starts the consensus. If the journal cannot be written, fails and releases the directory.
      *
      * @param loopback whether only this host can reach the mesh
      */
@@ -393,8 +390,8 @@ public final class MemberRegisters implements LiveMembers {
     }
 
     private <T> Future<T> call(Supplier<Future<T>> operation) {
-        // The lock service runs on the coordination context, and must not wait for a turn
-        // of its loop.
+        // The lock service already runs on the coordination context, and must not lose an
+        // iteration.
         return isCoordinating() ? operation.get() : CallerPromise.call(vertx, mesh.context(), operation);
     }
 
@@ -403,7 +400,6 @@ public final class MemberRegisters implements LiveMembers {
         return Contexts.isCurrent(mesh.context());
     }
 
-    /** Returns one register. */
     Register register(String name) {
         return new Register() {
             @Override
@@ -439,7 +435,7 @@ public final class MemberRegisters implements LiveMembers {
     }
 
     /**
-     * Has a voter begin a new group with what it knows, after a majority of the voters has ended.
+     * Makes a voter start a new group from its registers, after a majority of the voters has ended.
      *
      * @param memberId of that voter
      * @return the id of the new group; fails with {@code conflict} or {@code unavailable}
@@ -448,17 +444,17 @@ public final class MemberRegisters implements LiveMembers {
         return call(() -> Recovery.run(part.consensus(), part.timers, part.ids, memberId));
     }
 
-    /** Completes once the registers answer. */
+    /** Completes after the first successful read of a register. */
     public Future<Void> ready() {
         return ready.future();
     }
 
-    /** Returns how the registers stood a moment ago. */
+    /** Returns the status of the consensus as of the last tick. */
     public RaftStatus status() {
         return report;
     }
 
-    /** Returns how the journal has done; empty without a data directory. */
+    /** Returns the statistics of the journal; empty without a data directory. */
     public Optional<JournalStats> journal() {
         return directory.map(DataDirectory::stats);
     }
@@ -478,7 +474,7 @@ public final class MemberRegisters implements LiveMembers {
         return registerBytes;
     }
 
-    /** Whether this member leads the registers, or its leader does not look after the ring. */
+    /** Whether this member is the leader, or maintains the ring because the leader does not. */
     @Override
     public boolean mayRemoveOthers() {
         return leads || standsIn;
@@ -490,8 +486,8 @@ public final class MemberRegisters implements LiveMembers {
     }
 
     /**
-     * Calls {@code listener} when {@link #ids} or the leader has changed, on the context
-     * of the mesh. A member without a listener counts as one that does not look after the ring.
+     * Calls {@code listener} on the coordination context when {@link #ids} or the leader has
+     * changed. A member without a listener counts as one that does not maintain the ring.
      */
     public Runnable onChange(Runnable listener) {
         listeners.add(listener);
@@ -503,17 +499,17 @@ public final class MemberRegisters implements LiveMembers {
         return listeners.size();
     }
 
-    /** Lets this member leave for good, although it has a data directory. */
+    /** Makes this member give up its seat when it leaves, even if it has a data directory. */
     public void giveUpSeat() {
         mesh.context().runOnContext(now -> part.consensus().giveUpSeat());
     }
 
-    /** Lets another member vote in place of this one, which goes on using the registers. */
+    /** Lets another member vote in place of this one, which can still use the registers. */
     public void prepareToLeave() {
         mesh.context().runOnContext(now -> part.consensus().prepareToLeave());
     }
 
-    /** Completes when the others no longer need this member. That can last for ever. */
+    /** Completes when the others no longer need this member, which may be never. */
     public Future<Void> leave() {
         return call(() -> {
             part.statusLog.end();
@@ -521,7 +517,7 @@ public final class MemberRegisters implements LiveMembers {
         });
     }
 
-    /** Ends the part of this member. Completes when its data directory is free. */
+    /** Stops the consensus of this member. Completes when its data directory is free. */
     public Future<Void> close() {
         return call(part::close);
     }

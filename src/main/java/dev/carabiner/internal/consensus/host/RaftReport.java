@@ -14,7 +14,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Tells people how the registers stand. */
+/** Describes the state of the consensus to operators, with the next step if one is needed. */
 final class RaftReport {
     private final VoterPlan plan;
     private final Generation generation;
@@ -32,7 +32,7 @@ final class RaftReport {
             Function<String, Life> lives) {
         this.plan = plan;
         this.lives = lives;
-        // A voter that is out has lost its directory, or what was in it.
+        // A voter that is proven out has lost its directory, or the journal in it.
         this.durable = generation
                 .members()
                 .filter(voter -> VoterIds.isDurable(voter) && !status.out().contains(voter))
@@ -45,10 +45,10 @@ final class RaftReport {
     }
 
     /**
-     * Describes the state.
+     * Returns the status for {@code cluster.get}.
      *
      * @param names returns the name of a member
-     * @param processes returns the process of a member; empty for a durable one that is not connected
+     * @param processes returns a member's incarnation; empty for a disconnected durable one
      */
     static RaftStatus of(
             ConsensusStatus status,
@@ -146,7 +146,8 @@ final class RaftReport {
     }
 
     private int survivable(int present) {
-        // Two members that are not bound to be three go on when one has ended. They wait for a durable one.
+        // Outside strict mode, one of two members continues alone, unless it awaits a durable
+        // voter.
         return !plan.strict() && present == 2 && durable.isEmpty() ? 1 : Math.max(0, present - generation.majority());
     }
 
@@ -242,7 +243,10 @@ final class RaftReport {
         };
     }
 
-    /** Each commit is on the disk of one of any majority. Says nothing if no voter is durable. */
+    /**
+     * Describes whether leases survive a restart of all members; empty if no voter is durable. They
+     * do if a majority is durable, because every commit then reaches at least one disk.
+     */
     private String durability() {
         long voters = generation.members().count();
         String count = durable.size() == voters

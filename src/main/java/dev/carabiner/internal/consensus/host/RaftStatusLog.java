@@ -6,7 +6,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
 
-/** Logs when the members that keep the registers become too few, and when they are enough again. */
+/** Logs when the voters become too few, and when they are enough again. */
 final class RaftStatusLog {
     private static final Logger LOG = System.getLogger(RaftStatusLog.class.getName());
 
@@ -14,21 +14,21 @@ final class RaftStatusLog {
     private List<RaftStatus.Survivor> survivors = List.of();
     private boolean ended;
 
-    /** Logs nothing more: this member gives up its vote, and the members that stay report what follows. */
+    /** Stops logging: this member is leaving, and the remaining members report later changes. */
     void end() {
         ended = true;
     }
 
     void look(RaftStatus status) {
         State now = status.state();
-        // An election is no news.
+        // A first survivor is logged even if the state is unchanged. An election (SILENT) never is.
         boolean nextStep = !status.survivors().isEmpty() && survivors.isEmpty();
         survivors = status.survivors();
         if (ended || (now == last && !nextStep) || now == State.SILENT) {
             return;
         }
-        // Whether a member waits for its group is told by the member. But an application that has
-        // not asked for a lock yet tells nothing, and its operator needs the next step too.
+        // The member logs its wait for a group elsewhere. But an application that has not requested
+        // a lock yet does not, and its operator needs the next step too.
         if (nextStep || (last != State.FORMING && now != State.FORMING)) {
             LOG.log(status.isLost() ? Level.WARNING : Level.INFO, "registers: " + status.explanation());
         }

@@ -12,12 +12,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Has a voter begin anew, and waits until this member is in the new group. Used on the coordination context. */
+/** Runs {@code --begin-anew} and awaits the new group. Used on the coordination context. */
 record Recovery(Consensus consensus, Timers timers, Promise<String> outcome) {
     private static final Duration LOOK_INTERVAL = Duration.ofMillis(100);
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    /** How long this member may take to notice voters that were started again just now. */
+    /** How long this member may take to notice voters that have just restarted. */
     private static final Duration PROOF_TIMEOUT = Duration.ofSeconds(1);
 
     /** Returns the id of the new group. */
@@ -56,7 +56,8 @@ record Recovery(Consensus consensus, Timers timers, Promise<String> outcome) {
                     LockFailures.unavailable("the voter was asked, but this member has not joined a new group within "
                             + TIMEOUT.toSeconds() + " s; see what carabiner cluster says now"));
         } else {
-            // The request may be lost with a connection. It names the group, so a second one does no harm.
+            // The request may be lost with a connection. It names the old group, so a retry is
+            // safe.
             Optional<String> unusedRefusal = consensus.beginAnew(voter);
             var unused = timers.after(LOOK_INTERVAL, () -> look(voter, left.minus(LOOK_INTERVAL)));
         }

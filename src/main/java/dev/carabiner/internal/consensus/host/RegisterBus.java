@@ -14,15 +14,15 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Carries the packets of the consensus over the mesh. Used on its context. */
+/** Carries the packets of the consensus over the mesh. Used on the coordination context. */
 final class RegisterBus implements MemberBus {
     private static final Logger LOG = System.getLogger(RegisterBus.class.getName());
-    /** Longer packets carry registers to another member, and must not delay the others. */
+    /** A packet above this size carries registers, and must not delay Raft messages. */
     private static final int LONG = 256 << 10;
 
     private final Mesh mesh;
     private final MemberIds ids;
-    /** How the consensus names the lives that are connected, by their ids. */
+    /** The consensus ids of the connected members, by their ids in the mesh. */
     private final Map<String, String> names = new HashMap<>();
 
     private final List<Consumer<String>> closeListeners = new ArrayList<>();
@@ -42,7 +42,7 @@ final class RegisterBus implements MemberBus {
     /** Starts to pass packets to {@code receiver}, with the sender. */
     void listen(BiConsumer<String, Buffer> receiver) {
         BiConsumer<String, Buffer> named = (id, packet) -> {
-            // A member that has not said its address yet will repeat the packet.
+            // Drops the packet if the sender's address is not known yet. The sender will retry.
             Optional<String> from = Optional.ofNullable(names.get(id)).or(() -> ids.of(id));
             from.ifPresent(name -> {
                 names.put(id, name);
@@ -55,7 +55,7 @@ final class RegisterBus implements MemberBus {
 
     @Override
     public void send(String memberId, Buffer message) {
-        // Nothing waits for a durable member that is not connected: its process is not known.
+        // Drops a packet for a durable member that is not connected: its incarnation is unknown.
         ids.lifeOf(memberId).ifPresent(life -> send(life.id(), memberId, message));
     }
 

@@ -27,7 +27,9 @@ public final class RegisterMap implements AsyncMap<String, Buffer> {
     private final int shards;
     private final Set<String> names;
 
-    /** @param shards how many there are besides the ring; all other registers are refused */
+    /**
+     * @param shards the number of lock shards; keys other than these and the ring fail
+     */
     public RegisterMap(Vertx vertx, MemberRegisters registers, int shards) {
         this.vertx = vertx;
         this.registers = registers;

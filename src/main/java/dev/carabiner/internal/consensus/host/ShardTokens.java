@@ -11,8 +11,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The tokens of the shards. Raising them changes the value of a shard. So the next commit of its
- * owner fails, and the owner claims the shard anew before it grants a lock.
+ * The fencing tokens in the lock shards. Raising them changes the value of a shard. So the next
+ * commit of its owner fails, and the owner claims the shard again before it grants a lock.
  */
 final class ShardTokens implements Tokens {
     @Override
@@ -30,7 +30,8 @@ final class ShardTokens implements Tokens {
         Stream<FencingToken> last = registers.entrySet().stream()
                 .flatMap(register ->
                         ofShard(register.getKey(), () -> Optional.of(StoredTokens.last(register.getValue()))).stream());
-        // A shard that these values lack, or that is still too low, goes on from the floor.
+        // A shard that is missing here, or whose tokens are still too low, continues from the
+        // floor.
         Stream<FencingToken> floor =
                 Stream.ofNullable(registers.get(FLOOR)).flatMap(value -> FencingToken.parse(value.getLong(0)).stream());
         return Stream.concat(last, floor)

@@ -7,7 +7,7 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.shareddata.AsyncMap;
 import org.jspecify.annotations.Nullable;
 
-/** The registers of a cluster, kept in Vert.x SharedData. */
+/** The registers of a cluster, accessed through Vert.x SharedData. */
 public final class VertxRegisters {
     static final String RING = "ring";
     static final String SHARD = "shard/";
@@ -23,7 +23,7 @@ public final class VertxRegisters {
     /**
      * Opens the registers of a Vert.x whose cluster manager is Carabiner's.
      *
-     * @param member keeps them; writes go to it directly, for the map refuses them
+     * @param member receives the writes directly, because the map refuses them
      */
     public static Future<VertxRegisters> open(Vertx vertx, MemberRegisters member) {
         return vertx.sharedData()

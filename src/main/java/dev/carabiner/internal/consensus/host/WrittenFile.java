@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Remembers enough of a file that this process writes to notice that it was deleted, replaced or
- * overwritten. Writes to an open file succeed all the same. Owned by the writer of the journal.
+ * Detects that the file which this process writes was deleted, replaced or overwritten. Writes to
+ * the open file would still succeed. Owned by the writer thread of the journal.
  */
 final class WrittenFile {
     /** The header of a frame, whose checksum covers the salt of its file. */
@@ -19,7 +19,7 @@ final class WrittenFile {
     private Path path;
     private Optional<Object> key;
 
-    /** The last write before the last look, and the last of all. A copy from before that look lacks the first. */
+    /** The last write before the previous check, which an older copy lacks, and the latest one. */
     private final List<Sample> samples = new ArrayList<>();
 
     private record Sample(long position, ByteBuffer bytes) {}
@@ -29,7 +29,7 @@ final class WrittenFile {
         this.key = DirectoryLock.keyOf(path);
     }
 
-    /** Some file systems give a file another key with its name. */
+    /** Follows a rename. On some file systems, a rename changes the key of the file. */
     void renamed(Path from, Path to) throws IOException {
         if (path.equals(from)) {
             path = to;
@@ -46,7 +46,7 @@ final class WrittenFile {
         samples.add(new Sample(position, ByteBuffer.wrap(sample)));
     }
 
-    /** Whether its path still leads to what was written. */
+    /** Whether the path still leads to the same file, with the sampled bytes. */
     boolean isIntact() throws IOException {
         if (!DirectoryLock.keyOf(path).equals(key)) {
             return false;

@@ -13,14 +13,14 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out whether the cluster has gone over to the newest format. The ring says so. A cluster whose
- * applications take no locks has no members in a ring, and notes it in a register of its own. Used on
- * the coordination context.
+ * Detects whether the cluster has switched to the newest format. The ring register records that. If
+ * no application takes locks, the ring has no members, and the register {@code format} records it
+ * instead. Used on the coordination context.
  */
 final class WrittenFormat implements ConsensusListener {
     private static final String REGISTER = "format";
 
-    /** As long as the ring waits for a member of the release before that has only been restarted. */
+    /** The same time that the ring waits for a restarting member of the previous release. */
     private static final Duration DELAY = Duration.ofSeconds(30);
 
     private static final Duration READ_INTERVAL = Duration.ofSeconds(2);
@@ -32,7 +32,7 @@ final class WrittenFormat implements ConsensusListener {
     private long readNanos;
     private Future<?> reading = Future.succeededFuture();
 
-    /** From when the delay counts: since then, members of this release have served without a ring. */
+    /** The start of {@link #DELAY}: since then, only this release has served, without a ring. */
     private long sinceNanos;
 
     private boolean formed;
@@ -48,7 +48,7 @@ final class WrittenFormat implements ConsensusListener {
         return format;
     }
 
-    /** A group that is formed from nothing has nothing to roll back. */
+    /** A group that is formed from nothing cannot be rolled back, so it needs no delay. */
     @Override
     public void begins(String member, Generation generation, Object state) {
         formed |= generation.isFirst() && state.equals(new Registers());
@@ -73,7 +73,7 @@ final class WrittenFormat implements ConsensusListener {
         }
     }
 
-    /** Asks the registers, unless the answer is known. Never fails. */
+    /** Reads the registers, unless the format is already the newest. Never fails. */
     Future<?> read() {
         if (format < Format.NEWEST && reading.isComplete()) {
             readNanos = ticker.nanoTime();
@@ -86,7 +86,7 @@ final class WrittenFormat implements ConsensusListener {
         return reading;
     }
 
-    /** Takes a value of the ring. */
+    /** Adopts the newest format if this value of the ring register has it. */
     void saw(@Nullable Buffer ring) {
         if (format < Format.NEWEST && ring != null && ring.toJsonObject().getInteger("format") >= Format.NEWEST) {
             format = Format.NEWEST;
