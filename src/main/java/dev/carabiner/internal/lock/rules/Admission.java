@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Admits requests and reclaimed waits: answers repeats, refuses what the lock or a bound does not
- * allow, and grants or queues the rest.
+ * Applies acquires and reclaims. Recognizes retries by their lease id, refuses what the lock's mode
+ * or a limit does not allow, and grants or queues the rest.
  */
 final class Admission {
     private final Batch batch;
@@ -27,8 +27,8 @@ final class Admission {
     }
 
     /**
-     * Answers an acquire. Empty for a try while the shard grants nothing: its answer follows when
-     * the reclaim period ends.
+     * Returns the reply to an acquire. Empty for a try during the reclaim period or the grace
+     * period: {@link #afterReclaimPeriod} replies to it later.
      */
     Optional<LockReply> acquire(LockCommand.Acquire command) {
         LeaseRequest request = command.request();
@@ -54,8 +54,8 @@ final class Admission {
     }
 
     /**
-     * Answers a lease id that is known already: it has ended, is held, or waits with
-     * other arguments.
+     * Returns the reply if the lease id has a tombstone, holds the lock, or waits with other
+     * arguments. Empty for a new lease id, and for a plain retry of a wait.
      */
     private Optional<LockReply> repeat(LockCommand.Acquire command) {
         LeaseRequest request = command.request();
@@ -94,7 +94,7 @@ final class Admission {
                 .map(older -> movedUp(waiter, older))
                 .orElse(waiter);
         soft.waits.reclaimed(stands, late ? waiter.reclaimedBy : by, batch.now.nanos());
-        grants.grantNext(waiter.request.key().lock()); // It may be at the head now, and fit where the last one did not.
+        grants.grantNext(waiter.request.key().lock()); // The wait may have moved to the head, and fit.
         return stands.ticket;
     }
 
@@ -103,8 +103,8 @@ final class Admission {
     }
 
     /**
-     * Moves the wait up to an older place. A former owner had given that place to another attempt;
-     * the attempt that arrived here first did not know of it.
+     * Moves the wait up to an older ticket. A former owner gave that ticket to another attempt, and
+     * the attempt that reached this owner first did not carry it.
      */
     private Waiter movedUp(Waiter waiter, Ticket place) {
         soft.waits.remove(waiter);
@@ -120,6 +120,7 @@ final class Admission {
         soft.coordinatorReclaimed(command.origin(), command.part());
     }
 
+    /** Refreshes a known wait, queues an unknown one, or pushes its grant or its end again. */
     private void reclaim(LockCommand.Wait wait, InvocationId invocation) {
         LeaseKey key = wait.request().key();
         Optional<LeaseTombstone> ended = soft.tombstones.find(key).filter(end -> end.refuses(invocation));
@@ -145,7 +146,7 @@ final class Admission {
             reclaimedAgain(waiting.get(), invocation, Optional.of(wait.ticket()));
             return;
         }
-        // Check no bounds here. The first owner did so when it queued the wait, and a change of
+        // Check no limits here. The first owner did so when it queued the wait, and a change of
         // owner must not evict it.
         Optional<LockReply.Refused> contradiction = contradictionOfUse(wait.request(), Optional.of(wait.ticket()));
         if (contradiction.isPresent()) {
@@ -175,7 +176,7 @@ final class Admission {
         return Optional.empty();
     }
 
-    /** Refuses a request that the lock cannot serve beside its holders and the older waits. */
+    /** Refuses a request whose mode or limit conflicts with the holders or the older waits. */
     private Optional<LockReply.Refused> contradictionOfUse(LeaseRequest request, Optional<Ticket> ticket) {
         Optional<LockReply.Refused> refused = grants.inUseBefore(request.key().lock(), ticket)
                 .filter(other -> !other.fitsBeside(request))
@@ -196,8 +197,8 @@ final class Admission {
     }
 
     /**
-     * Queues a wait. A wait that a former owner had queued may come after newer ones that the lock
-     * cannot serve beside it. It was first, so the newer ones end.
+     * Queues a wait. A wait from a former owner may arrive after newer waits whose mode or limit
+     * conflicts with it. The older wait wins, so the newer ones end.
      */
     @CanIgnoreReturnValue
     private Ticket enqueue(LeaseRequest request, Ticket ticket, long waitedMillis, InvocationId invocation) {
@@ -213,6 +214,7 @@ final class Admission {
         return grants.enqueue(request, ticket, waitedMillis, invocation);
     }
 
+    /** Holds a try back while grants are paused, because older waits may still be reclaimed. */
     private Optional<LockReply> awaitReclaimPeriod(LockCommand.Acquire command) {
         if (soft.tries.size() >= batch.limits.waitersPerLock()) {
             return Optional.of(Refusing.tooMany("attempts during the reclaim period", batch.limits.waitersPerLock()));
@@ -239,14 +241,13 @@ final class Admission {
         }
         Ticket ticket = enqueue(
                 request, command.ticket().orElseGet(soft::nextTicket), command.waitedMillis(), command.invocationId());
-        // With an old ticket it may stand at the head now, and fit where the one behind
-        // it does not.
+        // With an old ticket, the wait may be at the head now, and fit beside the holders.
         grants.grantNext(lock);
         return new LockReply.Queued(ticket);
     }
 
     /**
-     * Grants to the reclaimed waits in the order of their tickets, then answers the tries that
+     * Grants to the reclaimed waits in the order of their tickets, then replies to the tries that
      * arrived meanwhile.
      */
     void afterReclaimPeriod() {

@@ -6,7 +6,7 @@ package dev.carabiner.internal.lock.rules;
  */
 public record AttemptId(String coordinator, long number) {
 
-    // Written out, because those of a record are slow until the JIT has optimized them.
+    // Written out, because a record's own methods are slow until the JIT has optimized them.
     @Override
     public boolean equals(Object other) {
         return other instanceof AttemptId that && number == that.number && coordinator.equals(that.coordinator);

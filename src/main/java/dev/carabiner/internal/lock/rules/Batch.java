@@ -40,7 +40,7 @@ final class Batch {
     private final List<Push> pushes = new ArrayList<>();
     private final List<LockStep.Armed> armed = new ArrayList<>();
 
-    /** The time of each lease that this step has kept. No earlier one of that lease counts. */
+    /** The terms of the minimum holds that this step starts. Each replaces its lease's term. */
     private final Map<FencingToken, LockStep.Armed> holds = new LinkedHashMap<>();
 
     private final List<LockChange> changes = new ArrayList<>();
@@ -69,18 +69,15 @@ final class Batch {
         return new LockStep(next, changed, changedGrants, answers, pushes, armed, changes, endings);
     }
 
-    /**
-     * Lets answers say that this lease was granted or renewed only if it still stands at the end of
-     * the batch.
-     */
+    /** Lets replies report this lease as held only if it is still live when the batch ends. */
     void mustStand(HeldLease lease) {
         promised.put(lease.token(), lease.key());
     }
 
     /**
-     * Replaces a grant or the answer to a renewal by a refusal if the same batch has ended the
-     * lease. A holder that is told of either works on. So the lease must stand in what the register
-     * will hold, not only between two commands of the batch.
+     * Replaces a reply that reports a lease as held with a refusal, if the same batch has ended the
+     * lease. A holder that receives such a reply continues its work. So the lease must be in the
+     * state that is committed, not only live between two commands of the batch.
      */
     private LockStep.Answer unlessItHasEnded(LockStep.Answer answer) {
         if (!someEnded) {
@@ -134,10 +131,10 @@ final class Batch {
         pushes.add(push);
     }
 
-    /** Starts the time of the lease, or starts it anew, when this step is confirmed. */
+    /** Starts or restarts the term of the lease when this step is confirmed. */
     void arm(HeldLease lease, long termMillis) {
         if (lease.leftMillis() > 0 && lease.leftMillis() < termMillis) {
-            // The next owner would end the lease at its checkpoint, under a holder that counts on this term.
+            // The next owner would end the lease at its checkpoint, before this term is over.
             replace(lease.withLeftMillis(termMillis < lease.ttlMillis() ? termMillis : 0));
         }
         armed.add(new LockStep.Armed(lease.key(), lease.token(), termMillis));
@@ -147,7 +144,7 @@ final class Batch {
         return leases.getOrDefault(lock, List.of());
     }
 
-    /** The lease that a holder may speak for. One that is only kept has its tombstone instead. */
+    /** Returns the live lease. A lease in its minimum hold counts as released, and is absent. */
     Optional<HeldLease> find(LeaseKey key) {
         LeaseTimer timer = soft.timers.get(key);
         return timer == null || timer.lease.isKept() ? Optional.empty() : Optional.of(timer.lease);
@@ -157,14 +154,14 @@ final class Batch {
         return size >= limits.leasesPerShard() || isFullOfBytes();
     }
 
-    /** The last lease may exceed the bound. So a small request never overtakes a large one. */
+    /** The last lease may exceed the limit, so a small request never overtakes a large one. */
     boolean isFullOfBytes() {
         return soft.leaseBytes() >= limits.leaseBytes();
     }
 
     /**
-     * Grants a lease with the next token. The token is used up even if the answer is lost, so the
-     * grant after it always has a greater one.
+     * Grants a lease with the next token. The token is used up even if the reply is lost, so the
+     * next grant always has a greater token.
      */
     @CanIgnoreReturnValue
     HeldLease grant(LeaseRequest request, InvocationId invocation) {
@@ -177,9 +174,8 @@ final class Batch {
     }
 
     /**
-     * Uses up a token if the shard has granted nothing yet. A register whose newest token is a
-     * base looks as if it was created just now, so each owner after a crash would wait for a
-     * grace again.
+     * Uses up a token if the shard has granted nothing yet. A register whose last token is a base
+     * counts as new, so each owner after a crash would start another grace period.
      */
     void recordEndOfGrace() {
         if (lastToken.isBase()) {
@@ -189,10 +185,10 @@ final class Batch {
     }
 
     /**
-     * Records in the register which invocations may undo the lease, before any caller is told that
-     * it is held. An owner that claims the shard later has nothing else to go by: if the record
-     * were out of date, a late withdrawal could end a lease that is in use. So the first renewal of
-     * a lease is a commit. Later ones are not, unless they ask for a longer time to live.
+     * Records in the register which invocations may undo the lease, before any reply reports it as
+     * held. The next owner has no other source: if the record were out of date, a late withdrawal
+     * could end a lease that is in use. So the first renewal of a lease is a commit. Later renewals
+     * are reads, unless they raise the time to live or extend the lease beyond its checkpoint.
      */
     @CanIgnoreReturnValue
     HeldLease undoableBy(HeldLease lease, List<InvocationId> invocations) {
@@ -213,7 +209,7 @@ final class Batch {
         put(lease, Holders.with(held(lease.key().lock()), lease));
     }
 
-    /** Lets a released lease keep its lock for so long from this commit, in place of the time that it had. */
+    /** Replaces the lease's term with a minimum hold of {@code millis} from this commit. */
     void keep(HeldLease lease, long millis) {
         HeldLease kept = lease.keptFor(millis);
         replace(kept);
@@ -232,7 +228,7 @@ final class Batch {
         endings.add(new LockStep.Ended(lease, cause, now.wallMillis()));
     }
 
-    /** Notes what happened to a lease, for the clients that watch its lock. */
+    /** Records what happened to a lease, for the clients that watch its lock. */
     void happened(HeldLease lease, LockChange.Cause cause) {
         boolean held =
                 cause == LockChange.Cause.RENEWED || !held(lease.key().lock()).isEmpty();

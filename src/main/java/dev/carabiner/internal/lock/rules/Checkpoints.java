@@ -1,28 +1,31 @@
 package dev.carabiner.internal.lock.rules;
 
 /**
- * Says when the owner writes into the register how much is left of a lease, as etcd's lease
- * checkpoints do. An owner that follows a crash goes on from there, so a lease that nobody renews ends.
+ * Decides when the owner writes the remaining time of a lease into the register, like etcd's lease
+ * checkpoints. After a crash, the next owner starts from that time, so an abandoned lease ends.
  *
- * <p>A checkpoint is never less than what is left: {@link Batch#arm} replaces it in the commit that
- * extends the lease.
+ * <p>A checkpoint is never less than the remaining time: {@link Batch#arm} replaces it in the
+ * commit that extends the lease.
  */
 public final class Checkpoints {
     /** The first format whose shards have checkpoints. */
     public static final int FORMAT = 5;
 
-    /** What a checkpoint may take until it is committed. */
+    /** The time allowed for committing a checkpoint. It is written this much earlier. */
     private static final long COMMIT_NANOS = 100_000_000;
 
-    /** When a new owner writes those of all leases that nobody has renewed, or repeated crashes could keep them. */
+    /**
+     * The time from a claim to a checkpoint of each lease that nobody has renewed since. Without
+     * it, repeated crashes could prolong a lease forever.
+     */
     static final long AFTER_CLAIM_NANOS = 10_000_000_000L - COMMIT_NANOS;
 
-    /** Checkpoints that are due within this part of their interval share a commit. */
+    /** Due times are rounded down to this many slots per interval, so that they share commits. */
     private static final int SHARED_PART = 16;
 
     private Checkpoints() {}
 
-    /** Returns when the next checkpoint of a lease is due; its deadline if it needs none before. */
+    /** Returns when the lease's next checkpoint is due, or its deadline if it needs none. */
     static long dueNanos(HeldLease lease, long deadlineNanos) {
         long interval = intervalMillis(lease);
         if (lease.claimedMillis() <= interval) {
@@ -32,17 +35,17 @@ public final class Checkpoints {
         return due - Math.floorMod(due, interval * 1_000_000 / SHARED_PART);
     }
 
-    /** What a crash may add to a lease. A holder renews sooner, up to a time to live of a minute. */
+    /** The most that a crash may add. With a ttl up to a minute, the holder renews sooner. */
     private static long intervalMillis(HeldLease lease) {
         return Math.min(
                 30_000,
                 lease.isKept() ? Math.max(1_000, lease.keptMillis() / 20) : Math.max(10_000, lease.ttlMillis() / 2));
     }
 
-    /** Writes the checkpoint of a lease that is due, and has not run out. */
+    /** Writes the due checkpoint of a lease that has not expired, and schedules the next. */
     static void write(Batch batch, LeaseTimer timer) {
         long leftMillis = (timer.deadlineNanos - batch.now.nanos() + 999_999) / 1_000_000;
-        // A grant that is not confirmed lapses in a moment.
+        // An unconfirmed grant needs no checkpoint: it lapses within the confirmation timeout.
         if (!batch.soft.writesCheckpoints || timer.unconfirmed) {
             batch.soft.lookAt(timer, timer.deadlineNanos);
             return;

@@ -12,9 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
-/**
- * Ends leases and waits: released, cancelled, withdrawn, broken, expired, or no longer reclaimed.
- */
+/** Ends leases and waits: by release, cancel, withdrawal, break, expiry or reclaim timeout. */
 final class Endings {
     private final Batch batch;
     private final SoftState soft;
@@ -48,9 +46,9 @@ final class Endings {
     }
 
     /**
-     * Grants to the waiters behind those dropped. A dropped waiter may have stood at the head and
-     * held up others that fit. Call this only after all of them are removed, or a grant could go to
-     * a waiter that is about to be dropped.
+     * Grants to the waiters behind the dropped ones. A dropped waiter at the head may have blocked
+     * others that fit. Call this only after all of them are removed, or a grant could go to a
+     * waiter that is about to be dropped.
      */
     private void grantNextBehind(List<Waiter> dropped) {
         Set<LockName> locks = new LinkedHashSet<>();
@@ -73,9 +71,9 @@ final class Endings {
     }
 
     /**
-     * Ends each lease whose deadline has passed, whether or not another client waits for the lock.
-     * Writes the checkpoints that are due, too.
-     * Many take several steps. A lease may always end later, and can be renewed until it has.
+     * Expires the leases whose deadlines have passed, with or without waiters, and writes the
+     * checkpoints that are due. One step handles at most {@link LockLimits#piece} leases. That is
+     * safe: a lease may always end late, and can be renewed until it has ended.
      */
     void expireDue() {
         int left = batch.limits.piece();
@@ -89,6 +87,7 @@ final class Endings {
         }
     }
 
+    /** Handles the end of a term: continues or ends a minimum hold, or expires the lease. */
     private void expire(LeaseTimer timer) {
         HeldLease lease = timer.lease;
         if (lease.laterMillis() > 0) {
@@ -100,8 +99,8 @@ final class Endings {
             return;
         }
         batch.remove(lease, LockChange.Cause.EXPIRED);
-        // An unconfirmed grant was never held. If a coordinator still has its wait, the wait goes
-        // on with the same ticket.
+        // An unconfirmed grant was never held. If a coordinator still has its wait, the wait
+        // continues with the same ticket.
         if (!timer.unconfirmed) {
             remember(lease, LeaseTombstone.End.EXPIRED);
             timer.spokeLast()
@@ -115,7 +114,7 @@ final class Endings {
         return release(command, lease -> released(lease, command.origin().coordinator()));
     }
 
-    /** Releases a lease that keeps its lock. From then on, all commands find it released, and only a break ends it. */
+    /** Releases with a minimum hold. Only a break can end the hold early. */
     LockReply keep(LockCommand.Keep command) {
         LockCommand.Release release =
                 new LockCommand.Release(command.origin(), command.key(), command.token(), command.principal());
@@ -154,8 +153,8 @@ final class Endings {
     }
 
     /**
-     * Tells the coordinator that spoke for the lease last, if the lease is ended through another
-     * one. Otherwise the client there would go on working.
+     * Notifies the coordinator that used the lease last, if the lease ends through another
+     * coordinator. Otherwise the client there would continue to work.
      */
     private void tellLastCoordinator(HeldLease lease, String endedBy) {
         spokeLast(lease)
@@ -169,6 +168,7 @@ final class Endings {
         return timer == null ? Optional.empty() : timer.spokeLast();
     }
 
+    /** Replies to a release without a live lease. A retry succeeds, if the tombstone remains. */
     private LockReply releaseAgain(LockCommand.Release command) {
         LeaseKey key = command.key();
         Optional<LeaseTombstone> found = soft.tombstones.findEnd(key);
@@ -184,10 +184,10 @@ final class Endings {
     }
 
     /**
-     * Ends the lease of a closed socket, unless the client may work on over another socket: a later
-     * attempt of the same coordinator has spoken for the lease, or any other coordinator has done
-     * so within the time to live. An owner that has claimed the shard since does not know who spoke
-     * for a renewed lease before, so it ends none until a time to live has passed.
+     * Ends the lease of a closed socket, unless the client may still work over another socket. That
+     * is possible if a later attempt of the same coordinator has used the lease, or if another
+     * coordinator has used it within the time to live. A new owner does not know who used a renewed
+     * lease before its claim, so it closes no such lease until a time to live has passed.
      */
     LockReply close(LockCommand.Close command) {
         Optional<HeldLease> held =
@@ -203,8 +203,8 @@ final class Endings {
     }
 
     /**
-     * Cancels an acquire, whatever it has come to. It holds nothing afterwards, even if it arrives
-     * only later.
+     * Cancels an acquire: ends its try, wait or lease. The tombstone also refuses an acquire that
+     * arrives after its cancel.
      */
     LockReply cancel(LockCommand.Cancel command) {
         LeaseKey key = command.key();
@@ -215,14 +215,14 @@ final class Endings {
         Optional<HeldLease> held = batch.find(key);
         if (command.token().isPresent()
                 && held.filter(lease -> lease.isMeantBy(command.token())).isEmpty()) {
-            // The grant that the command names has ended. What stands under its lease id now
+            // The grant that the command names has ended. A lease or wait that now has its lease id
             // belongs to another attempt.
             return new LockReply.Cancelled(false, false, Optional.empty());
         }
         held.ifPresent(lease -> tellLastCoordinator(lease, command.origin().coordinator()));
         boolean ended = terminate(key);
-        // Start the tombstone's lifetime anew, however the lease ended: the acquire that this
-        // cancel must stop may still arrive, as late from now as any message.
+        // Restart the tombstone's lifetime, however the lease ended: the acquire that this cancel
+        // must stop may still be in flight.
         LeaseTombstone end = held.map(
                         lease -> LeaseTombstone.of(lease, LeaseTombstone.End.CANCELLED, batch.now.nanos()))
                 .or(() -> soft.tombstones.findEnd(key).map(before -> before.at(batch.now.nanos())))
@@ -256,7 +256,7 @@ final class Endings {
         return held.isPresent() || waiting.isPresent() || tried.isPresent();
     }
 
-    /** Its coordinators would otherwise bring the wait to the next owner, which may lack the tombstone. */
+    /** Keeps the coordinators from reclaiming the wait at an owner that lacks the tombstone. */
     private void tellCancelled(Waiter waiter) {
         LeaseKey key = waiter.request.key();
         LockReply.Refused why = Refusing.lost(key, LeaseTombstone.End.CANCELLED);
@@ -281,10 +281,10 @@ final class Endings {
     }
 
     /**
-     * Undoes one invocation that its coordinator has not delivered: a wait that no other
-     * coordinator or later invocation has reclaimed since, or a grant if all other invocations that
-     * were told of it have been withdrawn before. Anything else under that lease id may belong to a
-     * client that is working.
+     * Undoes one invocation that its coordinator has not delivered. Ends its wait, unless another
+     * coordinator or a later invocation has reclaimed that. Ends its lease, if all other
+     * invocations that received the grant are withdrawn too. Anything else under that lease id may
+     * belong to a client that is working.
      */
     LockReply withdraw(LockCommand.Withdraw command) {
         LeaseKey key = command.key();
@@ -301,7 +301,7 @@ final class Endings {
         ownTry.ifPresent(this::refuse);
         Optional<LeaseTombstone> before = soft.tombstones.find(key);
         if (before.filter(end -> end.refuses(invocation)).isEmpty()) {
-            // The acquire of this invocation may still be on its way.
+            // The acquire of this invocation may still be in flight.
             List<InvocationId> invocations =
                     before.map(end -> end.invocationsAnd(invocation)).orElse(List.of(invocation));
             soft.tombstones.add(LeaseTombstone.withdrawn(key, invocations, batch.now.nanos()));
@@ -311,9 +311,7 @@ final class Endings {
         return new LockReply.Cancelled(ended, stands, Optional.empty());
     }
 
-    /**
-     * Notes that an invocation is withdrawn. Returns whether no other may have delivered the lease.
-     */
+    /** Records a withdrawal. Returns whether no other invocation can have delivered the lease. */
     private boolean isLastWithdrawal(HeldLease lease, InvocationId invocation) {
         LeaseTimer timer = soft.timers.get(lease.key());
         if (timer == null || timer.undoableBy.isEmpty()) {
@@ -327,8 +325,8 @@ final class Endings {
     }
 
     /**
-     * Ends the named grants. The answer also lists those that an earlier copy of the request
-     * has broken.
+     * Ends the named grants. The reply also lists those that an earlier copy of the request has
+     * broken.
      */
     LockReply breakLeases(LockCommand.Break command) {
         List<LockReply.Broken.Lease> broken = new ArrayList<>();

@@ -46,10 +46,7 @@ final class Grants {
         return ticket;
     }
 
-    /**
-     * Whether a newcomer may be granted at once: it fits beside the holders, and the lock has
-     * no waiters.
-     */
+    /** Whether a new request fits beside the holders, and would overtake no waiter. */
     boolean isNext(LeaseRequest request) {
         return soft.waits.size(request.key().lock()) == 0 && fits(request);
     }
@@ -73,14 +70,14 @@ final class Grants {
         }
     }
 
-    /** Whether this step has granted as much from the queues as one step may. */
+    /** Whether this step has reached its limit of grants from the queues. */
     boolean isSpent() {
         return grantsFromQueue >= batch.limits.batch();
     }
 
     /**
-     * Whether the grants of a lock are a whole window ahead of their confirmations. Further ones would
-     * lapse while their coordinators work through the first.
+     * Whether the lock has a full window of unconfirmed grants. Further grants would lapse while
+     * their coordinators are still confirming the earlier ones.
      */
     private boolean awaitsConfirmations(LockName lock) {
         List<HeldLease> held = batch.held(lock);
@@ -89,7 +86,7 @@ final class Grants {
                 && Objects.requireNonNull(soft.timers.get(held.get(oldest).key())).unconfirmed;
     }
 
-    /** Grants to the waiters that fitted but had to wait, if the shard has room. */
+    /** Makes the grants that {@link #grantNext} has deferred, if the shard has room. */
     void grantDeferred() {
         if (!soft.deferred.isEmpty() && !batch.isFull() && !isSpent()) {
             List<LockName> deferred = List.copyOf(soft.deferred);
@@ -111,6 +108,7 @@ final class Grants {
         batch.push(new Push.GrantedFromQueue(waiter.reclaimedBy, request.key(), lease.token(), waiter.ticket));
     }
 
+    /** Grants without queueing. Unlike a grant from the queue, this needs no confirm command. */
     LockReply grant(LockCommand.Acquire command) {
         InvocationId invocation = command.invocationId();
         HeldLease lease = batch.grant(command.request(), invocation);
@@ -122,7 +120,7 @@ final class Grants {
         return new LockReply.Granted(lease.token(), lease.ttlMillis());
     }
 
-    /** Makes a writer a reader, and grants to the readers at the head of the queue. */
+    /** Makes an exclusive lease shared, and grants to shared waiters at the head of the queue. */
     LockReply downgrade(HeldLease lease) {
         LeaseTimer timer = soft.timers.get(lease.key());
         if (timer == null || timer.unconfirmed) {
@@ -152,7 +150,7 @@ final class Grants {
                 : Optional.of(held.get(0).request());
     }
 
-    /** The limit that a holder or an older wait insists on, if any. All of them have the same. */
+    /** The fixed limit of a holder or an older wait, if any. All fixed limits are equal. */
     Optional<Integer> fixedLimitBefore(LockName lock, Optional<Ticket> ticket) {
         return Holders.permits(batch.held(lock)).fixed().keySet().stream()
                 .findFirst()

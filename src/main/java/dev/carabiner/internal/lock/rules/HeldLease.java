@@ -10,17 +10,17 @@ import java.util.Optional;
 /**
  * A lease as the register holds it.
  *
- * @param request the request as it was granted; a repeat is compared with it
+ * @param request the request as it was granted; a retry is compared with it
  * @param ttlMillis the longest time to live that the request or a renewal has asked for
  * @param acquiredMillis when it was granted, in milliseconds since 1970 on the owner's wall clock;
  *     only shown to people
- * @param grantedTo the invocations that were told of the lease, or are about to be. Their
+ * @param grantedTo the invocations that have received the grant, or are about to. Their
  *     coordinators withdraw those that they do not deliver, and the last withdrawal ends the lease.
- *     Empty once its holder has renewed it. The register keeps them, so that a later owner can undo
- *     a grant whose owner died before the coordinator had it
- * @param keptMillis how long the lock stays taken although its holder has released it, counted from
- *     the commit that wrote this number; 0 while the holder has not released it
- * @param leftMillis the most that is left of its term, by its last {@linkplain Checkpoints checkpoint};
+ *     Empty once its holder has renewed it. The register stores them, so that a later owner can
+ *     undo a grant whose owner died before the reply reached the coordinator
+ * @param keptMillis the minimum hold: how long the released lease still blocks its lock, counted
+ *     from the commit that wrote this number; 0 until the holder releases it
+ * @param leftMillis the remaining time of its term at its last {@linkplain Checkpoints checkpoint};
  *     0 if it has none
  */
 public record HeldLease(
@@ -45,17 +45,17 @@ public record HeldLease(
         this(request, token, ttlMillis, acquiredMillis, grantedTo, 0, 0);
     }
 
-    /** Whether the holder is done, and the lease only keeps the lock taken. */
+    /** Whether the holder has released the lease, and it only blocks the lock. */
     public boolean isKept() {
         return keptMillis > 0;
     }
 
-    /** How long an owner lets the lease run if it does not know how much is left. */
+    /** The length of a full term: the time to live, or the next stretch of a minimum hold. */
     long termMillis() {
         return isKept() ? Math.min(keptMillis, LockLimits.KEEPING_INTERVAL.toMillis()) : ttlMillis;
     }
 
-    /** How long an owner lets the lease run that claims the shard without a handover. */
+    /** The term that the lease gets from an owner that claims the shard without a handover. */
     long claimedMillis() {
         return leftMillis > 0 ? leftMillis : termMillis();
     }
@@ -64,7 +64,7 @@ public record HeldLease(
         return new HeldLease(request, token, ttlMillis, acquiredMillis, grantedTo, keptMillis, next);
     }
 
-    /** How long the lock stays taken after the present term. */
+    /** How much of the minimum hold remains after the present term. */
     long laterMillis() {
         return isKept() ? keptMillis - termMillis() : 0;
     }
@@ -93,10 +93,7 @@ public record HeldLease(
         return new HeldLease(request, token, ttlMillis, acquiredMillis, next, keptMillis, leftMillis);
     }
 
-    /**
-     * Whether a command means this grant. A command without a token means the newest grant of its
-     * lease id.
-     */
+    /** Whether a command's token names this grant. No token names the lease id's newest grant. */
     boolean isMeantBy(Optional<FencingToken> named) {
         return named.isEmpty() || named.get().equals(token);
     }

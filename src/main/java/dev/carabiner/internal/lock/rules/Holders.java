@@ -12,11 +12,11 @@ import org.pcollections.PVector;
 import org.pcollections.TreePVector;
 
 /**
- * The leases of one lock, in the order of their tokens. Immutable. A few are a plain list. Many are
- * a tree that shares its nodes with the one before, so that a change does not cost by their number.
+ * The leases of one lock, in the order of their tokens. Immutable. A few leases are a plain list.
+ * Many are a persistent tree, so that a change does not copy them all.
  */
 public final class Holders extends AbstractList<HeldLease> {
-    /** Up to this many, copying is cheaper than a tree. */
+    /** Up to this many leases, copying is cheaper than a tree. */
     private static final int COPY_LIMIT = 8;
 
     private final PVector<HeldLease> leases;
@@ -35,7 +35,7 @@ public final class Holders extends AbstractList<HeldLease> {
         return held instanceof Holders ? held : new Holders(TreePVector.from(held), permits(held));
     }
 
-    /** Returns the leases with this one, in place of the one that has its token. */
+    /** Returns the leases with {@code lease} added, or replacing the one with the same token. */
     public static List<HeldLease> with(List<HeldLease> held, HeldLease lease) {
         int at = search(held, lease.token());
         if (held instanceof Holders many) {

@@ -1,9 +1,9 @@
 package dev.carabiner.internal.lock.rules;
 
 /**
- * A caller's request at a coordinator, from its arrival until the coordinator has delivered the
- * grant or given up. A coordinator numbers its invocations upwards. It either delivers or undoes
- * each of them, never both.
+ * Identifies an invocation: one acquire at one coordinator, until the coordinator has delivered the
+ * grant or given up. Later invocations of a coordinator have greater numbers. A coordinator either
+ * delivers or withdraws an invocation, never both.
  */
 public record InvocationId(String coordinator, long number) {
     /**

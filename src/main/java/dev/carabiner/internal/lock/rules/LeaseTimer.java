@@ -8,51 +8,49 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * What the owner knows of a live lease beyond the register: when it ends, and which invocation may
- * still undo it.
+ * The soft state of a live lease: its deadline, the invocations that may still undo it, and its
+ * last use. An attempt <i>uses</i> a lease when it acquires, confirms or renews it.
  */
 final class LeaseTimer {
-    /** A lease that so many invocations have asked for counts as in use. */
+    /** A lease granted to more invocations than this counts as in use: none can undo it. */
     private static final int MAX_TOLD = 8;
 
     final LeaseKey key;
     final FencingToken token;
     /** Breaks ties between equal deadlines, so that the order is total and repeatable. */
     final long serial;
-    /** What the lease counts towards {@link LockLimits#leaseBytes}. */
+    /** The size of the lease, for {@link LockLimits#leaseBytes}. */
     final int bytes;
 
-    /** The lease as the last step has left it, so that finding it takes no search among the holders. */
+    /** The lease as of the last step, so that finding it needs no search among the holders. */
     HeldLease lease;
 
     /** The time to live that the last renewal asked for. The register holds the longest of all. */
     long ttlMillis;
-    /** Whether the time of the lease runs. It starts when the register has confirmed the grant. */
+    /** Whether the term has started. It starts when the register has confirmed the grant. */
     boolean armed;
 
     long deadlineNanos;
 
-    /** When the owner has to look at the lease: at its deadline, or before that for a checkpoint. */
+    /** When the owner must check the lease: at its deadline, or earlier for a checkpoint. */
     long dueNanos;
 
     long renewals;
-    /**
-     * Whether the lease was granted from the queue and its coordinator has not confirmed it yet.
-     */
+    /** Whether this is a grant from the queue that its coordinator has not confirmed yet. */
     boolean unconfirmed;
     /**
      * The invocations whose coordinators may undo the grant. As in the register, except that a
      * grant which no coordinator has confirmed belongs to the one that reclaimed it last.
      */
     List<InvocationId> undoableBy = List.of();
-    // The parts of spokeLast(). An object for each renewal would live for seconds, and burden the collector.
+    // The fields of lastUse(). An object for each renewal would burden the garbage collector.
     private Optional<String> speaker = Optional.empty();
     private long lastAttempt;
-    /** When that coordinator spoke for the lease last, if {@link #hasSpoken}. */
+    /** When that coordinator last used the lease, if {@link #hasSpoken}. */
     private long spokeNanos;
 
     private boolean hasSpoken;
-    /** When any other coordinator spoke for the lease last. */
+    /** When any other coordinator last used the lease. */
     private OptionalLong spokeElsewhereNanos = OptionalLong.empty();
 
     LeaseTimer(HeldLease lease, long serial) {
@@ -64,15 +62,13 @@ final class LeaseTimer {
         this.ttlMillis = lease.ttlMillis();
     }
 
-    /**
-     * Notes the invocation that the lease is granted to. No client knows of the lease yet.
-     */
+    /** Records the invocation that receives the grant. No client knows of the lease yet. */
     void grantedTo(InvocationId invocation) {
         undoableBy = List.of(invocation);
         noteLast(invocation.toAttemptId());
     }
 
-    /** The last attempt that acquired, confirmed or renewed the lease, as far as this owner knows. */
+    /** The last attempt that used the lease, as far as this owner knows. */
     Optional<AttemptId> spokeLast() {
         return speaker.map(coordinator -> new AttemptId(coordinator, lastAttempt));
     }
@@ -82,26 +78,26 @@ final class LeaseTimer {
         lastAttempt = attempt.number();
     }
 
-    /** Notes what the register says, as this owner has claimed the shard. */
+    /** Restores the invocations from the register, after this owner has claimed the shard. */
     void claimed(List<InvocationId> grantedTo) {
         undoableBy = grantedTo;
-        // Of several, the client may count on any.
+        // With several invocations, the client may be at any of their coordinators.
         if (grantedTo.size() == 1) {
             noteLast(grantedTo.get(0).toAttemptId());
         }
     }
 
     /**
-     * Returns the invocations that may undo the lease after one more has been told of it. The
-     * coordinator does not deliver the lease before the answer arrives.
+     * Returns the invocations that may undo the lease once {@code invocation} has received the
+     * grant too. Its coordinator does not deliver the lease before the reply arrives.
      */
     List<InvocationId> undoableAfterTelling(InvocationId invocation) {
         if (undoableBy.isEmpty() || undoableBy.contains(invocation)) {
             return undoableBy;
         }
         if (unconfirmed) {
-            // No coordinator has confirmed the grant, so it belongs to the invocation that asks
-            // now. A late copy of a past invocation does not count.
+            // No coordinator has confirmed the grant, so it belongs to the present invocation. A
+            // late copy of a past invocation does not count.
             return undoableBy.stream().anyMatch(invocation::isSameCoordinatorNoLaterThan)
                     ? undoableBy
                     : List.of(invocation);
@@ -121,9 +117,8 @@ final class LeaseTimer {
     }
 
     /**
-     * Notes that an attempt has acquired, confirmed or renewed the lease. An attempt that a newer
-     * one of its coordinator has overtaken does not become the last one again: it may belong to a
-     * socket that has been replaced.
+     * Records that an attempt has used the lease. A late attempt does not replace a newer one of
+     * its coordinator as the last use: it may belong to a socket that has been replaced.
      */
     void spokenForBy(AttemptId attempt, long nowNanos) {
         if (speaker.isPresent() && speaker.get().equals(attempt.coordinator())) {
@@ -139,8 +134,8 @@ final class LeaseTimer {
     }
 
     /**
-     * Notes that this owner took the lease over with its shard. Of a renewed lease it does not know
-     * which coordinators have spoken for it.
+     * Counts the claim of the shard as a use. For a renewed lease, the register names no
+     * coordinator, so the use counts as one by another coordinator.
      */
     void tookOver(long nowNanos) {
         if (speaker.isPresent()) {
@@ -152,11 +147,11 @@ final class LeaseTimer {
     }
 
     /**
-     * Whether a coordinator may end the lease because its client has closed. It may not if another
-     * coordinator has spoken for the lease within its time to live. The client may work on there,
-     * and count on the lease for as long as any answer has allowed, also one that came over the
-     * closed socket. The order of the attempts does not tell where that client is: the last one can
-     * be a late copy from the socket that it left.
+     * Whether a coordinator may end the lease because its client's socket has closed. It may not if
+     * another coordinator has used the lease within its time to live. The client may still work
+     * there, and rely on the lease for as long as any response has allowed, even one over the
+     * closed socket. The order of the attempts does not show where the client is: the last attempt
+     * can be a late copy from the socket that it left.
      *
      * @param longestTtlMillis the longest time to live that any attempt has asked for
      */

@@ -13,11 +13,11 @@ import java.util.Optional;
  *
  * @param subject the subject of the lease or wait; empty for a withdrawal, which does not check it
  * @param token the token of the lease; empty for a withdrawal, or if there never was a lease
- * @param holder what the holder of a broken lease called itself, for people; else empty
+ * @param holder the holder's label if the lease was broken, for display; else empty
  * @param invocations the invocations that were withdrawn, at most one per coordinator; empty if the
  *     lease or wait ended in another way. The tombstone of a withdrawal refuses only these and
- *     earlier invocations of the same coordinators, for the client may be back by now, at this
- *     coordinator or another
+ *     earlier invocations of the same coordinators, because the client may have reconnected, at
+ *     this coordinator or another
  */
 public record LeaseTombstone(
         LeaseKey key,
@@ -27,16 +27,10 @@ public record LeaseTombstone(
         String holder,
         List<InvocationId> invocations,
         long atNanos) {
-    /**
-     * How many coordinators one tombstone names. A client does not come back through more
-     * within a minute.
-     */
+    /** The most coordinators in a tombstone. No client reconnects through more in a minute. */
     private static final int COORDINATORS = 16;
 
-    /**
-     * How many bytes one tombstone takes besides its texts, at most: measured with compressed
-     * pointers, rounded up.
-     */
+    /** The heap size without texts, measured with compressed pointers and rounded up. */
     private static final int OBJECTS_BYTES = 320;
 
     public LeaseTombstone {
@@ -86,7 +80,7 @@ public record LeaseTombstone(
         return all.subList(Math.max(0, all.size() - COORDINATORS), all.size());
     }
 
-    /** Whether the lease id still belongs to a subject that this principal does not speak for. */
+    /** Whether the lease id still belongs to a subject that the principal may not act for. */
     boolean belongsToAnother(Principal principal) {
         return invocations.isEmpty() && !principal.speaksFor(subject);
     }
@@ -95,10 +89,7 @@ public record LeaseTombstone(
         return invocations.isEmpty() || invocations.stream().anyMatch(late::isSameCoordinatorNoLaterThan);
     }
 
-    /**
-     * Whether the command means the grant that ended here. One without a token means the
-     * newest grant.
-     */
+    /** Whether a command's token names the ended grant. No token names the newest grant. */
     boolean isMeantBy(Optional<FencingToken> named) {
         return named.isEmpty() || named.equals(token);
     }

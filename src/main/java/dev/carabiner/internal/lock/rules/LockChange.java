@@ -8,7 +8,7 @@ import java.util.Locale;
  * What happened to one lease, for the clients that watch its lock. No decision depends on it.
  *
  * @param subject the subject of the lease; other subjects do not see the lease id
- * @param holder what the holder calls itself, for people
+ * @param holder the holder's label, for display
  * @param held whether the lock was held after the change
  */
 public record LockChange(LeaseKey key, String subject, String holder, FencingToken token, Cause cause, boolean held) {
@@ -17,15 +17,12 @@ public record LockChange(LeaseKey key, String subject, String holder, FencingTok
         GRANTED,
         /** Released or cancelled by its holder, or undone by its coordinator before delivery. */
         RELEASED,
-        /** Its time was up, or its coordinator did not confirm it in time. */
+        /** Not renewed in time, or not confirmed in time by its coordinator. */
         EXPIRED,
         BROKEN,
-        /**
-         * Renewed by its holder. A repeated acquire counts as a renewal; a coordinator's
-         * confirmation does not.
-         */
+        /** Renewed by its holder. A retried acquire counts; a coordinator's confirm does not. */
         RENEWED,
-        /** Released by its holder, but its lock stays taken for a while. {@link #RELEASED} follows then. */
+        /** Released with a minimum hold. {@link #RELEASED} follows when the hold is over. */
         KEPT,
         /** It was exclusive, and is shared now. */
         DOWNGRADED;

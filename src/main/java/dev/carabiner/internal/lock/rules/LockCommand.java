@@ -22,12 +22,15 @@ public sealed interface LockCommand {
     @CanIgnoreReturnValue
     <R> R match(Cases<R> cases);
 
-    /** A command that keeps or ends leases. It may pass all commands but those for the same leases. */
+    /**
+     * A command that extends, downgrades or ends leases. The ordering rule lets it pass acquires
+     * (see the page Architecture).
+     */
     sealed interface Upkeep extends LockCommand {
         List<LeaseKey> leases();
     }
 
-    /** The upkeep of one lease. */
+    /** A renewal or release that concerns a single lease. */
     sealed interface OfLease extends Upkeep {
         LeaseKey key();
 
@@ -73,7 +76,7 @@ public sealed interface LockCommand {
     }
 
     /**
-     * Asks for a lease, for the first time or again.
+     * Requests a lease, in a first attempt or a retry.
      *
      * @param invocation the number of the caller's invocation at the coordinator; all attempts of
      *     one invocation share it
@@ -101,7 +104,7 @@ public sealed interface LockCommand {
 
     /**
      * Extends a lease, counted from now. A renewal that asks for less time than is left does not
-     * bring the end nearer.
+     * shorten the lease.
      *
      * @param token the grant to renew; empty for the newest of that lease id
      * @param ttlMillis the new time to live; empty to keep the last one
@@ -122,7 +125,7 @@ public sealed interface LockCommand {
             grants = List.copyOf(grants);
         }
 
-        /** Returns the renewals that this command stands for. */
+        /** Returns the renewals that this command combines. */
         public List<Renew> each() {
             return grants.stream()
                     .map(grant ->
@@ -142,12 +145,13 @@ public sealed interface LockCommand {
     }
 
     /**
-     * Takes up a grant from the queue on behalf of the coordinator. The lease gets its full time,
-     * and the coordinator delivers it when the answer arrives. This is no renewal by the holder,
-     * which knows nothing of the grant yet.
+     * Accepts a grant from the queue on behalf of the coordinator. The lease gets its full time to
+     * live, and the coordinator delivers it when the reply arrives. This is not a renewal by the
+     * holder, which does not know of the grant yet.
      *
      * @param token {@link FencingToken#NONE} for the grant of this invocation, if there is one by
-     *     now. A coordinator sends that behind a release, so that one commit hands the lock over
+     *     now. A coordinator sends such a confirm right after a release, so that one commit hands
+     *     the lock over
      */
     record Confirm(AttemptId origin, long invocation, LeaseKey key, FencingToken token) implements OfLease {
         InvocationId invocationId() {
@@ -175,10 +179,10 @@ public sealed interface LockCommand {
     }
 
     /**
-     * Releases a lease, and keeps its lock taken for a while. Needs format 4.
+     * Releases a lease with a minimum hold, during which it still blocks its lock. Needs format 4.
      *
      * @param token the grant to release; empty for the newest of that lease id
-     * @param afterMillis at least 1
+     * @param afterMillis the minimum hold; at least 1
      */
     record Keep(AttemptId origin, LeaseKey key, Optional<FencingToken> token, long afterMillis, Principal principal)
             implements OfLease {
@@ -195,7 +199,7 @@ public sealed interface LockCommand {
     }
 
     /**
-     * Turns an exclusive lease into a shared one, with its token and its time. Needs format 4.
+     * Turns an exclusive lease into a shared one, with the same token and deadline. Needs format 4.
      *
      * @param token the grant to change; empty for the newest of that lease id
      */
@@ -223,7 +227,8 @@ public sealed interface LockCommand {
     /**
      * Ends a wait, and the lease that it may have become, at the holder's request.
      *
-     * @param token the grant to end, and no other; empty for whatever stands under that lease id
+     * @param token the grant to end, and no other; empty for any try, wait or lease with that lease
+     *     id
      */
     record Cancel(AttemptId origin, LeaseKey key, Optional<FencingToken> token, Principal principal)
             implements OfLease {
@@ -252,7 +257,7 @@ public sealed interface LockCommand {
     /**
      * Ends leases of a lock against the will of their holders.
      *
-     * @param tokens the grants to end; a repeat of this command does not touch later holders
+     * @param tokens the grants to end; a retry of this command does not touch later holders
      */
     record Break(AttemptId origin, LockName lock, List<FencingToken> tokens, String reason) implements LockCommand {
         public Break {
@@ -265,7 +270,7 @@ public sealed interface LockCommand {
         }
     }
 
-    /** Asks for the state of a lock. */
+    /** Reads the state of a lock. */
     record Get(AttemptId origin, LockName lock) implements LockCommand {
         @Override
         public <R> R match(Cases<R> cases) {
@@ -273,7 +278,7 @@ public sealed interface LockCommand {
         }
     }
 
-    /** Asks whether a token is current, on behalf of a resource that checks tokens itself. */
+    /** Checks whether a token is current, on behalf of a resource that the lock guards. */
     record Check(AttemptId origin, LockName lock, FencingToken token) implements LockCommand {
         @Override
         public <R> R match(Cases<R> cases) {
@@ -282,7 +287,7 @@ public sealed interface LockCommand {
     }
 
     /**
-     * Asks for the names of locks that are held or waited for, in the order of
+     * Lists the names of locks that are held or waited for, in the order of
      * {@link String#compareTo}.
      *
      * @param prefix what the names start with; empty for all names
@@ -324,8 +329,8 @@ public sealed interface LockCommand {
     }
 
     /**
-     * Drops what the coordinator of {@code origin} had waiting: it has left the cluster, and no
-     * caller remains there to be granted anything. Has no answer.
+     * Drops the waits and tries of the coordinator of {@code origin}. It has left the cluster, so
+     * it cannot deliver a grant. Has no reply.
      */
     record Forget(AttemptId origin) implements LockCommand {
         public static Forget coordinator(String memberId) {

@@ -4,15 +4,15 @@ import dev.carabiner.internal.values.LeaseRequest;
 import java.time.Duration;
 
 /**
- * The bounds of one shard. A refusal names the bound that was reached.
+ * The limits of one shard. A refusal names the limit that was reached.
  *
  * @param waitersPerLock how many requests may wait for one lock
  * @param waitersPerShard how many requests may wait in the whole shard; the owner keeps
  *     them in memory
  * @param leasesPerShard how many leases one register may hold
  * @param batch how many commands one commit may carry
- * @param bulk how many waits or ended leases one message between members may carry; more would hold
- *     up the event loops of both
+ * @param bulk how many waits or tombstones one message between members may carry; more would block
+ *     the event loops of both
  * @param tombstoneBytes how much memory a member spends on tombstones, over all its shards. Beyond
  *     it, the member drops the oldest
  * @param leaseBytes the {@linkplain LeaseRequest#bytes size} of all leases at which a shard is full
@@ -31,12 +31,10 @@ public record LockLimits(
     public static final Duration CONFIRMATION_TIMEOUT = Duration.ofSeconds(3);
     /**
      * How long the owner keeps a wait that its coordinator no longer reclaims: three times the
-     * pause between reclaims.
+     * interval between reclaims.
      */
     public static final Duration RECLAIM_TIMEOUT = Duration.ofSeconds(6);
-    /**
-     * How long the owner keeps a tombstone at most, so that late copies of requests revive nothing.
-     */
+    /** The longest time for which a tombstone keeps late retries from reviving a lease. */
     public static final Duration TOMBSTONE_LIFETIME = Duration.ofSeconds(60);
     /**
      * How long a new owner waits for coordinators to reclaim their waits. It stops earlier if all
@@ -45,22 +43,22 @@ public record LockLimits(
     public static final Duration RECLAIM_PERIOD = Duration.ofMillis(300);
 
     /**
-     * The longest term of a released lease that keeps its lock. After each, the owner writes how
-     * much longer it does. Remaining times and checkpoints count within a term.
+     * The longest term of a minimum hold. After each term, the owner commits how much of the hold
+     * remains. Remaining times and checkpoints count within a term.
      */
     public static final Duration KEEPING_INTERVAL = Duration.ofSeconds(30);
 
-    /** The most bytes of leases in a shard. Now and then, one commit carries them all. */
+    /** The most bytes of leases in a shard. Some commits write the whole shard. */
     public static final int SHARD_BYTES_LIMIT = 16 << 20;
 
     public static final LockLimits DEFAULT = new LockLimits(100_000, 200_000, 65_536, 1_024, 250);
 
-    /** Sets the bounds, with 16 MiB for tombstones, and none on the size of leases. */
+    /** Sets the limits, with 16 MiB for tombstones, and none on the size of leases. */
     public LockLimits(int waitersPerLock, int waitersPerShard, int leasesPerShard, int batch, int bulk) {
         this(waitersPerLock, waitersPerShard, leasesPerShard, batch, bulk, 16L << 20, Integer.MAX_VALUE, 256);
     }
 
-    /** Returns how much work goes into one piece: expiries in a step, and unconfirmed grants of a lock. */
+    /** Returns the limit on the expiries in one step, and on a lock's unconfirmed grants. */
     int piece() {
         return Math.max(1, batch / 4);
     }

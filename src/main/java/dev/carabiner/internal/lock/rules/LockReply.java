@@ -7,9 +7,7 @@ import dev.carabiner.internal.values.LockName;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * The answer to a command. The owner reports an outcome only after the register has confirmed it.
- */
+/** The reply to a command. The owner reports an outcome only once the register confirms it. */
 public sealed interface LockReply {
     /** Calls the case for this kind of reply. */
     @CanIgnoreReturnValue
@@ -44,7 +42,7 @@ public sealed interface LockReply {
         R moved(Moved reply);
     }
 
-    /** The lease is held: newly or, if the request was a repeat, still. */
+    /** The lease is held: newly or, if the request was a retry, still. */
     record Granted(FencingToken token, long ttlMillis) implements LockReply {
         @Override
         public <R> R match(Cases<R> cases) {
@@ -52,7 +50,7 @@ public sealed interface LockReply {
         }
     }
 
-    /** The request waits in the queue, at this place. */
+    /** The request waits in the queue, with this ticket. */
     record Queued(Ticket ticket) implements LockReply {
         @Override
         public <R> R match(Cases<R> cases) {
@@ -68,7 +66,7 @@ public sealed interface LockReply {
         }
     }
 
-    /** The answer for each lease of a {@link LockCommand.RenewAll}, in its order. */
+    /** The reply for each lease of a {@link LockCommand.RenewAll}, in its order. */
     record Each(List<LockReply> replies) implements LockReply {
         public Each {
             replies = List.copyOf(replies);
@@ -104,7 +102,7 @@ public sealed interface LockReply {
      * The outcome of a cancel or a withdrawal.
      *
      * @param ended whether it ended anything
-     * @param stands whether a lease or wait still stands under that lease id, because another
+     * @param stands whether a lease or wait still exists under that lease id, because another
      *     invocation has reclaimed it or a client may hold it
      * @param token the token of the grant that a cancel ended, if there was one
      */
@@ -121,7 +119,7 @@ public sealed interface LockReply {
             leases = List.copyOf(leases);
         }
 
-        /** A broken lease, and what its holder calls itself. */
+        /** A broken lease, and its holder's label. */
         public record Lease(FencingToken token, String holder) {}
 
         @Override
@@ -150,7 +148,7 @@ public sealed interface LockReply {
     }
 
     /**
-     * The first of the names that were asked for, in order.
+     * The first page of the requested names, in order.
      *
      * @param more whether the shard has further names after these
      */
@@ -183,9 +181,9 @@ public sealed interface LockReply {
     }
 
     /**
-     * This member does not serve the shard, or lost it before the register confirmed the answer.
-     * What became of the command is unknown; the caller finds out by a repeat with the same
-     * {@code leaseId}.
+     * This member does not serve the shard, or lost it before the register confirmed the step. The
+     * outcome of the command is unknown. The coordinator finds out by a retry with the same lease
+     * id.
      *
      * @param ringVersion the version of the ring that this member knows
      */

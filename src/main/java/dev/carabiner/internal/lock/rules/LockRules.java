@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Applies batches of commands to a shard by the rules of locks. A pure function, except that it
- * changes {@link SoftState} in place. It knows no clock, thread or network.
+ * Applies batches of commands to a shard by the rules of locks. A step is deterministic but not
+ * pure: it changes {@link SoftState} in place. It uses no clock, thread or network.
  *
  * <p>The caller takes one step at a time for each shard. After a step, it either learns that the
  * register holds {@link LockStep#next} and calls {@link #confirmed} before the next step, or it
@@ -21,7 +21,7 @@ public final class LockRules {
     }
 
     /**
-     * Takes one step: first breaks, then what is due by the clock, then reclaims, then the other
+     * Takes one step: first breaks, then expiries and checkpoints, then reclaims, then the other
      * commands in their order, and reads last.
      */
     public LockStep step(ShardState state, SoftState soft, List<LockCommand> commands, Now now) {
@@ -31,8 +31,9 @@ public final class LockRules {
         Admission admission = new Admission(batch, grants, renewals);
         Endings endings = new Endings(batch, grants);
         Commands cases = new Commands(batch, admission, grants, renewals, endings);
-        // A reclaim can bring a wait that is older than all in the queue. So the queues grant nothing,
-        // and the reclaim period does not end, until they have all waits of this batch.
+        // A reclaim can bring a wait that is older than all in the queue. So the queues grant
+        // nothing, and the reclaim period does not end, until all reclaims of this batch are
+        // applied.
         grants.suspend();
         // Breaks come first, since they apply only to grants that the register held before this
         // batch. Commands that arrived together may be applied in any order.
@@ -58,7 +59,7 @@ public final class LockRules {
             } else if (!isBreak(command) && !isReclaim(command)) {
                 carryOut(command, cases, batch);
                 // Do this at once: a later command in the batch must not take the room from a
-                // request that has waited for it.
+                // deferred grant.
                 grants.grantDeferred();
             }
         }
@@ -101,9 +102,9 @@ public final class LockRules {
     }
 
     /**
-     * Starts the time of each lease that the step granted or renewed. The time counts from the
-     * confirmation, not from the step: a holder may learn of its grant only now, and its
-     * {@code ttl} counts from then at the earliest.
+     * Starts the term of each lease that the step granted or renewed. The term counts from the
+     * confirmation, not from the step: the holder learns of its grant only now, and a slow commit
+     * must not use up its {@code ttl}.
      */
     public void confirmed(SoftState soft, LockStep step, long nowNanos) {
         for (LockStep.Armed armed : step.armed()) {
@@ -116,7 +117,7 @@ public final class LockRules {
     }
 
     /**
-     * One handler per command. The answer is empty for a try that must wait for the end of the
+     * One handler per command. The reply is empty for a try that must wait for the end of the
      * reclaim period, and for commands that have none.
      */
     private record Commands(Batch batch, Admission admission, Grants grants, Renewals renewals, Endings endings)

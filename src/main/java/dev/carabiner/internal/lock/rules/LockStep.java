@@ -14,10 +14,10 @@ import java.util.Set;
  * @param changed whether {@code next} must be committed; if not, a read that shows the same commit
  *     id confirms the step
  * @param changedGrants the leases that are new, have changed or have ended
- * @param armed the leases whose time starts with the confirmation
+ * @param armed the leases whose term starts with the confirmation
  * @param changes what happened to leases, in order, for the clients that watch; each comes with a
  *     change of the state or with an armed lease, so it never requires a confirmation by itself
- * @param ended the leases that are gone, for the history
+ * @param ended the leases that have ended, for the history
  */
 public record LockStep(
         ShardState next,
@@ -43,23 +43,17 @@ public record LockStep(
         return new LockStep(state, false, Set.of(), List.of(), List.of(), List.of(), List.of(), List.of());
     }
 
-    /**
-     * Whether nothing waits for a confirmation: no change, no answer, no push, and no lease whose
-     * time is to start.
-     */
+    /** Whether the step has no change, no reply, no push, and no term to start. */
     public boolean saysNothing() {
         return !changed && answers.isEmpty() && pushes.isEmpty() && armed.isEmpty();
     }
 
-    /**
-     * A lease whose time starts, or starts anew, with the confirmation, and the length of
-     * that time.
-     */
+    /** A lease whose term starts or restarts with the confirmation, and the term's length. */
     public record Armed(LeaseKey key, FencingToken token, long termMillis) {}
 
-    /** A lease that is gone, and why. */
+    /** A lease that has ended, and why. */
     public record Ended(HeldLease lease, LockChange.Cause cause, long wallMillis) {}
 
-    /** One reply, and the attempt that it answers. */
+    /** One reply, and the attempt that it is for. */
     public record Answer(AttemptId to, LockReply reply) {}
 }

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The state of one lock, for people and for callers that were refused it.
+ * The state of one lock, for display and for the reply to a refused try.
  *
  * @param mode empty if the lock is free and has no waiters
  * @param newestToken the newest token of the live leases; for a free lock the newest of the shard,
@@ -26,7 +26,7 @@ public record LockView(
         int waiting) {
     /** How many waiters are shown at most. */
     public static final int MAX_WAITERS = 100;
-    /** How many holders a refused try is shown at most. */
+    /** How many holders the reply to a refused try shows at most. */
     static final int MAX_REFUSING_HOLDERS = 100;
 
     public LockView {

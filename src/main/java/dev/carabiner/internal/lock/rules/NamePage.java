@@ -8,11 +8,11 @@ import java.util.TreeSet;
 
 /**
  * Collects the first names that follow a given one. It reads only as many held locks as the page
- * has room for. Locks with waiters come in no order, so it looks at the name of each.
+ * has room for. Locks with waiters come in no order, so it checks the name of each.
  */
 final class NamePage {
     private final LockCommand.Names asked;
-    // Holds one name more than was asked for, which shows that there are more.
+    // Holds one name more than requested, which shows that there are more.
     private final TreeSet<LockName> least = new TreeSet<>();
 
     private NamePage(LockCommand.Names asked) {
@@ -33,7 +33,7 @@ final class NamePage {
         return page.toReply();
     }
 
-    /** Skips the names before this text, if it can be looked up as a name. */
+    /** Skips the names before this text, if the text is a valid lock name. */
     private static NavigableSet<LockName> from(String start, NavigableSet<LockName> held) {
         try {
             return start.isEmpty() ? held : held.tailSet(new LockName(start), true);

@@ -12,21 +12,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Passes a shard from one owner to the next, so that no lease ends early and no wait loses
- * its place.
+ * Passes a shard from one owner to the next, so that no lease ends early and no wait loses its
+ * place. The former owner commits {@link #handOver} and sends {@link #transfer}; after a crash,
+ * both are missing. The new owner commits {@link #claim}, and then calls {@link #begin}.
  */
 public final class Ownership {
     private Ownership() {}
 
-    /** One ownership of a shard. No two have the same epoch. */
+    /** One ownership of a shard: the owner, and the epoch that its claim began. */
     public record Reign(String owner, long epoch) {}
 
     /**
      * The state that a claim commits.
      *
      * @param found what the register holds; empty if it was never written
-     * @param raised whether tokens start at least at the base of this moment; required where a
-     *     register can roll back to an older value
+     * @param raised whether tokens start at least at the base for the present time; required where
+     *     a register can roll back to an older value
      */
     public static ShardState claim(Optional<ShardState> found, String owner, boolean raised, Now now) {
         FencingToken base = FencingToken.baseAt(now.wallMillis());
@@ -45,13 +46,13 @@ public final class Ownership {
      * its claim.
      *
      * @param found the state that the claim replaced
-     * @param transfer what the former owner sent along with exactly that state, if it did
+     * @param transfer the soft state that the former owner sent with exactly that state, if any
      * @param coordinators the members that are to reclaim their waits, if the former owner
      *     sent nothing
-     * @param grace how long a register that was created anew grants nothing, whichever member
-     *     owns it. So a second life of the cluster cannot start in the second in which the
-     *     first one ended
-     * @param memory the bounds that this shard shares with the others of the member
+     * @param grace how long a new register grants nothing, whichever member owns it. The base of
+     *     tokens counts seconds, so a restarted cluster must not grant in the second in which it
+     *     stopped
+     * @param memory the memory limits that this shard shares with the others of the member
      */
     public static SoftState begin(
             Optional<ShardState> found,
@@ -70,13 +71,12 @@ public final class Ownership {
                 // its checkpoint or a full time to live.
                 long termMillis = remaining.getOrDefault(lease.key(), lease.claimedMillis());
                 if (!graceLeft.isZero()) {
-                    // The holder cannot renew during the grace, so its time starts after it.
+                    // The holder cannot renew during the grace period, so its term starts after it.
                     termMillis = graceLeft.toMillis() + lease.termMillis();
                 }
                 LeaseTimer timer = soft.addTimer(lease);
                 soft.arm(timer, termMillis, now.nanos(), Checkpoints.AFTER_CLAIM_NANOS);
-                // If its coordinator never delivered the lease, only this lets it end
-                // before its time.
+                // Lets a withdrawal end the lease early if its coordinator never delivered it.
                 timer.claimed(lease.grantedTo());
                 timer.tookOver(now.nanos());
             }
@@ -88,18 +88,18 @@ public final class Ownership {
         if (transfer.isEmpty()) {
             soft.startReclaimPeriod(coordinators, now.nanos() + LockLimits.RECLAIM_PERIOD.toNanos());
         } else {
-            // All waits are here. Some may fit already, for the former owner's shard may have been
-            // full. The end of a reclaim period grants to them.
+            // The handover has brought all waits. Some may fit already, because the former owner's
+            // shard may have been full. The end of this empty reclaim period grants to them.
             soft.startReclaimPeriod(Set.of(), now.nanos());
         }
         return soft;
     }
 
     /**
-     * What is left of the grace. The grace belongs to the register, not to its first owner:
-     * otherwise the second member to start would end it for all shards that move there. A register
-     * whose newest token is a base has granted nothing yet, so it may be that young. Its grace then
-     * starts anew, unless the former owner said what was left, since no two members share a clock.
+     * Returns the rest of the grace period. The period belongs to the register, not to its first
+     * owner: otherwise the second member to start would end it for all shards that move there. A
+     * register whose last token is a base has granted nothing yet, so it may be new. Members share
+     * no clock, so its period restarts unless the former owner has sent the remaining time.
      */
     private static Duration graceLeft(Optional<ShardState> found, Optional<SoftTransfer> transfer, Duration grace) {
         boolean mayBeYoung = found.map(state -> state.lastToken().isBase()).orElse(true);
@@ -150,7 +150,7 @@ public final class Ownership {
     /**
      * What to send to the successor once the handover is committed. Grants from the queue that no
      * coordinator has confirmed yet are sent as the waits that they were; the successor finds their
-     * leases in the register. Tries are not included: their coordinators ask again.
+     * leases in the register. Tries are not included: their coordinators retry them.
      */
     public static SoftTransfer transfer(ShardState state, SoftState soft, Now now) {
         List<SoftTransfer.MovedWait> waits = new ArrayList<>();

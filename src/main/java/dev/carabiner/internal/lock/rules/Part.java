@@ -1,7 +1,7 @@
 package dev.carabiner.internal.lock.rules;
 
 /**
- * Tells which part a message carries of something too large for one message.
+ * The position of one message in a reclaim or handover that is split into several.
  *
  * @param index the number of the part, from 0
  */

@@ -9,12 +9,12 @@ import org.pcollections.TreePMap;
  * What the holders of a semaphore have taken, and which limits they have. Immutable.
  *
  * @param limits how many holders have each limit
- * @param fixed the same, of those that allow no other limit. It has one entry at most
+ * @param fixed the same count, for the holders that allow no other limit; one entry at most
  */
 record Permits(long taken, PSortedMap<Integer, Integer> limits, PSortedMap<Integer, Integer> fixed) {
     static final Permits NONE = new Permits(0, TreePMap.empty(), TreePMap.empty());
 
-    /** Counts a holder, or with -1 takes it back. Other modes have no permits. */
+    /** Adds a holder, or removes it if {@code sign} is -1. Other modes have no permits. */
     Permits plus(HeldLease lease, int sign) {
         LeaseRequest request = lease.request();
         return request.mode() != LockMode.PERMIT

@@ -5,8 +5,8 @@ import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.LeaseKey;
 
 /**
- * A message that the owner sends to a coordinator unasked, once the register has confirmed what it
- * says. It is a hint and may be lost.
+ * A message that the owner sends to a coordinator unasked, once the register has confirmed its
+ * content. It is a hint and may be lost.
  */
 public sealed interface Push {
     /** The coordinator that receives the message. */
@@ -29,11 +29,11 @@ public sealed interface Push {
     }
 
     /**
-     * A wait was granted. The coordinator has {@link LockLimits#CONFIRMATION_TIMEOUT} to
-     * confirm it.
+     * A wait was granted. Its coordinator must confirm the grant within
+     * {@link LockLimits#CONFIRMATION_TIMEOUT}.
      *
      * @param invocation the invocation that got the grant; another one under the same lease id may
-     *     ask for something else
+     *     have other arguments
      * @param ticket the place in the queue, which the wait takes again if the grant lapses
      */
     record GrantedFromQueue(InvocationId invocation, LeaseKey key, FencingToken token, Ticket ticket) implements Push {
@@ -67,7 +67,7 @@ public sealed interface Push {
         }
     }
 
-    /** A lease has ended, and not through the coordinator that spoke for its holder last. */
+    /** A lease has ended, and not through the coordinator that used it last. */
     record LeaseLost(String coordinator, LeaseKey key, FencingToken token, Loss loss, String reason) implements Push {
         @Override
         public <R> R match(Cases<R> cases) {

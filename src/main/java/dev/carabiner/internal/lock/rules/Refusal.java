@@ -11,7 +11,7 @@ public enum Refusal {
     CONFLICT,
     /** The lease is not held any more, or the wait was given up. */
     LOST,
-    /** A bound of the shard is reached. */
+    /** A limit of the shard is reached. */
     TOO_MANY,
     /** The lease belongs to another subject. */
     FORBIDDEN,

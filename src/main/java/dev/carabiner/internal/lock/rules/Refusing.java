@@ -17,10 +17,7 @@ final class Refusing {
         return refusal(Refusal.CONFLICT, "leaseId: " + request.key().leaseId() + " is " + how);
     }
 
-    /**
-     * Refuses a request whose lease id is in use for another request, of the same subject or
-     * another one.
-     */
+    /** Refuses a request whose lease id is in use for another request, of whichever subject. */
     static LockReply.Refused taken(LeaseRequest known, LeaseRequest request, String how) {
         return known.subject().equals(request.subject()) ? conflict(request, how) : forbidden(request.key());
     }
@@ -37,7 +34,7 @@ final class Refusing {
                 "leaseId: " + key.leaseId() + " holds permits (expected: an exclusive lease, to make it shared)");
     }
 
-    /** Refuses a request that the lock cannot serve beside the request of another client. */
+    /** Refuses a request whose mode or limit conflicts with another client's request. */
     static LockReply.Refused inUse(LeaseRequest other) {
         return inUse(other.mode(), other.limit());
     }
@@ -53,7 +50,7 @@ final class Refusing {
                 : lost(request.key(), ended.end());
     }
 
-    /** Refuses to say that a lease is held, while that is not certain. */
+    /** Refuses to report a lease as held during the grace period, when that is not certain. */
     static LockReply.Refused inGrace() {
         return refusal(
                 Refusal.UNAVAILABLE,
@@ -77,9 +74,7 @@ final class Refusing {
         };
     }
 
-    /**
-     * Refuses a command whose grant has ended, while another grant stands under the same lease id.
-     */
+    /** Refuses a command whose grant has ended, while its lease id has another grant. */
     static LockReply.Refused replaced(HeldLease stands, Optional<FencingToken> meant) {
         return refusal(
                 Refusal.LOST,

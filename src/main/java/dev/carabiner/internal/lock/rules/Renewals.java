@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Extends leases: renewed by the holder, acquired again, or confirmed by the coordinator. Also
- * keeps track of which invocation may still undo a grant.
+ * Extends leases: on a renewal by the holder, a retried acquire, or a confirm by the coordinator.
+ * Also tracks which invocations may still undo a grant.
  *
- * <p>No lease is extended during the grace. The register may lack its last commits then: a lease in
- * it may have ended, and the holder of the next one may still be working.
+ * <p>No lease is extended during the grace period. The register may lack its last commits then: a
+ * lease in it may have ended, and the holder of the next one may still be working.
  */
 final class Renewals {
     private final Batch batch;
@@ -26,7 +26,7 @@ final class Renewals {
         return ifHeld(command.key(), command.token(), command.principal(), found -> renew(found, command));
     }
 
-    /** Acts on the lease that its holder speaks for, or tells why the holder cannot count on it. */
+    /** Applies {@code act} if the principal holds the lease, and returns a refusal otherwise. */
     LockReply ifHeld(
             LeaseKey key, Optional<FencingToken> token, Principal principal, Function<HeldLease, LockReply> act) {
         Optional<HeldLease> found = batch.find(key);
@@ -49,14 +49,15 @@ final class Renewals {
         return act.apply(found.get());
     }
 
+    /** A renewal proves that the holder has the lease, so no invocation may undo it any more. */
     private LockReply renew(HeldLease found, LockCommand.Renew command) {
         HeldLease lease = batch.undoableBy(found, List.of());
         LeaseTimer timer = timerOf(lease);
         timer.ttlMillis = command.ttlMillis().orElse(timer.ttlMillis);
         if (timer.ttlMillis > lease.ttlMillis()) {
-            // The register keeps only the longest time to live. The next owner starts a full one,
-            // and a late copy of a renewal that asked for less must not shorten it. A shorter time
-            // is known to this owner only.
+            // The register keeps only the longest time to live. The next owner may start a full
+            // one, and a late copy of a renewal that asked for less must not shorten it. A shorter
+            // time is known to this owner only.
             lease = lease.withTtlMillis(timer.ttlMillis);
             batch.replace(lease);
         }
@@ -66,9 +67,9 @@ final class Renewals {
     }
 
     /**
-     * Confirms a grant from the queue for its coordinator. Until that coordinator has delivered the
-     * grant, it may still undo it. No other may, for the lease may be in use as soon as the answer
-     * has left.
+     * Confirms a grant from the queue for its coordinator. That coordinator may still undo the
+     * grant until it has delivered it. No other coordinator may, because the lease may be in use as
+     * soon as the reply is sent.
      */
     LockReply confirm(LockCommand.Confirm command) {
         Optional<HeldLease> found = batch.find(command.key());
@@ -95,9 +96,8 @@ final class Renewals {
     }
 
     /**
-     * Answers a repeated acquire, which counts as a renewal. It must: if the answer to the
-     * repeat is the one that reaches the holder, the holder counts its time from the sending of
-     * the repeat.
+     * Replies to a retried acquire of a live lease, which counts as a renewal. It must: if this is
+     * the reply that reaches the holder, the holder counts its time to live from sending the retry.
      */
     LockReply repeat(HeldLease held, LockCommand.Acquire command) {
         if (soft.isInGrace()) {
@@ -123,16 +123,13 @@ final class Renewals {
         }
     }
 
-    /**
-     * Notes which invocations may undo the lease from now on, as this one is told that the
-     * lease is held.
-     */
+    /** Records that this invocation receives the grant too, and so may undo it. */
     private HeldLease askedFor(HeldLease lease, InvocationId invocation) {
         boolean withdrawn = soft.tombstones
                 .find(lease.key())
                 .filter(ended -> ended.refuses(invocation))
                 .isPresent();
-        // The coordinator ignores the answer to a late copy of an invocation that it has withdrawn.
+        // The coordinator ignores the reply to a late copy of an invocation that it has withdrawn.
         return withdrawn ? lease : batch.undoableBy(lease, timerOf(lease).undoableAfterTelling(invocation));
     }
 

@@ -20,7 +20,7 @@ import org.pcollections.TreePMap;
  *
  * @param epoch grows by one with every claim
  * @param owner the id of the member that claimed the shard; empty once it was handed over
- * @param commitId unique to one write, so that a reader can tell whose write it sees
+ * @param commitId unique to one write, so that a reader knows whose write it sees
  * @param lastToken the newest token of the shard
  * @param leases the live leases by lock, each lock's in the order of their tokens; no lock has an
  *     empty list. A changed copy shares all but a few entries
@@ -61,11 +61,11 @@ public record ShardState(
     }
 
     /**
-     * Returns this state with tokens that go on above a base.
+     * Returns this state with tokens that continue above a base.
      *
-     * @param incomplete whether leases may be missing. The shard then looks like a new one, and its
-     *     next owner grants and renews nothing during the grace. A grace that is running stays in
-     *     any case
+     * @param incomplete whether leases may be missing. The shard then counts as new, and its next
+     *     owner grants and renews nothing during the grace period. A grace period that has begun
+     *     continues in either case
      */
     public ShardState raisedTo(FencingToken base, boolean incomplete) {
         FencingToken last = incomplete ? base : lastToken.movedTo(base);
@@ -79,7 +79,7 @@ public record ShardState(
                 incomplete ? Map.of() : remainingMillis);
     }
 
-    /** Returns this state with a full term for each lease, for a register that may lack renewals. */
+    /** Returns this state with full terms only, for a register that may lack renewals. */
     public ShardState withoutCheckpoints() {
         Map<LockName, List<HeldLease>> plain = new LinkedHashMap<>();
         leases.forEach((lock, held) -> plain.put(
@@ -97,10 +97,7 @@ public record ShardState(
         return Optional.empty();
     }
 
-    /**
-     * Checks what must hold of every state before it is stored and after it is loaded. A breach is
-     * a bug.
-     */
+    /** Checks the invariants before a state is stored and after it is loaded. Throws on a bug. */
     public void verify() {
         leases.forEach(this::verify);
     }

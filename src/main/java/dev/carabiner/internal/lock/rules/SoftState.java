@@ -16,8 +16,8 @@ import java.util.TreeSet;
 
 /**
  * What the owner of a shard keeps in memory beside the register: waits, deadlines and tombstones.
- * It is mutable, because it lives and dies with one ownership: a lane that loses its shard throws
- * the whole state away, so nothing is ever rolled back.
+ * It is mutable, because it lasts for one epoch only: a lane that loses its shard throws the whole
+ * state away, so nothing is ever rolled back.
  */
 public final class SoftState {
     private static final Duration SWEEP_DELAY = Duration.ofSeconds(5);
@@ -33,10 +33,10 @@ public final class SoftState {
      */
     final LinkedHashMap<LeaseKey, LockCommand.Acquire> tries = new LinkedHashMap<>();
 
-    /** Locks whose next waiter fits, but has to wait: for room in the shard, for confirmations, or for a step. */
+    /** Locks whose next waiter fits, but needs room in the shard, confirms, or another step. */
     final LinkedHashSet<LockName> deferred = new LinkedHashSet<>();
 
-    /** When the last step was taken, if it left grants to the next one. */
+    /** The time of the last step, if it reached its limit of grants. The next is then due. */
     OptionalLong unfinishedNanos = OptionalLong.empty();
 
     boolean hasUnreadReclaims;
@@ -61,10 +61,7 @@ public final class SoftState {
         this.tombstones = new Tombstones(memory.tombstones());
     }
 
-    /**
-     * Gives back the memory that this shares with other shards. Call it when this state is
-     * thrown away.
-     */
+    /** Frees this state's share of the member's memory. Call it when throwing the state away. */
     public void discard() {
         tombstones.clear();
         waits.clear();
@@ -102,14 +99,14 @@ public final class SoftState {
     }
 
     /**
-     * Starts the time of a lease, or starts it anew. This never brings the end nearer: a late copy
-     * of a renewal that asked for less must not cut short what its holder has been promised since.
+     * Starts or restarts the term of a lease. This never shortens the lease: a late copy of a
+     * renewal that asked for less must not cut short what the holder has been promised since.
      */
     void arm(LeaseTimer timer, long termMillis, long nowNanos) {
         arm(timer, termMillis, nowNanos, Long.MAX_VALUE);
     }
 
-    /** The same, and the owner looks at the lease within so long. */
+    /** The same, and makes the lease due for a checkpoint within {@code withinNanos}. */
     void arm(LeaseTimer timer, long termMillis, long nowNanos, long withinNanos) {
         long endNanos = nowNanos + termMillis * 1_000_000;
         if (timer.armed) {
@@ -125,20 +122,21 @@ public final class SoftState {
         deadlines.add(timer);
     }
 
+    /** Sets when the owner next checks the lease. Its deadline does not change. */
     void lookAt(LeaseTimer timer, long nanos) {
         deadlines.remove(timer);
         timer.dueNanos = nanos;
         deadlines.add(timer);
     }
 
-    /** Has each lease get a checkpoint at that time at the latest, unless it is extended before. */
+    /** Schedules a checkpoint of each lease by {@code nanos}, unless it is extended before. */
     public void checkpointAllBy(long nanos) {
         List<LeaseTimer> later =
                 deadlines.stream().filter(timer -> timer.dueNanos - nanos > 0).toList();
         later.forEach(timer -> lookAt(timer, nanos));
     }
 
-    /** Notes the format in which the shard is stored. Checkpoints begin with the first one that has them. */
+    /** Records the shard's stored format. Checkpoints start once the format supports them. */
     public void storedIn(int format, long nowNanos) {
         if (!writesCheckpoints && format >= Checkpoints.FORMAT) {
             writesCheckpoints = true;
@@ -146,9 +144,7 @@ public final class SoftState {
         }
     }
 
-    /**
-     * Grants nothing until {@code untilNanos}, even if all coordinators have reclaimed their waits.
-     */
+    /** Grants nothing until {@code untilNanos}, even if all waits have been reclaimed. */
     void startGrace(long untilNanos) {
         graceEndNanos = OptionalLong.of(untilNanos);
     }
@@ -157,7 +153,7 @@ public final class SoftState {
         return graceEndNanos.isPresent();
     }
 
-    /** What is left of the grace, rounded up. */
+    /** The rest of the grace period, rounded up. */
     long graceMillis(long nowNanos) {
         return graceEndNanos.isEmpty() ? 0 : Math.max(0, (graceEndNanos.getAsLong() - nowNanos + 999_999) / 1_000_000);
     }
@@ -179,8 +175,9 @@ public final class SoftState {
     }
 
     /**
-     * Notes how many reclaims have arrived that the next step has no room for. They were in time, so
-     * neither a wait nor the reclaim period times out before they are read.
+     * Records how many reclaims remain in the inbox because the next step has no room for them.
+     * They arrived in time, so neither a wait nor the reclaim period times out before they are
+     * applied.
      */
     public void unreadReclaims(int count) {
         hasUnreadReclaims = count > 0;
@@ -212,14 +209,14 @@ public final class SoftState {
         return reclaimEndNanos.isPresent();
     }
 
-    /** Whether the shard grants nothing now, because of the reclaim period or the grace. */
+    /** Whether the shard grants nothing now, because of the reclaim or grace period. */
     boolean isReclaiming() {
         return reclaimEndNanos.isPresent() || graceEndNanos.isPresent();
     }
 
     /**
-     * Ends the reclaim period and the grace, each if its time has come. Returns whether the last of
-     * them ended just now.
+     * Ends the reclaim period and the grace period, each if it is over. Returns whether grants
+     * resume with this call.
      */
     boolean endReclaiming(long nowNanos) {
         boolean before = isReclaiming();
@@ -240,8 +237,8 @@ public final class SoftState {
         if (!deadlines.isEmpty()) {
             due = earlier(due, deadlines.first().dueNanos);
         }
-        // Each at its own time: once the reclaim period is over, the shard can be handed over, even
-        // during the grace.
+        // The two periods end separately: once the reclaim period is over, the shard can be handed
+        // over, even during the grace period.
         if (reclaimEndNanos.isPresent()) {
             due = earlier(due, reclaimEndNanos.getAsLong());
         }
@@ -253,7 +250,7 @@ public final class SoftState {
             due = earlier(due, stalest.get().reclaimedNanos + LockLimits.RECLAIM_TIMEOUT.toNanos());
         }
         if (!tombstones.isEmpty()) {
-            // Each step drops the old ones. This is for a shard that has fallen idle.
+            // Each step drops old tombstones. This deadline is for a shard that has become idle.
             due = earlier(
                     due,
                     tombstones.oldestNanos()
@@ -277,7 +274,7 @@ public final class SoftState {
         return waits.size();
     }
 
-    /** The attempts that will get no answer if this state is thrown away. */
+    /** The attempts that will get no reply if this state is thrown away. */
     public List<AttemptId> unanswered() {
         return tries.values().stream().map(LockCommand.Acquire::origin).toList();
     }

@@ -7,14 +7,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a former owner sends to its successor beyond the register, so that callers do not notice an
+ * The soft state that a former owner sends to its successor, so that callers do not notice an
  * orderly change of owner.
  *
  * @param waits the waits, each with the coordinator that reclaimed it last
  * @param ended the tombstones, newest first, with their age instead of a time, since no two members
  *     share a clock
- * @param graceMillis what is left of the time in which a register that was created anew
- *     grants nothing
+ * @param graceMillis the rest of the grace period; 0 if there is none
  */
 public record SoftTransfer(List<MovedWait> waits, List<MovedEnd> ended, long graceMillis) {
     public SoftTransfer {
@@ -55,8 +54,8 @@ public record SoftTransfer(List<MovedWait> waits, List<MovedEnd> ended, long gra
     }
 
     /**
-     * Splits this into parts of at most {@code most} elements. The waits come first: no lock may be
-     * granted past them, whereas a lost tombstone matters only to a late copy of a request.
+     * Splits this into parts of at most {@code limit} elements. The waits come first: no grant may
+     * overtake them, whereas a lost tombstone matters only to a late copy of a request.
      */
     public List<SoftTransfer> inParts(int most) {
         List<SoftTransfer> parts = new ArrayList<>();

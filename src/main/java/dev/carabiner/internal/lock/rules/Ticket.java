@@ -5,7 +5,7 @@ package dev.carabiner.internal.lock.rules;
  * wait keeps its ticket, and so its place, when it moves to another owner.
  */
 public record Ticket(long epoch, long sequence) implements Comparable<Ticket> {
-    /** Stands for the ticket of a wait that was granted. No wait in a queue has it. */
+    /** Marks an unconfirmed grant in a handover. No wait in a queue has it. */
     static final Ticket GRANTED = new Ticket(0, 0);
 
     @Override

@@ -7,7 +7,7 @@ import java.util.Set;
  * Bounds the memory that all shards of one member spend on tombstones, in bytes. No work is refused
  * for it: the oldest tombstones go first, whichever shard they belong to. This weakens one
  * guarantee: if a copy of a request arrives after its tombstone was dropped, the owner refuses it
- * only if its coordinator has closed that attempt.
+ * only if the attempt is below its coordinator's watermark.
  */
 public final class TombstoneMemory {
     private final long limitBytes;

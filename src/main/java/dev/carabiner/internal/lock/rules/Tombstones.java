@@ -17,18 +17,18 @@ final class Tombstones {
     // Owned by the lane of the shard.
     private final LinkedHashMap<String, Flat> byKey = new LinkedHashMap<>();
 
-    /** Released leases that still keep their locks. The register bounds them, and hands them over. */
+    /** Leases in their minimum hold. They are in the register, so need no limit or transfer. */
     private final Map<LeaseKey, HeldLease> pinned = new HashMap<>();
 
-    /** Kept here, because each step asks for it, and the oldest tombstone is in no cache. */
+    /** Cached, because each step reads it, and the oldest tombstone is in no processor cache. */
     private long oldestNanos;
 
     /**
-     * A tombstone in three objects instead of eleven. Each lease leaves one, so copying them is most
-     * of what the garbage collector of a busy member does.
+     * A tombstone in three objects instead of eleven. Each lease leaves one, so copying them is
+     * most of what the garbage collector of a busy member does.
      *
      * @param key the lock and the lease id
-     * @param token that of {@link FencingToken#NONE} if there is none
+     * @param token the value of {@link FencingToken#NONE} if there is none
      */
     private record Flat(
             String key,
@@ -39,7 +39,7 @@ final class Tombstones {
             List<InvocationId> invocations,
             long atNanos,
             int bytes) {
-        /** No name of a lock has a control character. */
+        /** No lock name contains a control character. */
         private static final String SEPARATOR = "\n";
 
         static String keyOf(LeaseKey key) {
@@ -75,7 +75,7 @@ final class Tombstones {
         this.memory = memory;
     }
 
-    /** Shows a lease as released for as long as it keeps its lock. */
+    /** Makes {@link #find} report a lease as released for the whole of its minimum hold. */
     void pin(HeldLease lease) {
         pinned.put(lease.key(), lease);
     }
@@ -93,8 +93,8 @@ final class Tombstones {
     }
 
     /**
-     * How the lease or wait under that id has ended. A withdrawal does not count: the client may be
-     * back with the same id.
+     * How the lease or wait under that id has ended. A withdrawal does not count: the client may
+     * retry with the same id.
      */
     Optional<LeaseTombstone> findEnd(LeaseKey key) {
         return find(key).filter(ended -> ended.invocations().isEmpty());
@@ -128,12 +128,12 @@ final class Tombstones {
         return byKey.isEmpty();
     }
 
-    /** When the oldest tombstone was made. There must be one. */
+    /** When the oldest tombstone was made. Requires that there is a tombstone. */
     long oldestNanos() {
         return oldestNanos;
     }
 
-    /** There must be one. */
+    /** Requires that there is a tombstone. */
     void dropOldest() {
         Iterator<Flat> oldestFirst = byKey.values().iterator();
         memory.freed(oldestFirst.next().bytes());
@@ -152,7 +152,7 @@ final class Tombstones {
         return byKey.values().stream().map(Flat::toTombstone).toList();
     }
 
-    /** Those of broken leases, oldest first. */
+    /** The tombstones of broken leases, oldest first. */
     List<LeaseTombstone> broken() {
         return byKey.values().stream()
                 .filter(flat -> flat.end() == LeaseTombstone.End.BROKEN)

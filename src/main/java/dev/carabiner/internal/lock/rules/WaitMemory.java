@@ -7,7 +7,7 @@ import dev.carabiner.internal.values.LeaseRequest;
  * new requests are refused for it: a wait that follows its shard to this member keeps its place.
  */
 public final class WaitMemory {
-    /** What a wait takes beside its request, as {@code bench --load waits} has measured it. */
+    /** The heap size of a wait without its request, measured by {@code bench --load waits}. */
     private static final int OWNER_BYTES = 450;
 
     private static final int COORDINATOR_BYTES = 1_550;
@@ -26,17 +26,17 @@ public final class WaitMemory {
         return bytes >= limitBytes;
     }
 
-    /** The waits of other members must not keep this one's callers from every lock, so these have a reserve. */
+    /** Reserves a sixteenth for local callers, so other members' waits cannot shut them out. */
     public boolean isFullForCallers() {
         return isFull() && pendingBytes >= limitBytes / 16;
     }
 
-    /** Returns the answer to a request that finds the memory full. */
+    /** Returns the reply to a request that finds the memory full. */
     public LockReply.Refused refusal() {
         return Refusing.tooMany("bytes of waits at one member, a quarter of its heap", limitBytes);
     }
 
-    /** The coordinator keeps a request from now on. */
+    /** Counts a request that this member keeps as its coordinator. */
     public void addPending(LeaseRequest request) {
         countPending(COORDINATOR_BYTES + request.bytes());
     }

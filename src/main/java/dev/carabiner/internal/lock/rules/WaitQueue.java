@@ -104,7 +104,7 @@ final class WaitQueue {
                 .map(queue -> queue.firstEntry().getValue());
     }
 
-    /** Notes which invocation reclaimed the wait last, and when. */
+    /** Records which invocation reclaimed the wait last, and when. */
     void reclaimed(Waiter waiter, InvocationId by, long nowNanos) {
         waiter.reclaimed(by, nowNanos);
         LeaseKey key = waiter.request.key();

@@ -29,14 +29,14 @@ final class Waiter {
         this.reclaimedNanos = reclaimedNanos;
     }
 
-    /** Returns the same wait at another place. */
+    /** Returns the same wait with another ticket. */
     Waiter at(Ticket place) {
         Waiter moved = new Waiter(request, place, sinceNanos, reclaimedBy, reclaimedNanos);
         moved.other = other;
         return moved;
     }
 
-    /** Notes that an invocation has reclaimed the wait. */
+    /** Records that an invocation has reclaimed the wait. */
     void reclaimed(InvocationId by, long nowNanos) {
         if (!by.coordinator().equals(reclaimedBy.coordinator())) {
             other = Optional.of(new Reclaim(reclaimedBy, reclaimedNanos));
@@ -46,10 +46,10 @@ final class Waiter {
     }
 
     /**
-     * Notes that a coordinator has given up the wait.
+     * Records that a coordinator has given up the wait.
      *
-     * @param last the last of its invocations that this concerns
-     * @return whether that was the last use: no later invocation and no other coordinator has it
+     * @param last the coordinator's last invocation that is given up
+     * @return whether the wait can be dropped: no later invocation and no other coordinator has it
      */
     boolean givenUpBy(InvocationId last, long nowNanos) {
         other = other.filter(reclaim -> !reclaim.by().isSameCoordinatorNoLaterThan(last)
