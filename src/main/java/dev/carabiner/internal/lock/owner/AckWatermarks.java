@@ -5,9 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Knows which attempts each coordinator has closed. An owner drops the commands of closed
- * attempts. So a copy of a request takes no effect if it arrives late, after its caller has had
- * another answer.
+ * Tracks the watermark of each coordinator. An attempt below it is <i>closed</i>, and the owner
+ * drops its command. So a late copy has no effect after its caller has received another response.
  */
 public final class AckWatermarks {
     // Owned by the coordination context.

@@ -16,28 +16,28 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one state of a shard, and completes only when it is known whether that state stands.
+ * Writes one state of a shard, and completes only when it is known whether the write succeeded.
  *
- * <p>A compare-and-set can be applied and yet fail, answer false, or be applied a minute later. So
- * anything but a plain yes is settled by reading the register back:
+ * <p>A compare-and-set can be applied and yet fail, return false, or be applied a minute later. So
+ * after any result but true, this class reads the register back:
  *
  * <ul>
- *   <li>It holds our own commit id: the write stands.
- *   <li>It holds the value that the write was to replace: the write may still be on its way. So
- *       the same content is written again under a new commit id, until one of these writes wins.
- *       If we treated the write as failed, it could arrive late and replace what was answered in
- *       the meantime.
- *   <li>It holds another member's value: the write has lost. Whether our value stood there before
- *       is unknown.
+ *   <li>It holds our own commit id: the write succeeded.
+ *   <li>It holds the value that the write was to replace: the write may still be in flight. So the
+ *       same content is written again under a new commit id, until one of these writes wins. If we
+ *       treated the write as failed, it could arrive late and contradict the replies sent
+ *       meanwhile.
+ *   <li>It holds another member's value: the write has lost. Whether our value was there before is
+ *       unknown.
  * </ul>
  */
 final class Commit {
     /**
-     * How long to wait for an answer of the register. A commit takes about a millisecond; one that
-     * takes this long is read back.
+     * How long to wait for a response from the register. A commit takes about a millisecond; one
+     * that takes this long is read back.
      */
     static final Duration REGISTER_TIMEOUT = Duration.ofSeconds(1);
-    /** The pause before the register is read or written again. */
+    /** The delay before the register is read or written again. */
     static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
     private final LaneContext context;
@@ -62,12 +62,12 @@ final class Commit {
         this.beganNanos = context.nowNanos();
     }
 
-    /** What stands in the register before the write, and which leases the write changes. */
+    /** The register's value before the write, and the leases that the write changes. */
     private record Base(StoredShard stored, Set<GrantId> changed) {}
 
     /**
-     * Says what the content has in common with the expected value, so that not all of it has to be
-     * written.
+     * Declares how the content differs from the expected value, so that only the difference has to
+     * be written.
      *
      * @param changed the leases that are not the same in both
      */
@@ -77,8 +77,8 @@ final class Commit {
     }
 
     /**
-     * Sets an action that runs once if the register does not answer, so that the outcome is unknown
-     * for a while.
+     * Sets an action that runs once if a call of the register fails or times out, so that the
+     * outcome is unknown for a while.
      */
     Commit onIndeterminate(Runnable action) {
         onIndeterminate = action;
@@ -86,7 +86,7 @@ final class Commit {
     }
 
     /**
-     * Starts writing. Empty if another member's value stands. Fails only if the state itself is
+     * Starts writing. Empty if another member's value has won. Fails only if the state itself is
      * invalid; then nothing was written.
      */
     Future<Optional<StoredShard>> run() {
@@ -107,7 +107,7 @@ final class Commit {
         StoredShard written = extended.orElseGet(() -> StoredShard.whole(next, format));
         last = Optional.of(written);
         Future<Boolean> write = write(written.bytes(), extended.isPresent());
-        // Also a yes that comes late, or a register that is merely slow would never get on.
+        // Accept a success after the timeout too, or a slow register would never make progress.
         write.onSuccess(stands -> {
             if (stands) {
                 resolved(Optional.of(written));

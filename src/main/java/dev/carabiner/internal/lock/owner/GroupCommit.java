@@ -13,18 +13,18 @@ import java.util.Optional;
 
 /**
  * Lets the lanes of a member form their batches together, in rounds, so that each round costs one
- * sync. A batch that is formed during a sync has to wait for the next one anyway, and meanwhile it
- * would keep later commands of its shard out of that one too.
+ * sync of the journal. A batch that is formed during a sync has to wait for the next sync anyway,
+ * and would keep later commands of its shard out of that sync.
  *
- * <p>Callers that have just been answered often ask again at once. So a round also waits until it has
- * three quarters of the commands of the one before, but no longer than that one took. A caller
- * that is alone never waits.
+ * <p>Callers often send their next request right after a response. So a round also waits until it
+ * has three quarters as many commands as the previous round, but no longer than that round took. A
+ * single caller never waits.
  *
- * <p>This only delays batches, each time by at most twice {@link #HOLD_LIMIT}. To the rules of locks,
- * that is the same as commands that arrive later.
+ * <p>This only delays batches, each time by at most twice {@link #HOLD_LIMIT}. To the rules of
+ * locks, that is the same as commands that arrive later.
  */
 final class GroupCommit {
-    /** A round that takes longer holds no lane back any more: one shard must not stop the others. */
+    /** The longest that a round delays the next, so that one slow shard cannot stop the others. */
     static final Duration HOLD_LIMIT = Duration.ofMillis(20);
 
     private static final Logger LOG = System.getLogger(GroupCommit.class.getName());
@@ -46,7 +46,7 @@ final class GroupCommit {
     private static final class Round {
         private final long beganNanos;
         private final int commands;
-        /** Its writes and reads under way, and one more while it begins. */
+        /** The round's writes and reads in flight, plus one while it begins. */
         private int unconfirmed = 1;
 
         /** When the next round begins at the latest. */
@@ -58,7 +58,7 @@ final class GroupCommit {
             this.untilNanos = beganNanos + HOLD_LIMIT.toNanos();
         }
 
-        /** Asks for less than its own size, or rounds could only grow where commands come at a steady rate. */
+        /** Requires less than its own size, or rounds could only grow under a steady load. */
         boolean makesWayFor(int waiting) {
             return unconfirmed == 0 && waiting >= commands * 3 / 4;
         }
@@ -74,7 +74,7 @@ final class GroupCommit {
     }
 
     /**
-     * Whether a lane may form a batch now. If not, it is run when it may, and asks again.
+     * Whether a lane may form a batch now. If not, the next round runs it, and it calls this again.
      *
      * @param lane the same object for each call of one lane
      * @param size how many commands its batch would have
@@ -89,7 +89,7 @@ final class GroupCommit {
         return false;
     }
 
-    /** Counts the write or read of a batch that was just admitted as a part of its round, and returns it. */
+    /** Adds the write or read of a new batch to the round that is beginning, and returns it. */
     <T> Future<T> track(Future<T> confirmation) {
         if (!beginning) {
             return confirmation;
@@ -116,7 +116,7 @@ final class GroupCommit {
         if (leftNanos <= 0 || last.makesWayFor(commands)) {
             scheduled = true;
             cancelAlarm();
-            // At the end of the turn, with all commands that it brings.
+            // Begin at the end of this iteration, to include all commands that it receives.
             Timers.Timer unused = timers.after(Duration.ZERO, this::begin);
         } else if (alarm.isEmpty()) {
             alarm = Optional.of(timers.after(Duration.ofNanos(leftNanos), this::begin));

@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Collects what the last owner of a shard sends at its handover, in whichever order the
- * parts arrive. A late part of an earlier handover must not displace them, and only the register
- * shows which handover counts. So it keeps the last few apart, by the commit of each.
+ * Collects the parts of the soft state that a former owner hands over, in any order. A late part of
+ * an earlier handover must not displace them, and only the register shows which handover counts. So
+ * this class keeps the last few handovers apart, by their commit ids.
  */
 final class HandoverInbox {
     private static final int HANDOVER_LIMIT = 4;
@@ -40,8 +40,8 @@ final class HandoverInbox {
     }
 
     /**
-     * What has arrived of the handover that made this commit, if it includes all waits. Without
-     * them, a lock could be granted past its waiters.
+     * Joins the received parts of the handover that made this commit. Empty unless they include all
+     * waits, because a grant could overtake a missing wait.
      */
     Optional<Handed> received(String commitId) {
         NavigableMap<Integer, Handed> parts = partsOf(commitId);

@@ -8,7 +8,7 @@ final class InboxMemory {
     private static final long LEAST_LIMIT = 16 << 20;
     private static final long MOST_LIMIT = 128 << 20;
 
-    /** About what a command takes in the heap beside its texts. */
+    /** The approximate heap size of a command without its texts. */
     private static final int COMMAND_BYTES = 250;
 
     final long limitBytes;
@@ -16,12 +16,12 @@ final class InboxMemory {
     // Owned by the coordination context.
     long bytes;
 
-    /** @param waitBytes what the member spends on waits. Their reclaims are most of what gathers in an outage */
+    /** @param waitBytes the limit on waits, whose reclaims fill the inboxes in an outage */
     InboxMemory(long waitBytes) {
         this.limitBytes = Math.min(MOST_LIMIT, Math.max(LEAST_LIMIT, waitBytes / 4));
     }
 
-    /** The last quarter is for what keeps or ends leases. */
+    /** The last quarter is reserved for renewals and releases. */
     boolean hasRoomFor(LockCommand command) {
         return bytes < (command instanceof LockCommand.Upkeep ? limitBytes : limitBytes / 4 * 3);
     }

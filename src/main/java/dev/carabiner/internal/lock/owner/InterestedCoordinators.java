@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Knows which coordinators want to hear of changes to the locks that this member owns. This is soft
- * state, like waits: a coordinator repeats its interest every 2 s, and is forgotten if it does not.
+ * Tracks which coordinators watch the locks that this member owns. This is soft state, like waits:
+ * a coordinator resends its interest every 2 s, and the owner drops an interest that is not resent.
  * No decision depends on it, and only hints can be lost.
  */
 public final class InterestedCoordinators {
@@ -46,7 +46,7 @@ public final class InterestedCoordinators {
         return coordinators.size();
     }
 
-    /** The changes that each interested coordinator is to hear of, in their order. */
+    /** Returns the changes to send to each interested coordinator, in their order. */
     Map<String, List<LockChange>> sort(List<LockChange> changes) {
         if (coordinators.isEmpty()) {
             return Map.of();

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What all lanes of one member share. */
 public final class LaneContext {
-    /** How many bytes of registers a member takes over, or hands over, in one turn: some 2,000 leases. */
+    /** The bytes of shards to claim or hand over in one iteration: about 2,000 leases. */
     private static final int MOVE_LIMIT = 256 << 10;
 
     private final String memberId;
@@ -80,7 +80,7 @@ public final class LaneContext {
         return memberId;
     }
 
-    /** A new commit id, unique to one write: member ids are new in every life of a member. */
+    /** Returns a commit id that is unique to one write: each incarnation has its own member id. */
     String nextCommitId() {
         return commitPrefix.concat(Long.toString(++commits));
     }
@@ -97,7 +97,7 @@ public final class LaneContext {
         return timers;
     }
 
-    /** Answers as a call of a register does, but fails if that takes too long. */
+    /** Returns the result of a call of the register, but fails if the call takes too long. */
     <T> Future<T> bounded(Future<T> call) {
         return deadlines.within(Commit.REGISTER_TIMEOUT, "register of a shard", call);
     }
@@ -106,7 +106,7 @@ public final class LaneContext {
         return groupCommit;
     }
 
-    /** Runs a step that goes through a whole shard. Large shards take turns with all other work. */
+    /** Runs work that visits a whole shard. Large shards are spread over several iterations. */
     void inTurn(@Nullable Buffer shard, Runnable step) {
         moves.run(shard == null ? 0 : shard.length(), step);
     }
@@ -147,12 +147,12 @@ public final class LaneContext {
         return memory;
     }
 
-    /** The bound on all waits of this member, also on those of its coordinator. */
+    /** The limit on all waits of this member, as their owner and as their coordinator. */
     public WaitMemory waits() {
         return memory.waits();
     }
 
-    /** Knows which requests the commands belong to, for the log. */
+    /** Maps commands to their requests, for the log. */
     RequestLogContext logContext() {
         return logContext;
     }

@@ -19,20 +19,21 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * The commands that wait for the next batch of a shard. Bounded, without those of closed attempts,
- * and with only the newest copy of what coordinators repeat while the shard cannot commit.
+ * The bounded queue of commands for the next batch of a shard. It follows the ordering rule (see
+ * the page Architecture). It drops attempts below the watermark, and keeps only the newest copy of
+ * the waits and reclaims that coordinators resend while the shard cannot commit.
  */
 final class LaneInbox {
     /** How many commands may wait. */
     static final int COMMAND_LIMIT = 20_000;
 
-    /** So many may wait although the member's memory is full: one stuck shard must not stop the others. */
+    /** The commands allowed when the memory is full, so that a stuck shard cannot stop others. */
     private static final int OWN_COMMANDS = 4;
 
-    /** So many waits of a reclaim make as much work as one command. */
+    /** The number of waits in a reclaim that cost as much work as one command. */
     private static final int WAITS_A_COMMAND = 4;
 
-    /** By then, the coordinator has given up on a command, unless it is a wait. */
+    /** The age by which the coordinator has given up on a command, unless it is a wait. */
     private static final Duration STALE_TIMEOUT = Duration.ofSeconds(4);
 
     private final AckWatermarks ackWatermarks;
@@ -46,7 +47,7 @@ final class LaneInbox {
     private int reclaims;
     private long sweptNanos;
 
-    /** What a command has in common with the later copies that say all that it says. */
+    /** Identifies a command and the later copies that can replace it. */
     private sealed interface Repeat {}
 
     private record SameWait(String coordinator, long invocation) implements Repeat {}
@@ -75,8 +76,8 @@ final class LaneInbox {
     }
 
     /**
-     * Takes a command, or returns why it cannot. If the coordinator has closed the attempt, the
-     * command is a late copy and is dropped silently.
+     * Queues a command, or returns the refusal. A command below its coordinator's watermark is a
+     * late copy, and is dropped without a reply.
      */
     Optional<LockReply> offer(LockCommand command) {
         if (ackWatermarks.isClosed(command.origin())) {
@@ -107,8 +108,9 @@ final class LaneInbox {
     }
 
     /**
-     * Drops what has gathered in an outage, as if it had been lost on its way. The watermark cannot: a long
-     * wait keeps its attempt open. Without this, fresh renewals would queue behind the dead ones.
+     * Drops the stale commands of an outage, as if the network had lost them. Otherwise new
+     * renewals would queue behind them. The watermark cannot do this, because a long wait holds it
+     * back.
      */
     private void sweep() {
         if (clock.getAsLong() - sweptNanos < STALE_TIMEOUT.toNanos()) {
@@ -139,7 +141,7 @@ final class LaneInbox {
         if (command instanceof LockCommand.Reclaim reclaim) {
             return Optional.of(new SamePart(coordinator, reclaim.part().index()));
         }
-        // Only acquires that have waited for a while can be repeats by a timer; the rest skip the table.
+        // Only an acquire that has waited a while can be a timed retry; others skip the table.
         return command instanceof LockCommand.Acquire acquire && acquire.mayWait() && acquire.waitedMillis() >= 1_000
                 ? Optional.of(new SameWait(coordinator, acquire.invocation()))
                 : Optional.empty();
@@ -163,8 +165,8 @@ final class LaneInbox {
     }
 
     /**
-     * Removes the next batch, in the order of arrival. If not all commands fit, those that keep or end
-     * a lease pass the others, which get half a batch.
+     * Removes the next batch, in the order of arrival. If not all commands fit, the commands other
+     * than renewals and releases get half of the batch.
      */
     List<LockCommand> next(int most) {
         List<LockCommand> batch = new ArrayList<>();
@@ -195,7 +197,7 @@ final class LaneInbox {
         return command instanceof LockCommand.Upkeep upkeep && Collections.disjoint(passedKeys, upkeep.leases());
     }
 
-    /** A reclaim needs no order: what ends one of its waits leaves a tombstone. */
+    /** A reclaim needs no order: a command that ends one of its waits leaves a tombstone. */
     private static List<LeaseKey> keysOf(LockCommand command) {
         if (command instanceof LockCommand.Acquire acquire) {
             return List.of(acquire.request().key());

@@ -9,27 +9,24 @@ import dev.carabiner.internal.lock.rules.Push;
 import java.util.List;
 import java.util.Optional;
 
-/** Sends what a lane has to say, once it is known to be true. */
+/** Sends the messages of a lane. The lane calls it only with outcomes that are confirmed. */
 interface LaneOutput {
     void answer(AttemptId to, LockReply reply);
 
     void push(Push push);
 
-    /**
-     * Sends changes of leases, in order, to the members that watch; after the answers of the
-     * same step.
-     */
+    /** Sends changes of leases to the watching members, in order, after the step's replies. */
     void changed(List<LockChange> changes);
 
-    /** Tells every member that this one serves the shard now, so that they reclaim their waits. */
+    /** Announces to all members that this one serves the shard, so they reclaim their waits. */
     void announceClaim(int shard, long epoch);
 
-    /** Asks the owner that the register names to hand over the shard. */
+    /** Requests a handover from the owner that the register names. */
     void askToHandOver(String owner, int shard, long epoch);
 
-    /** Answers a request to hand over; {@code handed} is empty if there is nothing to hand over. */
+    /** Replies to a handover request; {@code handed} is empty if there is nothing to hand over. */
     void handOver(String successor, int shard, Optional<Handed> handed);
 
-    /** Hears of leases that have ended. */
+    /** Returns the listener for leases that have ended. */
     EndedLeases ended();
 }

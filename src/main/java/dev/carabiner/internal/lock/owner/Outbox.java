@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Sends what the lanes of a member say. All answers to one member in one turn of the event loop
- * travel in one message, and so do pushes and changes.
+ * Sends the messages of a member's lanes. All replies to one member in one iteration of the event
+ * loop travel in one message, and so do pushes and changes.
  */
 public final class Outbox implements LaneOutput {
     private final LockPorts ports;
@@ -99,8 +99,8 @@ public final class Outbox implements LaneOutput {
         Map<String, List<LockChange>> readyChanges = takeAll(changes);
         readyAnswers.forEach((to, items) -> send.accept(to, new MemberMessage.Answer(version, items)));
         readyPushes.forEach((to, items) -> send.accept(to, new MemberMessage.Pushed(version, items)));
-        // Send changes after the answers: then a client that reads a lock and later hears of a
-        // change never takes the older for the newer.
+        // Send changes after the replies. Then a client that reads a lock and later receives a
+        // change never mistakes the older state for the newer.
         readyChanges.forEach((to, items) -> send.accept(to, new MemberMessage.Changed(version, items)));
     }
 
@@ -134,7 +134,7 @@ public final class Outbox implements LaneOutput {
     }
 
     /**
-     * Sends one part per turn of the event loop: 100,000 waits in one message would block this
+     * Sends one part per iteration of the event loop: 100,000 waits in one message would block this
      * loop, and the successor's, for a while.
      */
     private void sendInParts(String successor, int shard, ArrayDeque<Handed> parts) {

@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows which requests an owner's pending commands belong to. This is for the owner's log only, so
- * that its lines can be matched with those of the member that received the request.
+ * Maps an owner's pending commands to their requests. This is for the owner's log only, so that its
+ * lines can be matched with those of the member that received the request.
  */
 public final class RequestLogContext {
     private static final Logger LOG = System.getLogger(RequestLogContext.class.getName());
     /**
-     * How many commands are remembered. A late copy is never answered, so it is forgotten only when
+     * How many commands are remembered. A late copy gets no reply, so it is forgotten only when
      * this many others have come.
      */
     private static final int COMMAND_LIMIT = 20_000;
@@ -44,7 +44,7 @@ public final class RequestLogContext {
         this.memberId = memberId;
     }
 
-    /** Notes that a command has reached this owner. */
+    /** Records that a command has reached this owner. */
     public void arrived(RequestId request, int shard, LockCommand command) {
         underWay.put(command.origin(), request);
         if (LOG.isLoggable(Level.DEBUG)) {
@@ -59,7 +59,7 @@ public final class RequestLogContext {
         }
     }
 
-    /** Notes that the command was answered, and forgets it. */
+    /** Logs the reply to a command, and forgets the command. */
     void answered(AttemptId origin, LockReply reply) {
         RequestId request = underWay.remove(origin);
         if (request != null && LOG.isLoggable(Level.DEBUG)) {
@@ -67,7 +67,7 @@ public final class RequestLogContext {
         }
     }
 
-    /** The requests that a step answers, as far as they are known. */
+    /** The requests that a step replies to, as far as they are known. */
     Requests of(LockStep step) {
         return new Requests(step.answers().stream()
                 .map(answer -> underWay.get(answer.to()))

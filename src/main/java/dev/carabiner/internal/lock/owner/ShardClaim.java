@@ -25,9 +25,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes one member the owner of one shard: reads the ring anew, asks a living former owner to hand
- * over, and commits the next epoch under its own id. Ends when the claim stands, or when the ring
- * names another member.
+ * Makes this member the owner of one shard. It reads the ring, reads the shard's register, requests
+ * a handover if another member of the ring owns the shard, and commits the next epoch under its own
+ * id. It retries until the claim is committed, or the ring names another member.
  */
 final class ShardClaim {
     /**
@@ -40,9 +40,9 @@ final class ShardClaim {
     static final Duration WHOLE_HANDOVER_TIMEOUT = Duration.ofSeconds(2);
 
     /**
-     * How old the ring may be when the claim stands. This process can be suspended in between.
-     * Members that have joined since would not be asked to hand over, or for their waits. The steps
-     * of a claim take less, for each is bounded.
+     * How old the ring may be when the claim is committed. This process can be suspended during a
+     * claim, and would then miss the handovers and waits of members that joined meanwhile. A claim
+     * otherwise takes less time, because each of its steps has a timeout.
      */
     private static final Duration RING_AGE_LIMIT = Duration.ofSeconds(5);
 
@@ -60,12 +60,12 @@ final class ShardClaim {
     private Optional<Timers.Timer> handover = Optional.empty();
     private long handoverEndNanos;
     private long lookedNanos;
-    /** Whether the connection to the former owner has closed since this member asked it. */
+    /** Whether the handover request was resent because the connection had closed. */
     private boolean askedTwice;
 
     private boolean closed;
 
-    /** @param handed returns what was handed over with a commit, by its id */
+    /** @param handed returns the soft state that was handed over with a commit id */
     ShardClaim(LaneContext context, int shard, Register register, Function<String, Optional<Handed>> handed) {
         this.context = context;
         this.shard = shard;
@@ -84,7 +84,7 @@ final class ShardClaim {
         closed = true;
     }
 
-    /** Notes an answer of the former owner; {@code all} if no more parts are to come. */
+    /** Receives a reply of the former owner; {@code all} if no more parts are to come. */
     void heard(boolean all) {
         if (handover.isPresent() && all) {
             goOn();
@@ -94,10 +94,10 @@ final class ShardClaim {
     }
 
     /**
-     * Notes that the connection to a member has ended. If that is the former owner, the request or
-     * its answer may be lost, so this member asks once more. If that connection ends too, the owner
-     * has died or is cut off, and the claim goes on without it. The former owner may be alive all
-     * the same: then one of the two loses the compare-and-set, as after a time-out.
+     * Handles a closed connection. If it led to the former owner, the handover request or its reply
+     * may be lost, so this member resends the request. If that connection closes too, the owner has
+     * died or is cut off, and the claim continues without it. If the former owner is still alive,
+     * one of the two loses the compare-and-set, as after a timeout.
      */
     void connectionClosed(String member) {
         Optional<Ownership.Reign> former =
@@ -114,8 +114,7 @@ final class ShardClaim {
         if (closed) {
             return;
         }
-        // Trust only a ring that was read after the claim began: by an older one, any member could
-        // be the owner.
+        // Use only a ring that was read after the claim began. An older one may be out of date.
         lookedNanos = context.now().nanos();
         context.ring().refresh().onComplete(view -> {
             if (view.failed()) {
@@ -168,8 +167,8 @@ final class ShardClaim {
     }
 
     /**
-     * Asks the former owner to hand over. Without asking, a claim could lose forever to an owner
-     * that commits every millisecond.
+     * Requests a handover from the former owner. Without a handover, a claim could lose forever to
+     * an owner that commits every millisecond.
      */
     private void askToHandOver(Ownership.Reign reign) {
         asked = Optional.of(reign);
@@ -186,9 +185,7 @@ final class ShardClaim {
         handover = Optional.of(context.timers().after(silence, this::goOn));
     }
 
-    /**
-     * Continues with a fresh ring: by now it may name another member, which may be at work already.
-     */
+    /** Reads the ring again: by now it may name another member, which may be serving already. */
     private void goOn() {
         handover.ifPresent(Timers.Timer::cancel);
         handover = Optional.empty();
@@ -210,9 +207,9 @@ final class ShardClaim {
                         outcome.complete(
                                 Optional.of(begin(found, outcomeOfWrite.result().get())));
                     } else {
-                        // Another member commits to this register, and perhaps the former owner never
-                        // received the request. Or the claim stands, but took so long that it has to be
-                        // made anew.
+                        // Either another member commits to this register, perhaps a former owner
+                        // that never received the request. Or the claim is committed, but took so
+                        // long that it must be repeated.
                         asked = Optional.empty();
                         later(this::look);
                     }
@@ -224,14 +221,13 @@ final class ShardClaim {
     }
 
     private ShardLane.Serving begin(Optional<ShardState> found, StoredShard committed) {
-        // What was handed over belongs to exactly the state that the handover committed, and to no
-        // later one.
+        // The soft state belongs to exactly the state that the handover committed, to no later one.
         Optional<Handed> orderly = found.map(ShardState::commitId).flatMap(handed);
-        // By the newest ring: a member that has joined during the claim may have waits already.
+        // Use the newest ring: a member that has joined during the claim may have waits already.
         Set<String> coordinators = new HashSet<>();
         context.ring().view().members().forEach(member -> coordinators.add(member.id()));
         orderly.ifPresent(what -> what.ackedBelow().forEach((coordinator, lowest) -> {
-            if (coordinators.contains(coordinator)) { // Numbers of members that have left would never be dropped.
+            if (coordinators.contains(coordinator)) { // A departed member's watermark would never be dropped.
                 context.ackWatermarks().update(coordinator, lowest);
             }
         }));

@@ -26,15 +26,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Does the work of one shard at one member, in one sequence. From the moment a batch is formed
- * until its outcome is known, the shard answers nothing at all. Commands that arrive meanwhile form
- * the next batch.
+ * until its outcome is known, the lane reports no outcome. Commands that arrive meanwhile form the
+ * next batch.
  *
  * <p>A batch that changed something is confirmed by its own compare-and-set. A batch that changed
  * nothing is confirmed by a read that is sent after its last command arrived and shows the value of
  * the last commit. So a member that was paused or cut off, and has lost its shard without knowing,
- * cannot answer from memory. A lane that finds another member's value has lost the shard: it
- * answers {@code moved} to its whole batch, throws its soft state away, and never applies that
- * batch again.
+ * cannot reply from memory. A lane that finds another member's value has lost the shard: it replies
+ * {@code moved} to its whole batch, throws its soft state away, and never applies that batch again.
  */
 public final class ShardLane {
     private static final Logger LOG = System.getLogger(ShardLane.class.getName());
@@ -49,7 +48,7 @@ public final class ShardLane {
     private @Nullable ShardClaim claim;
     private @Nullable Serving serving;
     private boolean busy;
-    /** How many commands are in the batch under way, and when it began; for the observer only. */
+    /** The size of the batch in flight, and when it began; for the observer only. */
     private int batchSize;
 
     private long batchNanos;
@@ -100,7 +99,7 @@ public final class ShardLane {
         return serving == null && claim == null;
     }
 
-    /** Takes commands. The lane answers them once the register has confirmed their outcome. */
+    /** Queues commands. The lane replies once the register has confirmed their outcome. */
     public void offer(List<LockCommand> commands) {
         for (LockCommand command : commands) {
             inbox.offer(command).ifPresent(refused -> context.output().answer(command.origin(), refused));
@@ -116,7 +115,7 @@ public final class ShardLane {
 
     /**
      * Claims the shard if the ring gives it to this member. If the ring takes it away, the lane
-     * keeps it until the new owner asks for it.
+     * keeps it until the new owner requests a handover.
      */
     public void ringChanged() {
         if (isIdle() && !closed && context.owns(context.ring().view(), shard)) {
@@ -150,19 +149,19 @@ public final class ShardLane {
     }
 
     /**
-     * Notes that another member has claimed the shard at this epoch. If that is later than ours,
-     * the shard is lost, and the lane reads the register to find out.
+     * Handles another member's announcement of a claim. If its epoch is later than ours, the shard
+     * is probably lost, and the lane reads the register to find out.
      */
     public void claimedByOther(long epoch) {
         if (claim == null) {
-            handed.clear(); // It fits no state any more, and may be large.
+            handed.clear(); // These handovers are obsolete now, and may be large.
         }
         if (serving != null && serving.state().epoch() < epoch) {
             look();
         }
     }
 
-    /** Reads the register, in case the shard was lost and no message has told this member. */
+    /** Reads the register, in case the shard was lost and the announcement did not arrive. */
     public void look() {
         Serving now = serving;
         if (now != null && !busy && !closed) {
@@ -177,8 +176,8 @@ public final class ShardLane {
     }
 
     /**
-     * Hands the shard over to the member that the ring now names, after the batch under way and, if
-     * one runs, the reclaim period.
+     * Hands the shard over to the member that the ring now names, after the batch in flight and any
+     * reclaim period.
      */
     public void handOverTo(String member, long epoch) {
         if (serving == null || serving.state().epoch() != epoch) {
@@ -190,21 +189,21 @@ public final class ShardLane {
     }
 
     /**
-     * Takes a part of what a former owner hands over. The lane keeps it beyond the claim that
-     * asked for it: the ring may have moved on by now, and may move back before another member
-     * claims the shard.
+     * Receives a part of a handover. The lane keeps it even after the claim that requested it has
+     * ended: the ring may name another member by now, and may change back before that member claims
+     * the shard.
      */
     public void handedOver(Optional<Handed> part) {
         if (serving == null) {
             part.ifPresent(handed::add);
         }
         if (claim != null) {
-            // The former owner answers a second copy of the request too, with nothing.
+            // The former owner replies to a resent request too, with an empty handover.
             claim.heard(part.map(handed::isWhole).orElse(true));
         }
     }
 
-    /** Writes what is left of each lease, now or after the claim that is under way. */
+    /** Writes a checkpoint of each lease, now or after the claim that is in progress. */
     public void checkpoint() {
         wantsCheckpoints = !isIdle();
         pump();
@@ -215,16 +214,14 @@ public final class ShardLane {
         return claim == null && !busy && (serving == null || !isDue(serving));
     }
 
-    /** Notes that messages to this member, or from it, may be lost. */
+    /** Handles a closed connection: messages to or from {@code member} may be lost. */
     public void connectionClosed(String member) {
         if (claim != null) {
             claim.connectionClosed(member);
         }
     }
 
-    /**
-     * Takes no more commands and stops the timer. What the register holds stays for the next owner.
-     */
+    /** Stops all batches, timers and claims. The register keeps its state for the next owner. */
     public void close() {
         closed = true;
         cancelDue();
@@ -234,6 +231,7 @@ public final class ShardLane {
         }
     }
 
+    /** Starts the lane's next piece of work, unless one is in progress. Every event ends here. */
     private void pump() {
         Serving now = serving;
         if (now == null || busy || closed) {
@@ -256,7 +254,7 @@ public final class ShardLane {
                 runBatch(now);
             }
         } else if (context.ring().view().format() > now.stored().format()) {
-            // The next release will not know the old format any more.
+            // Rewrite the shard in the new format: a later release will not read the old one.
             commit(now, nothing(now));
         } else {
             scheduleDue(now);
@@ -268,7 +266,7 @@ public final class ShardLane {
         return next.isPresent() && context.nowNanos() - next.getAsLong() >= 0;
     }
 
-    /** Keeps an alarm that comes early enough: nearly each commit moves the next deadline back. */
+    /** Keeps an alarm that is early enough, because most commits postpone the next deadline. */
     private void scheduleDue(Serving now) {
         OptionalLong next = now.soft().nextDueNanos();
         if (next.isPresent() && (alarm.isEmpty() || next.getAsLong() - alarmNanos < 0)) {
@@ -293,6 +291,7 @@ public final class ShardLane {
         due = Optional.empty();
     }
 
+    /** Applies the next batch, and has the register confirm its step by a commit or a read. */
     private void runBatch(Serving now) {
         List<LockCommand> commands = inbox.next(context.limits().batch());
         now.soft().unreadReclaims(inbox.reclaims());
@@ -318,8 +317,8 @@ public final class ShardLane {
     }
 
     /**
-     * Whether a command brings waits. It gets no answer, so only a read of the register tells an
-     * owner that was cut off that the shard is no longer its own, and the waits would stay with it.
+     * Whether a command brings waits. It has no reply, but its step still needs a read of the
+     * register. Otherwise an owner that has lost the shard unawares would keep the waits.
      */
     private static boolean reclaimsWaits(LockCommand command) {
         return command instanceof LockCommand.Reclaim reclaim
@@ -327,8 +326,8 @@ public final class ShardLane {
     }
 
     private void scheduleOrPump() {
-        // A step that says nothing needs no confirmation. The next may follow at once, in its own
-        // turn of the event loop.
+        // An empty step needs no confirmation. The next may follow at once, in its own iteration of
+        // the event loop.
         cancelDue();
         due = Optional.of(context.timers().after(inbox.isEmpty() ? Duration.ofMillis(1) : Duration.ZERO, this::pump));
     }
@@ -362,6 +361,7 @@ public final class ShardLane {
                 context.logContext().of(step));
     }
 
+    /** Confirms a step that changed nothing: the register must still hold the last commit. */
     private void confirm(Serving now, LockStep step) {
         busy = true;
         cancelDue();
@@ -379,6 +379,7 @@ public final class ShardLane {
         });
     }
 
+    /** Starts the terms of a confirmed step, and sends its replies, pushes and changes. */
     private void confirmed(Serving now, LockStep step) {
         serving = now;
         context.rules().confirmed(now.soft(), step, context.nowNanos());
@@ -401,6 +402,7 @@ public final class ShardLane {
         step.changes().forEach(change -> observer.leaseChanged(change.cause()));
     }
 
+    /** Gives up the shard and the step. Claims again if the ring still names this member. */
     private void lose(Serving now, LockStep step) {
         context.observer().shardLost();
         if (!step.ended().isEmpty()) {
@@ -440,7 +442,7 @@ public final class ShardLane {
                     left.ifPresent(handed::add); // The ring may give the shard back before another claim.
                     leave(now.soft().unanswered());
                     // If the ring gave the shard back meanwhile, this lane was still serving and
-                    // took no notice. No other event will tell it.
+                    // ignored that. No other event would start the claim.
                     claimIfOwner();
                 });
     }
