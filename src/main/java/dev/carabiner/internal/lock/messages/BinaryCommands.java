@@ -41,7 +41,7 @@ final class BinaryCommands {
 
     /** @param base a number that is not greater than that of any command in the message */
     static void write(BinaryWriter out, LockCommand command, long base) {
-        // The numbers count from the base, because they grow for as long as the member lives.
+        // Attempt numbers are relative to the base, because they grow while the member runs.
         command.match(new Writer(out, base));
     }
 

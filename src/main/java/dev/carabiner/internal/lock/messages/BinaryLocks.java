@@ -17,7 +17,7 @@ import java.util.function.Function;
 
 /** The compact form of the values that shards and messages share. */
 final class BinaryLocks {
-    /** Any number of so many digits fits into a long. */
+    /** Any decimal number with this many digits fits into a long. */
     private static final int DIGIT_LIMIT = 18;
 
     private BinaryLocks() {}
@@ -58,18 +58,18 @@ final class BinaryLocks {
     static void writeLease(BinaryWriter out, HeldLease lease) {
         writeRequest(out, lease.request());
         if (lease.leftMillis() > 0 && out.format() >= Checkpoints.FORMAT) {
-            // The time in the next branch is never 0, so a second 0 announces both times.
+            // A minimum hold (below) is never 0, so a second 0 marks a checkpoint and a hold.
             out.number(0).number(0).number(lease.leftMillis()).number(lease.keptMillis());
         } else if (lease.isKept()) {
-            // From format 4 on. No token is 0, so a 0 in its place announces the time.
+            // From format 4 on. No token is 0, so a 0 in its place marks a minimum hold.
             out.number(0).number(lease.keptMillis());
         }
-        // 0 stands for the time to live of the request, which few renewals exceed.
+        // 0 means the time to live of the request, which few renewals exceed.
         boolean same = lease.ttlMillis() == lease.request().ttlMillis();
         out.number(lease.token().value()).number(same ? 0 : lease.ttlMillis()).number(lease.acquiredMillis());
     }
 
-    /** Reads a lease without the invocations that were told of it, which only owners need. */
+    /** Reads a lease without {@link HeldLease#grantedTo}, which only owners need. */
     static HeldLease readLease(BinaryReader in) {
         return readLease(in, rest -> List.of());
     }
@@ -96,7 +96,7 @@ final class BinaryLocks {
                 leftMillis);
     }
 
-    /** Passes over what {@link #writeLease} wrote. */
+    /** Skips what {@link #writeLease} wrote. */
     static void skipLease(BinaryReader in) {
         skipKey(in);
         if (readMode(in) == LockMode.PERMIT) {

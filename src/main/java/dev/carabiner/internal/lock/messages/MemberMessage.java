@@ -53,8 +53,8 @@ public sealed interface MemberMessage {
      * Commands from a coordinator to an owner.
      *
      * @param coordinator the sender
-     * @param ackedBelow the lowest attempt number that the coordinator still wants an answer to;
-     *     attempts below it are closed
+     * @param ackedBelow the coordinator's watermark: it needs no reply to attempts below this
+     *     number
      */
     record Ask(long ringVersion, String coordinator, long ackedBelow, List<Asked> items) implements MemberMessage {
         public Ask {
@@ -86,7 +86,7 @@ public sealed interface MemberMessage {
             items = List.copyOf(items);
         }
 
-        /** One reply. */
+        /** The reply to the attempt with this number. */
         public record Answered(long number, LockReply reply) {}
 
         @Override
@@ -108,8 +108,8 @@ public sealed interface MemberMessage {
     }
 
     /**
-     * Announces that a member has claimed a shard. Every coordinator answers by reclaiming its
-     * waits there, even if it has none.
+     * Announces that a member has claimed a shard. Every coordinator then reclaims its waits there,
+     * even if it has none.
      */
     record Claimed(long ringVersion, int shard, long epoch, String owner) implements MemberMessage {
         @Override
@@ -119,8 +119,8 @@ public sealed interface MemberMessage {
     }
 
     /**
-     * The shard's owner according to the ring asks its owner according to the register to
-     * hand it over.
+     * Requests a handover. The owner that the ring names sends it to the owner that the shard's
+     * register names.
      *
      * @param epoch the epoch of the ownership to end; a late copy of this message cannot end a
      *     later ownership
@@ -133,7 +133,7 @@ public sealed interface MemberMessage {
     }
 
     /**
-     * The answer to {@link HandOver}.
+     * The reply to {@link HandOver}.
      *
      * @param handed empty if the sender does not own the shard
      */
@@ -143,8 +143,7 @@ public sealed interface MemberMessage {
          *
          * @param commitId of the state that the handover committed; the soft state belongs to
          *     exactly that commit
-         * @param ackedBelow for each coordinator, as the former owner knew it; the same
-         *     in each part
+         * @param ackedBelow the former owner's watermark of each coordinator; the same in each part
          * @param part which part of the whole this is
          * @param waitParts how many parts contain waits; they come first
          */
@@ -158,7 +157,7 @@ public sealed interface MemberMessage {
                 return new Handed(commitId, transfer, ackedBelow, Part.WHOLE, 1);
             }
 
-            /** Splits this into messages of at most this many waits or tombstones. */
+            /** Splits this into messages of at most {@code limit} waits or tombstones. */
             public List<Handed> inParts(int most) {
                 List<SoftTransfer> parts = transfer.inParts(most);
                 int withWaits = (int)
@@ -179,8 +178,8 @@ public sealed interface MemberMessage {
     }
 
     /**
-     * Tells an owner which locks are watched at a coordinator. Replaces the previous interest, and
-     * lapses after some seconds unless the coordinator repeats it.
+     * Notifies an owner which locks are watched at a coordinator. Replaces the previous interest,
+     * and lapses after some seconds unless the coordinator resends it.
      *
      * @param coordinator the sender
      */
@@ -207,10 +206,10 @@ public sealed interface MemberMessage {
     }
 
     /**
-     * A question about history or deadlocks, or its answer. No lock depends on it. From format 5 on.
+     * A query about history or deadlocks, or its response. No lock depends on it. Needs format 5.
      *
-     * @param number of the question at the member that asks
-     * @param topic empty in an answer
+     * @param number identifies the query at the member that sent it
+     * @param topic empty in a response
      */
     record Survey(long ringVersion, String sender, long number, String topic, String json) implements MemberMessage {
         @Override

@@ -81,7 +81,7 @@ public final class MemberMessageCodec {
 
     private static MemberMessage.Ask.Asked readAsked(BinaryReader in, String coordinator, long ackedBelow) {
         int shard = in.smallNumber();
-        String request = in.text(); // The empty text stands for no request, which saves a byte in each command.
+        String request = in.text(); // The empty text means no request, which saves a byte in each command.
         return new MemberMessage.Ask.Asked(
                 shard,
                 BinaryCommands.read(in, coordinator, ackedBelow),

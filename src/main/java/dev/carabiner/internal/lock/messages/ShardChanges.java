@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The form of the leases that one commit has changed. From format 5 on, each lease stands alone.
- * Up to format 4, a commit lists all leases of each lock that it has touched.
+ * The form of the leases that one commit has changed. From format 5 on, a commit lists only those
+ * leases. Up to format 4, it lists all leases of each lock that it has touched.
  */
 final class ShardChanges {
     private static final int BY_LEASE_FORMAT = 5;
@@ -56,7 +56,7 @@ final class ShardChanges {
         });
     }
 
-    /** Passes over the changes of one commit. */
+    /** Skips the changes of one commit. */
     static void skip(BinaryReader in) {
         in.skipList(change -> {
             if (change.format() < BY_LEASE_FORMAT) {

@@ -57,7 +57,7 @@ public final class ShardStateCodec {
     }
 
     /**
-     * Writes what one commit has changed, to stand behind the state before.
+     * Writes what one commit has changed, for appending to the previous state.
      *
      * @param changed the leases that are not the same as before
      */

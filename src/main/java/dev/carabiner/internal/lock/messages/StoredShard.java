@@ -8,16 +8,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The state of a shard, and the exact bytes in which its register holds it: the whole state as it
- * once was, and behind it what each commit has changed since. So a commit costs the same whether the
- * shard has ten leases or ten thousand. Once the changes take more bytes than the whole did, the
- * next commit writes the whole anew.
+ * The state of a shard, and the exact bytes in its register: a snapshot of the whole state,
+ * followed by the changes of each commit since. So a commit costs the same whether the shard has
+ * ten leases or ten thousand. Once the changes are larger than the snapshot, the next commit writes
+ * a new one.
  *
- * @param wholeBytes how many of the bytes are the whole state
+ * @param wholeBytes how many of the bytes are the snapshot
  * @param format in which the shard is written
  */
 public record StoredShard(ShardState state, GrowingBytes value, int wholeBytes, int format) {
-    /** So many bytes of changes are worth less than writing the whole. */
+    /** The bytes of changes that may always be appended, however small the snapshot is. */
     private static final int LEAST_CHANGES = 1 << 10;
 
     /** Writes the whole state in this format. */
@@ -41,13 +41,13 @@ public record StoredShard(ShardState state, GrowingBytes value, int wholeBytes, 
         return value.toBuffer();
     }
 
-    /** Whether most of the bytes belong to leases that have ended, so that the whole should be written anew. */
+    /** Whether most bytes belong to leases that have ended, so that a new snapshot is due. */
     public boolean isBloated(long liveBytes) {
         return value.length() > 3 * liveBytes + 2 * LEAST_CHANGES;
     }
 
     /**
-     * Writes the next state behind this one. Empty if the whole has to be written.
+     * Appends the changes that lead to the next state. Empty if a new snapshot has to be written.
      *
      * @param changed the leases that are not the same in the two states; all else that may
      *     differ is the commit id and the last token

@@ -14,7 +14,7 @@ import java.util.Set;
  * every voter does that for all shards before any lock is granted.
  */
 public final class StoredTokens {
-    /** Members of format 3 write a raised shard as a whole, and all voters must come to the same bytes. */
+    /** Format 3 rewrites a raised shard as a whole, and all voters must produce the same bytes. */
     private static final int APPENDING_FORMAT = 4;
 
     private StoredTokens() {}
@@ -66,7 +66,7 @@ public final class StoredTokens {
             return Optional.of(
                     ShardStateCodec.encode(ShardStateCodec.decode(shard).raisedTo(base, incomplete), format));
         }
-        // A change of no lock has only the id of its commit and the last token.
+        // A change without leases holds only its commit id and the last token.
         ShardState raised = new ShardState(1, Optional.empty(), "", last, Map.of(), Map.of()).raisedTo(base, false);
         return Optional.of(shard.copy().appendBuffer(ShardStateCodec.encodeChange(raised, Set.of(), format)));
     }
