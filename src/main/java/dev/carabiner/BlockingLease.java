@@ -5,14 +5,14 @@ import java.util.function.Consumer;
 
 /**
  * A {@link Lease} for code that blocks. It belongs to no thread: any thread may use or close it.
- * Losing it does not interrupt the work. Send the {@link #token} along with what the work writes, or
- * at least call {@link #checkHeld} before each step.
+ * Losing it does not interrupt the work. Send the {@link #token} with each write to another system,
+ * or at least call {@link #checkHeld} before each step.
  */
 public interface BlockingLease extends AutoCloseable {
     /** The name of the lock. */
     String lock();
 
-    /** The id under which the service knows this lease. */
+    /** The lease id, which identifies this lease in requests. */
     String leaseId();
 
     /** The fencing token: higher than that of every grant of this lock before it. */
@@ -25,30 +25,31 @@ public interface BlockingLease extends AutoCloseable {
     Duration remaining();
 
     /**
-     * Returns if the holder may still rely on this lease. Sends no request.
+     * Checks that the holder may still rely on this lease. Sends no request.
      *
-     * @throws LockException {@code lost} otherwise
+     * @throws LockException {@code lost} if the lease was lost or released
      */
     void checkHeld();
 
     /**
-     * Calls the listener once if the lease is {@linkplain Lease#lost lost}, also if that has happened
-     * already. It runs on a thread of the library that is no event loop, and may interrupt the work.
-     * If it is added after the member or client has closed, it runs on the calling thread.
+     * Calls the listener once if the lease is {@linkplain Lease#lost lost}, even if it is lost
+     * already. The listener runs on a thread of the library, never on an event loop, so it may
+     * block or interrupt the work. If it is added after the member or client has closed, it runs on
+     * the calling thread.
      */
     void onLost(Consumer<Lease.Loss> listener);
 
     /**
-     * Renews the lease now, with this time to live from now on. Never brings its end nearer, and a lease
-     * that is renewed automatically never gets a shorter time to live. Fails as
-     * {@link Lease#renew} does.
+     * Renews the lease for {@code ttl} from now, and waits for the response. A renewal never
+     * shortens the lease. If the lease is renewed automatically, a {@code ttl} below its present
+     * one is raised to that value. Fails as {@link Lease#renew} does.
      */
     void renew(Duration ttl) throws InterruptedException;
 
     /**
-     * Replaces the {@linkplain LockOptions#heldAtLeast minimum hold} by one that counts from now. Sends
-     * no request, so more than {@code locks.ttl.max} is refused only at the release: {@link #close} logs
-     * that, and the lease expires.
+     * Replaces the {@linkplain LockOptions#heldAtLeast minimum hold} with this duration, counted
+     * from now. Sends no request, so a duration above {@code locks.ttl.max} is refused only at the
+     * release: {@link #close} then logs the failure, and the lease expires.
      */
     void holdAtLeast(Duration duration);
 
@@ -56,10 +57,10 @@ public interface BlockingLease extends AutoCloseable {
     void downgrade() throws InterruptedException;
 
     /**
-     * Releases the lease, and waits up to 2 s for the confirmation, also on an interrupted thread. The
-     * release is repeated in the background after that, and a failure is logged. Does not throw if
-     * the lease was lost; {@link #checkHeld} tells that. Further calls have no effect. On an event
-     * loop it does not wait.
+     * Releases the lease, and waits up to 2 s for the confirmation, even on an interrupted thread.
+     * After that, the library retries in the background, and logs a failure. Does not throw if the
+     * lease was lost; call {@link #checkHeld} first to detect a loss. Further calls have no effect.
+     * On an event loop it does not wait.
      */
     @Override
     void close();

@@ -14,12 +14,12 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
- * <p>After an interrupt, a time-out or any other failure, the caller holds nothing. If the service
- * does not confirm that within 2 s, the library goes on giving back in the background. Failures are
- * {@link LockException}s with the codes of {@link Locks} and the stack of the caller.
+ * <p>After an interrupt, a timeout or any other failure, the caller holds nothing. If the cluster
+ * does not confirm the cancel or release within 2 s, the library retries in the background.
+ * Failures are {@link LockException}s with the codes of {@link Locks} and the caller's stack trace.
  *
  * <p>On an event loop, each call that would block throws {@link IllegalStateException}. In a
- * verticle with virtual threads, its other tasks run while one waits.
+ * verticle with virtual threads, the verticle's other tasks run while a call waits.
  *
  * <p>An open lease counts as running work: if the member or client closes, or the calling verticle is
  * undeployed, it is renewed for 10 s more. After that it is lost, and left to expire.
@@ -28,8 +28,9 @@ public interface BlockingLocks {
     /**
      * Acquires a lock, and waits for as long as {@link LockOptions#waiting} says.
      *
-     * @throws LockException {@code held} if the wait is zero and the lock is not free, {@code timeout}
-     *     if the wait is over, {@code unavailable} if the service could not answer in that time
+     * @throws LockException {@code held} if the wait is zero and the lock is not free,
+     *     {@code timeout} if the wait has timed out, {@code unavailable} if the cluster could not
+     *     respond in time
      */
     BlockingLease acquire(String name, LockOptions options) throws InterruptedException;
 
@@ -38,7 +39,7 @@ public interface BlockingLocks {
         return acquire(name, LockOptions.defaults().waitingForEver());
     }
 
-    /** As {@link #acquire(String, LockOptions)}, but empty instead of {@code held} and {@code timeout}. */
+    /** As {@link #acquire(String, LockOptions)}, but empty if held or timed out. */
     Optional<BlockingLease> tryAcquire(String name, LockOptions options) throws InterruptedException;
 
     /** Acquires a lock with the {@link LockOptions#defaults}, if it is free. */
@@ -78,8 +79,8 @@ public interface BlockingLocks {
     }
 
     /**
-     * As {@link Locks#partitions(String, int, LockOptions, PartitionHandler)}, with a handler that may
-     * block. Returns when the caller is in the group.
+     * As {@link Locks#partitions(String, int, LockOptions, PartitionHandler)}, with a handler that
+     * may block. Returns when the caller has joined the participants.
      *
      * @throws LockException as {@link Partitions#ready} fails
      */

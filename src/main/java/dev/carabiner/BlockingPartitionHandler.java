@@ -8,6 +8,9 @@ public interface BlockingPartitionHandler {
     /** Starts the work of a partition, and returns. The work itself needs a thread of its own. */
     void start(int partition, BlockingLease lease) throws Exception;
 
-    /** Returns when nothing of the work continues. After a lost lease, it may overlap with {@link #start}. */
+    /**
+     * Stops the work of a partition, and returns when all of it has ended. If the lease is lost,
+     * this call may overlap with {@link #start}.
+     */
     void stop(int partition) throws Exception;
 }

@@ -92,9 +92,9 @@ public final class Carabiner {
     }
 
     /**
-     * Does the first half of {@link #join(VertxOptions, CarabinerOptions)}: opens the gateways.
-     * From then on {@code /health/live} answers, and {@code /health/ready} says what the member is
-     * waiting for. Reads the key and certificate files, and fails with an
+     * Opens the gateways, which is the first half of {@link #join(VertxOptions, CarabinerOptions)}.
+     * From then on {@code /health/live} responds, and {@code /health/ready} reports what the member
+     * is waiting for. Reads the key and certificate files, and fails with an
      * {@link InvalidOptionException} if they are unusable. Fails with an
      * {@link IllegalStateException} that names what is missing or expected if the class path lacks
      * a library of a member, or has an unsupported version of Hazelcast or Netty.
@@ -138,8 +138,8 @@ public final class Carabiner {
 
     private static Future<Carabiner> openGateways(
             Vertx vertx, CarabinerOptions options, Optional<GatewaySecurity.Tls> tls, Observation observation) {
-        // Closed with this Vert.x, however that is closed: one process may run several
-        // members in turn.
+        // The metrics close with this Vert.x, however it is closed, because one process may run
+        // several members one after another.
         Contexts.onClose(vertx, closed -> {
             observation.close();
             closed.succeed();
@@ -200,7 +200,10 @@ public final class Carabiner {
         return scheme + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }
 
-    /** Does the second half: joins the ring and serves requests. */
+    /**
+     * Joins the ring after {@link #open}, and completes when the member serves requests. If joining
+     * fails, closes Vert.x before the future fails.
+     */
     public Future<Carabiner> join() {
         if (Contexts.isClosing(vertx)) {
             return Future.failedFuture(new IllegalStateException("member: closed (expected: an open one)"));
@@ -330,8 +333,8 @@ public final class Carabiner {
      *                 .map(user -> Identity.of(user.subject(), "lock:write"))));
      * }</pre>
      *
-     * @param identities returns who sends a request, and what that user may do; empty: the
-     *     application does not know the user, and the request is refused. Called for each request
+     * @param identities returns the user who sends a request, with that user's scopes. If it
+     *     returns empty, the request fails with {@code unauthenticated}. Called for each request
      *     and WebSocket, on the context of the server; must not block. The settings {@code auth.*}
      *     do not apply
      */
@@ -358,8 +361,8 @@ public final class Carabiner {
     }
 
     /**
-     * The members that this one knows of, ordered by name, including those that are joining or
-     * leaving. Empty until this member has joined.
+     * The members that this one knows of, ordered by name, including those that are leaving. Empty
+     * until this member has joined.
      */
     public List<Member> members() {
         return service.members();
@@ -371,7 +374,7 @@ public final class Carabiner {
     }
 
     /**
-     * Completes if this member cannot continue, with the reason and the remedy. {@link #close} it
+     * Completes if this member cannot continue, with the reason and the remedy. Call {@link #close}
      * then, and join again in this process or another one.
      */
     public Future<Stopped> stopped() {
@@ -392,28 +395,32 @@ public final class Carabiner {
      * Vert.x. The steps are:
      *
      * <ul>
-     *   <li>It stops the shards and the singletons that run here, and waits up to 5 s for each.
-     *   <li>If another member is active, it takes this one out of the ring and hands its shards
-     *       over, with the remaining time of each lease and with the waits.
-     *   <li>It sends clients to other members: it answers requests under way, fails waits with
-     *       {@code unavailable}, and closes sockets with code 1001. A client that repeats its
+     *   <li>It stops the work shards, then the partitions, entities and singletons that run here.
+     *       It waits up to 5 s for each of these two groups.
+     *   <li>If another member is active, it takes this one out of the ring and hands its lock
+     *       shards over, with the remaining time of each lease and with the waits.
+     *   <li>It sends clients to other members: it completes the requests in flight, fails waits
+     *       with {@code unavailable}, and closes sockets with code 1001. A client that retries its
      *       acquire at another member within 4 s, with the same {@code leaseId}, keeps its place in
      *       the queue.
-     *   <li>It undeploys all verticles, and withdraws the waits that they had begun before. Their
+     *   <li>It undeploys all verticles, and cancels the waits that they had begun before. Their
      *       leases are renewed, and {@link #locks} is usable, for as long as they take to stop.
-     *   <li>It withdraws the remaining waits, and gives work under {@link Locks#withLock}
-     *       10 s to end. It completes {@link Lease#lost} of each lease that is still held, and
-     *       releases it; a lease under which work still runs is left to expire.
-     *   <li>It closes Vert.x: it releases the locks of {@code sharedData()}, takes this member out
-     *       of the register, and closes Hazelcast.
+     *   <li>It cancels the remaining waits, and gives work under {@link Locks#withLock} 10 s to
+     *       end. It completes {@link Lease#lost} of each lease that is still held, and releases it;
+     *       a lease under which work still runs is left to expire.
+     *   <li>It closes Vert.x: it releases the locks of {@code sharedData()}, leaves the cluster,
+     *       and closes Hazelcast.
      * </ul>
      *
-     * <p>Completes within about 40 s, even if other members do not answer; an application verticle
-     * that takes longer to stop delays it. Further calls return the outcome of the first.
+     * <p>No timeout covers the whole shutdown. It waits for verticles without a limit. The timeouts
+     * of the other steps add up to about a minute, even if other members do not respond. If all
+     * members stop at once, it may wait 15 s more, so that the others keep a quorum for their
+     * holders. Further calls return the outcome of the first.
      *
-     * <p>The shutdown waits for a verticle's {@code stop()} and for work under a lock, so they
-     * cannot wait for it in turn. Called from there, the future completes early: at once, or after
-     * 10 s if the call cannot be told from others of that verticle. {@link #closed} never does.
+     * <p>The shutdown waits for a verticle's {@code stop()} and for work under a lock, so neither
+     * can wait for the shutdown. If called from there, the future completes early: at once, or
+     * after 10 s if the call comes from a later callback of the work or blocks a worker verticle.
+     * {@link #closed} always waits for the end.
      */
     public Future<Void> close() {
         if (closing.compareAndSet(false, true)) {
@@ -466,7 +473,7 @@ public final class Carabiner {
 
         @Override
         public Future<Void> closeVertx() {
-            // Vert.x answers a second close at once, and the application may have made the first.
+            // If the application has closed Vert.x already, close() completes at once.
             return Future.join(vertx.close(), service.left()).mapEmpty();
         }
     }

@@ -6,9 +6,9 @@ import java.util.Optional;
 
 /**
  * An election, in which one of the candidates leads. It is the lock {@code election/NAME}: a client
- * of any gateway that may take locks can campaign, and an operator can depose a leader by breaking
- * its lease. May be used from any context; futures complete, and handlers run, on the context of
- * the caller.
+ * of any gateway that may take locks can campaign, and an operator can remove the leader of the
+ * election by breaking its lease. May be used from any context; futures complete, and handlers run,
+ * on the context of the caller.
  */
 public interface Election {
     /** The name of the election, without {@code election/}. */
@@ -37,16 +37,16 @@ public interface Election {
     Future<Leadership> campaign(LockOptions options);
 
     /**
-     * Withdraws all campaigns that were begun through this object and have not been won.
+     * Cancels all campaigns that were begun through this object and have not been won.
      *
-     * @return completes when none of them can win any more, or when the service could not be
+     * @return completes when none of them can win any more, or when the cluster could not be
      *     reached; never fails
      */
     Future<Void> withdraw();
 
     /**
-     * The current leader, or empty if there is none. Fails with {@code unavailable} if the service
-     * did not answer.
+     * The current leader, or empty if there is none. Fails with {@code unavailable} if the cluster
+     * did not respond.
      */
     Future<Optional<Leader>> leader();
 
@@ -61,7 +61,7 @@ public interface Election {
 
     /** An active observer. */
     interface Observation {
-        /** Stops the reports. The observer may still receive one that is already on its way. */
+        /** Stops the reports. The observer may still receive a report that is in flight. */
         void close();
     }
 }

@@ -9,40 +9,40 @@ import org.jspecify.annotations.Nullable;
  * Sends messages to the entities of one name, and may host some of them. May be used from any context.
  * Each future of a message completes on the context of the caller, and fails with a {@link KeyedException}.
  *
- * <p>Messages of one context (a verticle, a thread) to one key are handled in the order of sending, and
- * none twice. While a key has no host, its messages wait at the sender, until their time-out. So do not
- * change a body before its future has completed.
+ * <p>Messages of one context (a verticle, a thread) to one key are handled in the order of sending,
+ * and none is delivered twice. While a key has no host, its messages wait at the sender until they
+ * time out, so do not change a body before its future has completed.
  */
 public interface Entities {
     /** For a host, as {@link Partitions#ready}. Completes at once for a caller that only sends. */
     Future<Void> ready();
 
     /**
-     * Sends a request to the entity of a key, which is loaded if need be.
+     * Sends a request to the entity of a key, and loads the entity first if necessary.
      *
      * @param key any text of up to 1024 characters
-     * @param options headers, codec and time-out, as for {@link Keyed#request}
+     * @param options headers, codec and timeout, as for {@link Keyed#request}
      * @throws IllegalArgumentException if the key is too long, or the options cannot be used
      */
     <R> Future<Message<R>> request(String key, @Nullable Object body, DeliveryOptions options);
 
-    /** The same, with a time-out of 30 s. */
+    /** The same, with a timeout of 30 s. */
     default <R> Future<Message<R>> request(String key, @Nullable Object body) {
         return request(key, body, new DeliveryOptions());
     }
 
-    /** Sends a message whose reply is of no interest. Completes when the entity has handled it. */
+    /** Sends a message and ignores the reply. Completes when the entity has handled it. */
     Future<Void> send(String key, @Nullable Object body, DeliveryOptions options);
 
-    /** The same, with a time-out of 30 s. */
+    /** The same, with a timeout of 30 s. */
     default Future<Void> send(String key, @Nullable Object body) {
         return send(key, body, new DeliveryOptions());
     }
 
     /**
-     * Stops hosting, as the end of the calling verticle or of the member also does. Sending stays possible.
+     * Stops hosting; sending stays possible. Hosting also ends with the verticle or the member.
      *
-     * @return completes when the instances here are closed and their leases released, or those are lost
+     * @return completes when the instances here are closed and their leases are released or lost
      */
     Future<Void> close();
 }

@@ -9,17 +9,19 @@ import io.vertx.core.Future;
 @FunctionalInterface
 public interface Entity {
     /**
-     * Handles a message. Two entities that wait for each other's replies wait until their time-outs.
+     * Handles a message. Two entities that wait for each other's replies both time out.
      *
-     * @return the reply. A failure reaches the sender with the reason {@code HANDLER}, and the instance
-     *     stays. To set headers, a codec or a failure code, call {@link KeyedMessage#reply} or
-     *     {@link KeyedMessage#fail} before the future completes; that then takes its place.
+     * @return the reply. A failure reaches the sender with the reason {@code HANDLER}, and the
+     *     instance stays loaded. To set headers, a codec or a failure code, call
+     *     {@link KeyedMessage#reply} or {@link KeyedMessage#fail} before the future completes; the
+     *     future's result is then ignored.
      */
     Future<?> handle(KeyedMessage<Object> message);
 
     /**
-     * Ends this instance: it was idle, room is needed, its partition moves, or its lease is lost. A
-     * crash skips this, so store all that matters before you reply. A failure is logged.
+     * Closes this instance because it was idle, the host has too many instances, its partition
+     * moves, or its lease is lost. A crash skips this call, so store the state before you reply. A
+     * failure is logged.
      */
     default Future<?> close() {
         return Future.succeededFuture();

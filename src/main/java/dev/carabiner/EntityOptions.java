@@ -5,12 +5,15 @@ import java.time.Duration;
 /**
  * How a member hosts entities.
  *
- * @param partitions into how many parts the keys are cut, 1 to 4096; the same on all hosts. A key's
+ * @param partitions the number of partitions, 1 to 4096; the same on all hosts. A key's fencing
  *     tokens rise only for as long as this number and the name stay the same
- * @param ttl of the partitions' leases: about so long the keys of a killed host are not served
- * @param idleTime an instance is closed after so long without a message
- * @param maxInstances on this member; beyond it, the one that has been idle for longest is closed
- * @param maxWaiting how many messages may wait at this host, and at each context that sends here
+ * @param ttl the time to live of the partitions' leases. After a host crashes, its keys are not
+ *     served for about this long
+ * @param idleTime an instance is closed after this time without a message
+ * @param maxInstances the maximum number of instances on this member, at least 1. Beyond it, the
+ *     instance that has been idle for longest is closed
+ * @param maxWaiting how many messages may wait at this host, and at each context that sends from
+ *     this member, 1 to 100,000
  */
 public record EntityOptions(int partitions, Duration ttl, Duration idleTime, int maxInstances, int maxWaiting) {
     private static final int PARTITION_LIMIT = 4_096;

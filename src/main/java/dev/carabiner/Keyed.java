@@ -37,14 +37,14 @@ import org.jspecify.annotations.Nullable;
  * that member. The receiver checks its own ring, and forwards the message once if another member
  * owns the key. If that member is not the owner either, the message fails with {@code unavailable}
  * at once. It fails in the same way if the owner has no consumer for the address, or too many
- * unanswered requests. Every future completes: within the send time-out of its
+ * requests in flight. Every future completes: within the send timeout of its
  * {@link DeliveryOptions} (30 s by default), or when the connection to the member that has the
  * message closes.
  *
  * <p><b>Order.</b> If one context (a verticle, a thread) sends several messages to one address and
  * key, handlers receive them in the order of sending, even if the key changes owner meanwhile. When
  * the owner changes, later messages of the key wait at the sender until the former owner has
- * answered the earlier ones, but no longer than their own time-out. The order is that of arrival:
+ * replied to the earlier ones, but no longer than their own timeout. The order is that of arrival:
  * an asynchronous handler may still be working on one message when the next one arrives.
  *
  * <p>A message that failed with {@code unavailable} is missing from that order, and later messages
@@ -87,8 +87,8 @@ public final class Keyed {
 
     /**
      * Registers the handler for messages to this address whose keys this member owns. The handler
-     * runs on the context of the caller. Register a consumer on every member: if the owner of a key
-     * has none, messages to that key fail with {@code unavailable}.
+     * runs on the context of the caller. Register a consumer on every member that takes keys: if
+     * the owner of a key has none, messages to that key fail with {@code unavailable}.
      *
      * @param address 1 to 1024 characters; separate from the addresses of the event bus
      * @throws IllegalStateException if this member already has a consumer for the address. To use
@@ -111,9 +111,7 @@ public final class Keyed {
         };
     }
 
-    /**
-     * Sends a request to the owner of the key, with the default time-out of the event bus, 30 s.
-     */
+    /** Sends a request to the owner of the key, with the default timeout of the event bus, 30 s. */
     public <R> Future<Message<R>> request(String address, String key, @Nullable Object body) {
         return request(address, key, body, DEFAULTS);
     }
@@ -125,8 +123,8 @@ public final class Keyed {
      * @param body anything that the event bus can carry, up to 8 MiB if the owner is another
      *     member. If its codec decodes to another type than it encodes, the message may fail with
      *     {@code unavailable} while this member loses the key.
-     * @param options headers, codec and time-out, as for any event bus request; {@code localOnly}
-     *     is refused
+     * @param options headers, codec and timeout, as for any event bus request; {@code localOnly} is
+     *     refused
      * @return the handler's reply. Fails with a {@link KeyedException}, or with an
      *     {@link IllegalArgumentException} if no codec is registered for the body.
      */
@@ -145,24 +143,24 @@ public final class Keyed {
     /**
      * Sends a message without a reply.
      *
-     * @return completes when the owner's handler has taken the message and returned; fails as
-     *     {@link #request(String, String, Object, DeliveryOptions)} does. This confirmation is a
-     *     small message back, so a send costs as much as a request whose handler replies at once
-     *     with an empty body, even if the caller ignores the future.
+     * @return completes when the owner's handler has received the message and returned; fails as
+     *     {@link #request(String, String, Object, DeliveryOptions)} does. The owner sends a small
+     *     acknowledgment, so a send costs as much as a request whose handler replies at once with
+     *     an empty body, even if the caller ignores the future.
      */
     public Future<Void> send(String address, String key, @Nullable Object body, DeliveryOptions options) {
         return messaging.get().send(address, key, body, options, Keyed::explained);
     }
 
     /**
-     * Hosts entities, and sends to them. Each key has at most one live instance in the cluster, which
-     * is made at its first message, on the host that holds the lease of its partition. The hosts share
-     * the partitions evenly, whatever the ring says.
+     * Hosts entities, and sends to them. Each key has at most one live instance in the cluster,
+     * which is created at its first message, on the host that holds the lease of its partition. The
+     * hosts share the partitions evenly, regardless of the ring.
      *
      * @param name 1 to 450 bytes of UTF-8
-     * @param factory loads the state of a key, on the context of the caller. It should raise the key's
-     *     token in your store to that of the lease, and each write should check it. If it fails, the
-     *     messages that wait for this key fail with {@code UNAVAILABLE}
+     * @param factory loads the state of a key, on the context of the caller. It should raise the
+     *     key's fencing token in your store to that of the lease, and each write should check it.
+     *     If it fails, the messages that wait for this key fail with {@code UNAVAILABLE}
      * @throws IllegalArgumentException if the name is out of range
      * @throws IllegalStateException if this member hosts entities of this name already
      */
@@ -189,10 +187,10 @@ public final class Keyed {
     }
 
     /**
-     * Spreads work over the members. Shard i has the key {@code name/i} and runs on the member that
-     * owns this key. Every member must call this method with the same count: a shard whose owner
-     * has not called it runs nowhere. If several callers on one member take part, such as the
-     * instances of a verticle, any one of them runs a shard.
+     * Spreads work shards over the members. Shard i has the key {@code name/i} and runs on the
+     * member that owns this key. Every member that takes keys must call this method with the same
+     * count: a shard whose owner has not called it runs nowhere. If several callers on one member
+     * take part, such as the instances of a verticle, any one of them runs a shard.
      *
      * <p>A lease of the lock {@code carabiner.shards/name/i} guards each shard, so that no two
      * members run it at the same time. See {@link ShardHandler} and {@link Lease#lost} for the

@@ -1,6 +1,6 @@
 package dev.carabiner;
 
-/** The failure of a keyed message. It has no stack trace, because it is an answer and not a bug. */
+/** The failure of a keyed message. It is an expected outcome, so it has no stack trace. */
 public final class KeyedException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -12,17 +12,17 @@ public final class KeyedException extends RuntimeException {
     public enum Reason {
         /**
          * The message was certainly not delivered, and the sender may send it again. The key is
-         * changing owner, or its owner has no consumer for the address or too much to do.
+         * changing owner, or its owner is overloaded or has no consumer for the address.
          */
         UNAVAILABLE,
         /**
-         * It is unknown whether the message was delivered: no answer came in time, or the
-         * owner died.
+         * It is unknown whether the message was delivered: no reply arrived in time, or the
+         * connection to the owner closed.
          */
         TIMEOUT,
         /**
-         * The message was not delivered, because it is longer than members send each other: 8 MiB
-         * with its key and headers.
+         * The message was not delivered, because it is for another member and exceeds 8 MiB,
+         * including its key and headers.
          */
         TOO_LARGE,
         /** The message was delivered, and the handler called {@link KeyedMessage#fail} or threw. */
@@ -41,17 +41,17 @@ public final class KeyedException extends RuntimeException {
     }
 
     /**
-     * The code that the handler passed to {@link KeyedMessage#fail}, or 500 if it threw. For the
-     * other reasons 503 ({@code UNAVAILABLE}), 408 ({@code TIMEOUT}) or 413
-     * ({@code TOO_LARGE}).
+     * The code that the handler passed to {@link KeyedMessage#fail}, 500 if it threw, or 413 if its
+     * reply exceeded 8 MiB. For the other reasons 503 ({@code UNAVAILABLE}), 408 ({@code TIMEOUT})
+     * or 413 ({@code TOO_LARGE}).
      */
     public int failureCode() {
         return failureCode;
     }
 
     /**
-     * The ring version of the member that refused the message or gave it up; 0 if the handler
-     * failed it.
+     * The ring version of the member that refused or abandoned the message; 0 if the handler failed
+     * it.
      */
     public long ringVersion() {
         return ringVersion;

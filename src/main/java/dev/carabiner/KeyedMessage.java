@@ -17,7 +17,7 @@ public final class KeyedMessage<T> {
 
     private final Source delivery;
 
-    /** What carries the message. */
+    /** The delivery behind this message. */
     interface Source {
         String key();
 

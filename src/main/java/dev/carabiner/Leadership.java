@@ -12,13 +12,13 @@ public record Leadership(String election, Lease lease) {
     /**
      * The number of this term, higher than that of every leader before. The leader should send it
      * along with everything that it writes to other systems. They can then refuse the writes of a
-     * leader that was deposed and does not know it yet.
+     * leader that has lost its lease and does not know it yet.
      */
     public long term() {
         return lease.token();
     }
 
-    /** Completes when the leadership ends against the leader's will, as {@link Lease#lost} does. */
+    /** Completes when the leadership ends without {@link #resign}, as {@link Lease#lost} does. */
     public Future<Lease.Loss> lost() {
         return lease.lost();
     }

@@ -16,7 +16,7 @@ public interface Lease extends AutoCloseable {
     /** The name of the lock. */
     String lock();
 
-    /** The id under which the service knows this lease. Only its holder needs it. */
+    /** The lease id, which identifies this lease in requests. Only its holder needs it. */
     String leaseId();
 
     /** The fencing token: higher than that of every grant of this lock before it. */
@@ -31,7 +31,7 @@ public interface Lease extends AutoCloseable {
 
     /**
      * How much longer the holder may rely on this lease if no further renewal succeeds, by its own
-     * clock; zero if it is not held. Use it for work that must begin to stop in good time.
+     * clock; zero if it is not held. Use it for work that must begin to stop before the lease ends.
      */
     Duration remaining();
 
@@ -40,19 +40,19 @@ public interface Lease extends AutoCloseable {
      * Rarely needed.
      *
      * @return fails with {@code lost} if the lease is not held any more. Fails with
-     *     {@code unavailable} if the service did not answer; the lease is then held for as long as
-     *     {@link #isHeld} says.
+     *     {@code unavailable} if the cluster did not respond; the lease then keeps its
+     *     {@link #remaining} time.
      */
     Future<Void> renew();
 
     /**
-     * Makes an exclusive lease a shared one without letting go. It keeps its token, and the readers at
-     * the head of the queue join it. Stop writing before this call, whatever its outcome. There is no
-     * way back, because two readers that both asked for it would wait for each other.
+     * Makes an exclusive lease a shared one without releasing the lock. It keeps its token, and the
+     * readers at the head of the queue join it. Stop writing before this call, even if it fails.
+     * There is no upgrade, because two readers that both requested one would wait for each other.
      *
-     * @return completes also if the lease was shared before. Fails with {@code conflict} for permits
-     *     of a semaphore, and with {@code lost} if the lease is not held any more. After
-     *     {@code unavailable} the lease is held in either mode, and the call can be repeated.
+     * @return also succeeds if the lease was shared already. Fails with {@code conflict} for
+     *     permits of a semaphore, and with {@code lost} if the lease is not held any more. After
+     *     {@code unavailable} the lease may be in either mode, and the call can be retried.
      */
     default Future<Void> downgrade() {
         return Future.failedFuture(new LockException(ErrorCode.UNSUPPORTED.label(), "this lease cannot be downgraded"));
@@ -62,19 +62,19 @@ public interface Lease extends AutoCloseable {
      * Releases the lease. Further calls have no effect. The lock stays taken for the rest of
      * {@link LockOptions#heldAtLeast}.
      *
-     * @return completes when the service has confirmed the release. Fails with {@code lost} if the
-     *     lease had ended before. Fails with {@code unavailable} if the service did not answer
+     * @return completes when the cluster has confirmed the release. Fails with {@code lost} if the
+     *     lease had ended before. Fails with {@code unavailable} if the cluster did not respond
      *     within the time to live, after which the lease has ended in any case.
      */
     Future<Void> release();
 
     /**
-     * Completes when the lease ends against its holder's will; never completes if the holder
-     * released it in time. If the lease expires, this future completes before another holder can
-     * get the lock. That holds as long as clocks run within 1 % of each other and this process is
-     * not paused. If an operator breaks the lease, this future completes at once, but the next
-     * holder does not wait for it. If the lease ends with its verticle, its member or its client,
-     * this future completes before the lease is released.
+     * Completes when the lease is lost; never completes if the holder released it in time. If the
+     * lease expires, this future completes before another holder can get the lock. That holds as
+     * long as clocks run within 1 % of each other and this process is not paused. If an operator
+     * breaks the lease, this future completes just after that, and the next holder does not wait
+     * for it. If the lease ends with its verticle, its member or its client, this future completes
+     * before the lease is released.
      *
      * @return the same future for all calls from one verticle, and for all calls from outside
      *     Vert.x, so repeated calls cost nothing
@@ -98,7 +98,7 @@ public interface Lease extends AutoCloseable {
         BROKEN,
         /**
          * The lease has ended with its verticle, its member or its client, it was released or
-         * cancelled elsewhere, or the service has no record of it.
+         * cancelled elsewhere, or the cluster has no record of it.
          */
         GONE
     }

@@ -27,7 +27,7 @@ public interface LeaseSet extends AutoCloseable {
      */
     Future<Lease.Loss> lost();
 
-    /** Releases all leases. Completes when all are answered, and fails if one {@linkplain Lease#release release} does. */
+    /** Releases all leases. Waits for all, and fails if any {@link Lease#release} fails. */
     Future<Void> release();
 
     /** Begins to release all leases, as {@link Lease#close} does. */

@@ -10,13 +10,14 @@ import java.util.concurrent.locks.Lock;
  * one mode are equal. If a thread ends without unlocking, the lock stays held, with a warning.
  *
  * <p>Unlike a lock in one JVM, it can be lost while it is held, so send the token of {@link #lease}
- * along with what the work writes. The methods that lock throw a {@link LockException}:
+ * with each write to another system. The methods that lock throw a {@link LockException}:
  *
  * <ul>
- *   <li>{@code unavailable} if the service could not answer during the wait, or the locks were closed;
+ *   <li>{@code unavailable} if the cluster could not respond during the wait, or the locks were
+ *       closed;
  *   <li>{@code lost} if the thread locks again after its lease was lost;
- *   <li>{@code conflict} if it locks again in a mode that its lease does not cover, as when a reader
- *       asks to write.
+ *   <li>{@code conflict} if it locks again in a mode that its lease does not cover, as when a
+ *       reader requests a write lock.
  * </ul>
  */
 public interface LeasedLock extends Lock {
@@ -27,7 +28,7 @@ public interface LeasedLock extends Lock {
      */
     BlockingLease lease();
 
-    /** Waits for as long as it takes, also through an outage. An interrupt does not cost the place in the queue. */
+    /** Waits without a time limit, even through an outage. An interrupt does not end the wait. */
     @Override
     void lock();
 
@@ -40,11 +41,13 @@ public interface LeasedLock extends Lock {
     boolean tryLock(long time, TimeUnit unit) throws InterruptedException;
 
     /**
-     * Undoes one locking by this thread. The last one releases the lease, as {@link BlockingLease#close} does.
-     * The last one as a writer, by a thread that has also locked as a reader, downgrades the lease.
+     * Decrements the hold count of this thread. At zero, releases the lease as
+     * {@link BlockingLease#close} does. A thread that has locked as both writer and reader
+     * downgrades its lease with its last unlock as a writer.
      *
-     * @throws IllegalMonitorStateException if this thread has not locked the lock. Also if the lease
-     *     was lost: the work may have overlapped with another holder's. The call counts all the same
+     * @throws IllegalMonitorStateException if this thread has not locked the lock. Also if the
+     *     lease was lost, because the work may have overlapped with another holder's; the hold
+     *     count is still decremented then
      */
     @Override
     void unlock();

@@ -1,8 +1,8 @@
 package dev.carabiner;
 
 /**
- * The failure of a lock operation. In a future it has no stack trace, because it is an answer and not
- * a bug. {@link BlockingLocks} throws it with the stack of the caller.
+ * The failure of a lock operation. In a future it has no stack trace, because it is an expected
+ * outcome. {@link BlockingLocks} throws it with the caller's stack trace.
  */
 public final class LockException extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /**
  * How to acquire a lock.
  *
- * @param mode what the lease shares with other leases
+ * @param mode whether the lease is exclusive, shared, or for permits of a semaphore
  * @param permits how many of a semaphore's permits to take; 1 in other modes
  * @param limit how many permits the semaphore has in all; 1 in other modes
  * @param ttl how long the lease lives without a renewal: 100 ms to 24 h unless the members are
@@ -16,11 +16,11 @@ import java.util.stream.Stream;
  * @param renewing whether the lease is renewed automatically until it is released
  * @param holder text that shows people who holds the lock; if empty, the name of the
  *     member or client
- * @param endsWithVerticle whether a lease of {@link Locks#acquire} ends when the verticle that asked
- *     for it is undeployed
- * @param atLeast how long after the grant the lock stays taken, even if it is released earlier
- * @param atMost how long after the grant the lease is given up; zero for no such bound
- * @param holding the leases that cannot be released while this request waits
+ * @param endsWithVerticle whether a lease of {@link Locks#acquire} ends when the verticle that
+ *     acquired it is undeployed
+ * @param atLeast the minimum hold, counted from the grant; see {@link #heldAtLeast}
+ * @param atMost the maximum hold, counted from the grant; zero for none. See {@link #heldAtMost}
+ * @param holding the leases that the caller holds while it waits; see {@link #whileHolding(List)}
  * @param otherLimits whether a semaphore may be in use with other limits
  */
 public record LockOptions(
@@ -44,13 +44,13 @@ public record LockOptions(
 
     static final LockOptions FOR_PARTITIONS = DEFAULTS.withTtl(Duration.ofSeconds(10));
 
-    /** What a lease shares with other leases of the same lock. */
+    /** How many holders a lock may have at a time. */
     public enum Mode {
-        /** Nothing: there is one holder at a time. */
+        /** One holder. */
         EXCLUSIVE,
-        /** The lock with other readers. */
+        /** Any number of readers. */
         SHARED,
-        /** The permits of a semaphore. */
+        /** As many holders as the permits of a semaphore allow. */
         PERMIT
     }
 
@@ -208,7 +208,7 @@ public record LockOptions(
                 otherLimits);
     }
 
-    /** The same options, with another longest wait. */
+    /** The same options, with another maximum wait. */
     public LockOptions waitingFor(Duration longest) {
         return new LockOptions(
                 mode,
@@ -268,7 +268,7 @@ public record LockOptions(
     }
 
     /**
-     * The same options, for a lease that ends with the verticle that asked for it, as one of
+     * The same options, for a lease that ends with the verticle that acquired it, as a lease of
      * {@link Locks#withLock} does. If the lease is still held after the verticle's {@code stop()},
      * {@link Lease#lost} completes and the lease is released. Has no effect outside a verticle.
      */
@@ -282,9 +282,9 @@ public record LockOptions(
      * if the lease is released earlier. So a short job runs once, although its schedulers fire at
      * slightly different moments.
      *
-     * <p>The members keep the lock after the release, also if this process ends. If it dies before
-     * the release, the lease ends with its time to live. If the duration is beyond the members'
-     * {@code locks.ttl.max}, the acquire fails with {@code bad_request}.
+     * <p>The members enforce the minimum hold, even if this process ends after the release. If the
+     * process dies before the release, the lease ends with its time to live. If the duration is
+     * beyond the members' {@code locks.ttl.max}, the acquire fails with {@code bad_request}.
      */
     public LockOptions heldAtLeast(Duration duration) {
         return new LockOptions(
@@ -304,8 +304,9 @@ public record LockOptions(
 
     /**
      * The same options, with a maximum hold, so that a holder that hangs does not keep the lock for
-     * ever. So long after the grant, {@link Lease#lost} completes with {@code EXPIRED} and renewal stops.
-     * The lock is free at the release, or at most one time to live later.
+     * ever. When this duration has passed since the grant, {@link Lease#lost} completes with
+     * {@code EXPIRED} and renewal stops. The lock is free at the release, or at most one time to
+     * live later.
      */
     public LockOptions heldAtMost(Duration duration) {
         require(!duration.isZero(), "atMost", duration, "above zero");
@@ -325,9 +326,9 @@ public record LockOptions(
     }
 
     /**
-     * The same options, for a caller that releases none of these leases while it waits. That lets the
-     * members name a deadlock, and has no other effect. {@link BlockingLocks#asLock} and
-     * {@link BlockingLocks#withLock} say it by themselves, for their thread.
+     * The same options, for a caller that releases none of these leases while it waits. This lets
+     * the members report a deadlock, and has no other effect. {@link BlockingLocks#asLock} and
+     * {@link BlockingLocks#withLock} set this option automatically for the leases of their thread.
      *
      * @param leases at most 100, in place of any that were named before
      */
@@ -362,9 +363,11 @@ public record LockOptions(
     }
 
     /**
-     * The same options, for a semaphore whose limit may change while it is in use. The smallest limit
-     * among the holders and this request counts, so that of no holder is exceeded. Two limits conflict
-     * only if neither caller has this option. Unavailable until the cluster writes format 5.
+     * The same options, for a semaphore whose limit may change while it is in use. The smallest
+     * limit among the holders and this request counts, so no holder's limit is exceeded. Two limits
+     * conflict only if neither caller has this option. Acquires with this option fail with
+     * {@code unavailable} until all members run release 0.2.0 or later and the cluster has switched
+     * to their format (see the page Upgrading).
      */
     public LockOptions allowingOtherLimits() {
         return new LockOptions(

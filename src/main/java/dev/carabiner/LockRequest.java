@@ -20,11 +20,12 @@ public interface LockRequest {
     Future<Lease> granted();
 
     /**
-     * Withdraws the wait. If the lock has been granted meanwhile, completes {@link Lease#lost} and
-     * releases the lease without its minimum hold, so do not call this while work runs under it. Safe to repeat.
+     * Cancels the wait. If the lock has been granted meanwhile, completes {@link Lease#lost} and
+     * releases the lease without its minimum hold, so never call this while work runs under it.
+     * Idempotent.
      *
-     * @return completes when the caller holds nothing: when the service has confirmed that, or after
-     *     the time to live if it cannot be reached. Never fails.
+     * @return completes when the caller holds nothing: when the cluster has confirmed the cancel,
+     *     or after the time to live if it cannot be reached. Never fails.
      */
     Future<Void> cancel();
 }

@@ -7,31 +7,31 @@ import java.util.function.Function;
 /**
  * Locks with leases.
  *
- * <p><b>Giving up on a future does not withdraw the wait.</b> After {@code acquire(…).timeout(…)},
+ * <p><b>A timeout on a future does not cancel the wait.</b> After {@code acquire(…).timeout(…)},
  * {@code await(300, MILLISECONDS)} or an interrupt, the lock is still granted, and its lease is
  * renewed with no holder. Limit the wait with {@link LockOptions#waitingFor}, or use
  * {@link #request} and {@link LockRequest#cancel}.
  *
- * <p>When a verticle is undeployed or fails to start, its waits are withdrawn, and its later requests
- * fail with {@code unavailable}. A lease of {@link #acquire} stays held, because the verticle may
- * have handed it on; see {@link LockOptions#endingWithVerticle}.
+ * <p>When a verticle is undeployed or fails to start, its waits are canceled, and its later
+ * requests fail with {@code unavailable}. A lease of {@link #acquire} stays held, because the
+ * verticle may have handed it on; see {@link LockOptions#endingWithVerticle}.
  *
  * <p>May be used from any context. Each future completes on the context of the caller; its failures
  * are {@link LockException}s.
  */
 public interface Locks {
     /**
-     * Acquires a lock. A time-out or an interrupt of the caller's own leaves the lease behind: use
+     * Acquires a lock. A timeout on the future, or an interrupt, does not cancel the wait: use
      * {@link LockOptions#waitingFor} or {@link #request} instead.
      *
-     * <p>If the service cannot answer, for instance because the lock is changing
-     * owner, the request is repeated until the wait is over, and for at least 2 s. Repeats use the
-     * same lease id and keep the place in the queue.
+     * <p>If the cluster cannot respond, for instance because the lock is changing owner, the
+     * library retries until the wait is over, and for at least 2 s. Retries use the same lease id
+     * and keep the place in the queue.
      *
      * @return the lease. Fails with {@code held} if {@link LockOptions#waiting} is zero and the
      *     lock is not free, with {@code timeout} if it was not granted within the wait, and with
-     *     {@code unavailable} if the service could not answer in that time. After any of these
-     *     failures the caller holds nothing. After {@code unavailable} the service may not know
+     *     {@code unavailable} if the cluster could not respond in that time. After any of these
+     *     failures the caller holds nothing. After {@code unavailable} the cluster may not know
      *     this yet, and may keep the lock taken for up to one time to live.
      */
     Future<Lease> acquire(String name, LockOptions options);
@@ -41,9 +41,9 @@ public interface Locks {
         return acquire(name, LockOptions.defaults());
     }
 
-    /** As {@link #acquire(String, LockOptions)}, for a caller that may have to withdraw its wait. */
+    /** As {@link #acquire(String, LockOptions)}, for a caller that may have to cancel its wait. */
     default LockRequest request(String name, LockOptions options) {
-        // For other implementations, which cannot withdraw a wait: releases what is granted.
+        // Other implementations cannot cancel a wait, so this releases the lease once granted.
         Future<Lease> granted = acquire(name, options);
         return new LockRequest() {
             @Override
@@ -76,9 +76,9 @@ public interface Locks {
     <T> Future<T> withLock(String name, LockOptions options, Function<Lease, Future<T>> work);
 
     /**
-     * Acquires several locks, all or none. Takes them one after the other in the order of their UTF-8
-     * bytes, so callers cannot deadlock, in whatever order they name them. The leases that are held
-     * meanwhile are renewed, and keep others waiting.
+     * Acquires several locks, all or none. Takes them one after the other in the order of their
+     * UTF-8 bytes, so callers cannot deadlock, in whatever order they name them. While it waits for
+     * one lock, it renews the earlier ones, so other callers wait for those.
      *
      * @param names 1 to 100 different names; else the future fails with {@code bad_request}
      * @param options for each lock; {@link LockOptions#waiting} is the wait for all of them together
@@ -95,13 +95,13 @@ public interface Locks {
     }
 
     /**
-     * Shares work among all callers of this name, be they members or clients. Each partition runs on one
-     * of them, under a lease of its own. Their shares differ by at most one, and a join or a leave moves
-     * no more partitions than that needs.
+     * Shares work among all callers of this name, whether members or clients. Each partition runs
+     * on one of them, under a lease of its own. Their shares differ by at most one, and a join or a
+     * leave moves as few partitions as possible.
      *
      * @param name 1 to 450 bytes of UTF-8
      * @param count 1 to 4096; the same for all callers
-     * @param options give the time to live and the holder; nothing else of them counts
+     * @param options only the time to live and the holder are used
      * @throws IllegalArgumentException if the name or the count is out of range
      */
     default Partitions partitions(String name, int count, LockOptions options, PartitionHandler handler) {

@@ -3,23 +3,23 @@ package dev.carabiner;
 import java.util.Optional;
 
 /**
- * A member of the cluster, as the ring register and {@code members.list} show it.
+ * A member of the cluster, as {@code members.list} shows it.
  *
  * @param name the configured name, which stays the same over restarts; the ring is built from it
- * @param id identifies one life of the member: new at every start
+ * @param id identifies one run of the member; new at every start
  * @param address host and {@code cluster.meshPort} of the member, as {@code cluster.join}
  *     takes them
  * @param http base URL of the HTTP gateway, if the member has one
- * @param joinedSeconds when this life joined, in seconds since 1970, for people
- * @param incarnation the version of the ring in which this life first appeared; later lives of the
- *     same name have greater ones
- * @param format the newest format that the member can write. The cluster uses the newest that all
- *     members can
- * @param release the version of Carabiner that the member runs; empty while the ring cannot say it,
- *     for some members are of an old release
- * @param votes whether the member may vote on the registers ({@code cluster.vote}); true while the
- *     ring cannot say it
- * @param takesKeys whether the ring gives keys to the member ({@code ring.keys}); true before format 5
+ * @param joinedSeconds when this run of the member started, in seconds since 1970; for display only
+ * @param incarnation the ring version at which the member entered the ring. It rises whenever a
+ *     member of this name joins again
+ * @param format the newest format of messages and stored state that the member can write. The
+ *     cluster uses the newest that all members can
+ * @param release the version of Carabiner that the member runs; empty if the member joined under an
+ *     old release that did not record it
+ * @param votes whether the member may be a voter ({@code cluster.vote})
+ * @param takesKeys whether the ring gives keys to the member ({@code ring.keys}); always true until
+ *     the cluster writes format 5
  */
 public record Member(
         String name,

@@ -3,8 +3,8 @@ package dev.carabiner;
 import io.vertx.core.json.JsonObject;
 
 /**
- * The failure of an operation, with a code of {@link ErrorCode}. It has no stack trace, because it
- * is an answer and not a bug.
+ * The failure of an operation, with a code of {@link ErrorCode}. It is an expected outcome, so it
+ * has no stack trace.
  */
 public final class OperationFailure extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -11,9 +11,10 @@ import java.util.Set;
  */
 public interface Partitions {
     /**
-     * Completes when this participant is in the group; its partitions start soon after. Waits while the
-     * service is unavailable. Fails with {@code conflict} if the name is in use with another count, and
-     * with {@code forbidden} or {@code bad_request} if the members refuse it. Nothing is held then.
+     * Completes when the caller has joined the participants; its partitions start soon after. Waits
+     * while the cluster is unavailable. Fails with {@code conflict} if the name is in use with
+     * another count, and with {@code forbidden} or {@code bad_request} if the members refuse the
+     * request. After a failure, the caller holds nothing.
      */
     Future<Void> ready();
 
@@ -23,11 +24,11 @@ public interface Partitions {
     /** All participants as this one last saw them, oldest first. One that died stays until its lease expires. */
     List<Participant> participants();
 
-    /** Tells the handler of the participants once they are known, and after each change, on the caller's context. */
+    /** Reports the participants, at first and after each change, on the caller's context. */
     Registration onChange(Handler<List<Participant>> handler);
 
     /**
-     * Leaves the group, and stops the partitions that run here. Safe to repeat.
+     * Leaves the participants, and stops the partitions that run here. Idempotent.
      *
      * @return completes when all have stopped and their leases are released; it does not wait for those whose lease is lost
      */

@@ -35,17 +35,17 @@ public final class Ring {
     }
 
     /**
-     * The version of the ring. It rises with every change of the members; members with the same
-     * version have the same ring.
+     * The version of the ring. It rises whenever the members or the owners of locks change; members
+     * with the same version have the same ring.
      */
     public long version() {
         return latest().version();
     }
 
     /**
-     * The current ring, built from the active members; empty while there are fewer of them than
-     * {@code ring.minMembers}. It is immutable, so several questions to one snapshot get
-     * consistent answers.
+     * The current ring, built from the active members that take keys; empty while fewer members are
+     * active than {@code ring.minMembers}. It is immutable, so several lookups in one snapshot are
+     * consistent.
      */
     public HashRing snapshot() {
         return latest().ring();

@@ -10,12 +10,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A change from one ring to the next. The ring also gets a new version when a member begins to join
- * or to leave, so a change may move no keys.
+ * A change from one ring to the next. The ring also gets a new version for other reasons, such as a
+ * new owner of the locks, so a change may move no keys.
  *
  * @param previous the version before the change
  * @param version the version after it: greater than {@code previous}, and by more than one if
- *     several changes came at once, or if the cluster has begun anew
+ *     several changes came at once, or if the cluster has lost or recovered its state
  */
 public record RingChange(long previous, long version, HashRing before, HashRing after) {
     static RingChange between(MemberRing.Snapshot before, MemberRing.Snapshot after) {

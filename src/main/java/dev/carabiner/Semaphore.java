@@ -5,8 +5,8 @@ import java.util.function.Function;
 
 /**
  * A semaphore: a number of permits that several holders share. All callers must name the same
- * limit; while permits are in use, a request with another limit fails with {@code conflict}.
- * To change it in use, see {@link LockOptions#allowingOtherLimits}.
+ * limit; while permits are in use, a request with another limit fails with {@code conflict}. To
+ * change the limit while permits are held, see {@link LockOptions#allowingOtherLimits}.
  *
  * @param limit how many permits there are in all, at least 1
  */

@@ -3,14 +3,14 @@ package dev.carabiner;
 import io.vertx.core.Future;
 
 /**
- * Handles work that is divided into shards, each of which runs on one member at a time. Its methods
- * run on the context on which {@link Keyed#shards} was called. If a method throws or its future
- * fails, it is called again, after a pause that grows from 100 ms to 10 s.
+ * Handles work that is divided into work shards, each of which runs on one member at a time. Its
+ * methods run on the context on which {@link Keyed#shards} was called. If a method throws or its
+ * future fails, it is called again, after a pause that grows from 100 ms to 10 s.
  */
 public interface ShardHandler {
     /**
-     * Starts the work of a shard. If this fails, nothing of the work may continue: this method is
-     * called again, with the same token.
+     * Starts the work of a shard. If this fails, it must leave no work running. It is then called
+     * again, with the same token.
      *
      * @param token the fencing token of the shard's lease, higher than that of every earlier lease
      *     of this shard. Send it along with everything that the shard writes to other systems.
@@ -18,9 +18,9 @@ public interface ShardHandler {
     Future<Void> started(int shard, long token);
 
     /**
-     * Stops the work of a shard. Once the future completes, nothing of the work may continue,
+     * Stops the work of a shard. The future must complete only when all of the work has ended,
      * because the next member then starts it. Called after {@link #started} has succeeded. If the
-     * lease is lost while {@link #started} is still under way, this method is called at once,
+     * lease is lost while {@link #started} is still in progress, this method is called at once,
      * because little time is left, and again when {@link #started} has ended.
      */
     Future<Void> stopped(int shard);

@@ -24,8 +24,8 @@ public interface SingletonDeployment {
      * Undeploys the verticle if it runs on this member, then lets another member run it. This
      * member never runs it again under this deployment.
      *
-     * @return completes when the verticle has stopped and the service has been told. Never fails,
-     *     and never completes if the {@code stop} method of the verticle never does. Called
+     * @return completes when the verticle has stopped and the release of its lease has ended. Never
+     *     fails, and never completes if the verticle's {@code stop} method never completes. Called
      *     from that method, it completes at once.
      */
     Future<Void> close();

@@ -6,8 +6,8 @@ import java.time.Duration;
 /**
  * How to deploy a verticle on one member at a time.
  *
- * @param ttl the time to live of the lease under which the verticle runs: after the death of its
- *     member it takes this long until another member starts it
+ * @param ttl the time to live of the lease under which the verticle runs. If its member crashes,
+ *     the takeover takes about this long, or longer if that member also owned the lock
  * @param stopping how long the verticle may take to stop; at most half of {@code ttl}. If the lease
  *     cannot be renewed, the member begins to undeploy the verticle this long before the lease
  *     ends. A longer time therefore shortens the outages that the verticle can run through: about 9

@@ -9,8 +9,8 @@
  *
  * <p>The package has two halves. Interfaces, values and failures, such as {@link Lease},
  * {@link Member} and {@link OperationFailure}, use nothing internal, so every other package may use
- * them. The entries, {@link Carabiner}, {@link Ring} and {@link Keyed}, put the parts of a member
- * together. Only they may name internal classes, and no internal class may name them.
+ * them. The entry classes, {@link Carabiner}, {@link Ring} and {@link Keyed}, put the parts of a
+ * member together. Only they may name internal classes, and no internal class may name them.
  *
  * <p>Every class here is for applications. All other classes belong below
  * {@code dev.carabiner.internal}, which may change with any release.
