@@ -7,10 +7,9 @@ import dev.carabiner.internal.hazelcast.HazelcastCluster;
 
 /**
  * Joins Vert.x to a cluster. Unlike the manager that it extends, it serves {@code getLock} from the
- * lock service, and keeps all counters by consensus of the members. So locks exclude each other,
- * and neither locks nor counters block a thread. The lock service starts by itself at the first
- * request for a lock. A member that never requests one serves none, but may be one of those that
- * keep the registers.
+ * lock service, and replicates all counters with Raft. So a lock has one holder at a time, and
+ * neither locks nor counters block a thread. The lock service starts at the first request for a
+ * lock. A member that never requests a lock serves none, but may still be a voter.
  *
  * <p>One instance joins once, and serves one Vert.x.
  *
@@ -18,22 +17,21 @@ import dev.carabiner.internal.hazelcast.HazelcastCluster;
  * the constructor or joining fails with an {@link IllegalStateException} that names the version found.
  *
  * <p>Unless the application configures Hazelcast, shared maps hold the application's own classes,
- * the value classes of the JDK, and what {@code cluster.serializable} names. They refuse others when
- * they are put.
+ * the value classes of the JDK, and the classes that {@code cluster.serializable} names. A put of
+ * any other class fails.
  */
 public final class CarabinerClusterManager extends HazelcastCluster {
     /**
-     * Reads its settings from the environment, or from the file that the environment names.
-     * The defaults are loopback, and as many members that keep the registers as there are,
-     * three at most.
+     * Reads its settings from the environment, or from the file that the environment names. By
+     * default, the member listens on loopback, and up to three of the running members are voters.
      *
      * <p>If the application has a Hazelcast configuration for the cluster manager of Vert.x
      * ({@code cluster.xml} in the class path, or the system property
-     * {@code vertx.hazelcast.config}), this cluster manager uses it too. Settings of the
-     * environment override it, and what the lock service needs is added.
+     * {@code vertx.hazelcast.config}), this cluster manager uses it too. Settings from the
+     * environment override it, and the settings that the lock service needs are added.
      *
      * <p>This constructor has no side effects and does not throw, so a service loader may call it.
-     * The settings are read when Vert.x joins, and that fails if they cannot be used.
+     * The settings are read when Vert.x joins, and joining fails if they cannot be used.
      */
     public CarabinerClusterManager() {}
 
