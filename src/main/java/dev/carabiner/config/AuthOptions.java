@@ -24,7 +24,7 @@ public record AuthOptions(Mode mode, Optional<Path> tokens, Optional<Jwt> jwt) {
 
     /** How callers prove who they are. */
     public enum Mode {
-        /** Not at all: every caller who reaches a gateway may do everything. */
+        /** No authentication: every caller who reaches a gateway may do everything. */
         NONE,
         /** By an API token, whose hash is in a file. */
         TOKENS,
@@ -42,8 +42,8 @@ public record AuthOptions(Mode mode, Optional<Path> tokens, Optional<Jwt> jwt) {
      * @param issuer the required value of {@code iss}
      * @param audience the value that {@code aud} must equal or contain
      * @param algorithms the accepted signature algorithms; never {@code none}
-     * @param leeway how far the token's own times may be exceeded, because clocks differ; whole
-     *     seconds, 0 to 5 min
+     * @param leeway the tolerance for clock skew when the token's times are checked; whole seconds,
+     *     0 to 5 min
      * @param scopesClaim the claims that hold the scopes, as words in one text or as a list: names,
      *     or paths such as {@code realm_access.roles}, separated by commas
      * @param keysAddress the {@code https} address of a JWKS document, if the keys are not in a file

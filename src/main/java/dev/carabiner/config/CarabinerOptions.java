@@ -107,7 +107,7 @@ public final class CarabinerOptions {
 
     private static Cluster cluster(Settings settings) {
         if (ALL_ADDRESSES.contains(settings.text(OptionKey.CLUSTER_HOST))) {
-            // Members tell each other this address, so it must be one that they can connect to.
+            // Members advertise this address to each other, so they must be able to reach it.
             throw settings.refused(OptionKey.CLUSTER_HOST, "one address of this host that the other members can reach");
         }
         return new Cluster(
@@ -185,15 +185,15 @@ public final class CarabinerOptions {
 
     private static OptionalInt rate(Settings settings, Http http, int usual) {
         boolean said = !settings.text(OptionKey.LIMITS_RATE).isEmpty();
-        // Without a port, an application serves the gateway, perhaps to strangers.
+        // Without a port, an application serves the gateway, perhaps to remote clients.
         boolean local = http.isLoopback() && http.port().isPresent();
         OptionalInt unsaid = local ? OptionalInt.empty() : OptionalInt.of(usual);
         return said ? settings.integerOrNone(OptionKey.LIMITS_RATE, 1, 1_000_000) : unsaid;
     }
 
     private static Detection detection(Settings settings) {
-        // The time-out covers at least two heartbeats, so a longer heartbeat would leave no
-        // valid time-out.
+        // The timeout covers at least two heartbeats, so a longer heartbeat would leave no valid
+        // timeout.
         Duration heartbeat =
                 settings.duration(OptionKey.DETECTION_HEARTBEAT, Duration.ofMillis(20), LONGEST_TIMEOUT.dividedBy(2));
         return new Detection(
@@ -226,9 +226,7 @@ public final class CarabinerOptions {
         return new CarabinerOptions(settings.and(texts));
     }
 
-    /**
-     * Returns whether file, environment, flags or program have set this key, be it to its default.
-     */
+    /** Whether the file, the environment, a flag or code has set this key, even to its default. */
     public boolean isSet(String key) {
         return OptionKey.of(key).filter(settings::has).isPresent();
     }
@@ -297,7 +295,7 @@ public final class CarabinerOptions {
         return takesKeys;
     }
 
-    /** Returns {@code locks.history}: how much memory this member spends on past leases. */
+    /** Returns {@code locks.history}: the memory for past leases on this member, in bytes. */
     public int historyBytes() {
         return historyBytes;
     }
@@ -336,7 +334,7 @@ public final class CarabinerOptions {
 
     /**
      * Returns the variables that have the name of a setting but were set by Kubernetes or Docker,
-     * to tell the address of a service: {@code CARABINER_HTTP_PORT=tcp://10.96.0.12:8080} for a
+     * to publish the address of a service: {@code CARABINER_HTTP_PORT=tcp://10.96.0.12:8080} for a
      * service called {@code carabiner-http}. A member logs them when it starts.
      */
     public List<String> ignoredVariables() {
@@ -402,19 +400,19 @@ public final class CarabinerOptions {
      * How members find and reach each other.
      *
      * @param name only members of the same name join each other
-     * @param host the one address that the member listens on and tells the others
-     * @param port of Hazelcast
-     * @param busPort of the event bus between members
-     * @param meshPort at which other members find this one, and exchange locks with it
-     * @param join where to look for members; empty: the next ports on this host
-     * @param raft how many members keep the registers: 3, 5 or 7. Empty: three if {@code join}
-     *     names three members or more, else as many as there are, three at most
-     * @param vote whether this member may be one of them
+     * @param host the one address that the member listens on and advertises to the others
+     * @param port Hazelcast's port
+     * @param busPort the port of the event bus between members
+     * @param meshPort the port for discovery, Raft and lock traffic between members
+     * @param join where to look for members; empty: ports 5901 to 5920 on this host
+     * @param raft the number of voters: 3, 5 or 7. Empty: three if {@code join} names three members
+     *     or more, else as many as are running, up to three
+     * @param vote whether this member may be a voter
      * @param form whether this member forms a cluster without others if it finds none
-     * @param tls of the mesh and the event bus between members, always with an authority; empty: in
-     *     clear text
+     * @param tls the TLS files for {@code meshPort} and {@code busPort}, always with a CA; empty:
+     *     no TLS
      * @param tlsNames further members to admit besides those in {@code join}: names that their
-     *     certificates carry, or {@code *} for all certificates of the authority
+     *     certificates carry, or {@code *} for all certificates of the CA
      */
     public record Cluster(
             String name,
@@ -462,14 +460,14 @@ public final class CarabinerOptions {
         }
 
         /**
-         * Whether nothing is granted before {@link #voters} members were here at once, or while a
-         * majority of them is away. If not, one member alone may begin, and go on alone.
+         * Whether the cluster grants nothing until {@link #voters} members have run at once, nor
+         * without a quorum. If false, a single member may start alone and continue alone.
          */
         public boolean isStrict() {
             return raft.isPresent() || join.size() >= 3;
         }
 
-        /** How many members are to keep the registers once so many are here. */
+        /** The number of voters that the cluster has when enough members are running. */
         public int voters() {
             return raft.orElse(3);
         }
@@ -486,15 +484,16 @@ public final class CarabinerOptions {
     /**
      * The HTTP gateway.
      *
-     * @param port where it listens; empty: nowhere, an application mounts its router
+     * @param port the port to listen on; empty: none, because the application mounts the router
      * @param names that requests may carry in {@code Host} besides those of loopback and
      *     {@code host}, in lower case; {@code *.} at the beginning stands for any one or
      *     more labels
-     * @param origins of pages from elsewhere that may use the gateway, as browsers write them, or
+     * @param origins other origins whose pages may use the gateway, as browsers write them, or
      *     {@code *} for all
-     * @param trustedProxies addresses and networks of proxies whose {@code X-Forwarded-*} counts
-     * @param tls the files for TLS; if they include authorities, each client must show a
-     *     certificate that these accept. Empty: in clear text
+     * @param trustedProxies addresses and networks of proxies whose {@code X-Forwarded-*} headers
+     *     are trusted
+     * @param tls the files for TLS; if they include CAs, each client must present a certificate
+     *     from one of them. Empty: no TLS
      */
     public record Http(
             String host,
@@ -532,13 +531,13 @@ public final class CarabinerOptions {
     /**
      * The lock service.
      *
-     * @param shards how many registers the lock table is split into; the same on all members
-     * @param ttlDefault for requests that name no time to live
+     * @param shards the number of lock shards; the same on all members
+     * @param ttlDefault the time to live for requests that specify none
      * @param waitMax the longest wait that a request may ask for
      * @param waitersMax how many callers may wait for one lock
      * @param memoryBytes the size of all leases of the cluster; each shard has an equal part
-     * @param coldStartGrace how long a shard register grants nothing after it had to be created
-     *     anew; zero if one member alone may begin, unless it is set
+     * @param coldStartGrace how long a newly created lock shard grants nothing, so that fencing
+     *     tokens keep rising across a full restart. By default zero if a member may start alone
      */
     public record Locks(
             int shards,
@@ -590,7 +589,7 @@ public final class CarabinerOptions {
      *
      * @param frame the largest WebSocket message, in bytes
      * @param body the largest HTTP body, in bytes
-     * @param connections open at one member at the same time
+     * @param connections the maximum number of open connections at one member
      * @param rate requests a second from one client that has not authenticated; empty: no limit. For
      *     the others, see {@link CarabinerOptions#subjectRate}
      * @param headers the largest size of all headers of a request, in bytes
@@ -603,9 +602,9 @@ public final class CarabinerOptions {
     }
 
     /**
-     * When a member gives up the connection to another one that is silent.
+     * Failure detection: when a member closes its connection to a silent member.
      *
-     * @param heartbeat the time between two signs of life
+     * @param heartbeat the time between two heartbeats
      * @param timeout how long a member may be silent; at least twice the heartbeat. On machines
      *     that stall, up to three times as long
      */

@@ -6,7 +6,7 @@ import java.util.OptionalInt;
  * Where to look for a member to join: {@code HOST}, {@code HOST:PORT}, {@code [IPV6]} or
  * {@code [IPV6]:PORT}.
  *
- * @param host name or address, never looked up here; an IPv6 address without its brackets
+ * @param host a name or address, not resolved here; an IPv6 address without its brackets
  * @param port 1 to 65535; empty means the default of {@code cluster.meshPort}
  */
 public record JoinAddress(String host, OptionalInt port) {

@@ -379,7 +379,7 @@ enum OptionKey {
         return defaultText;
     }
 
-    /** Returns what people need to know about this setting. */
+    /** Returns the documentation of this setting. */
     SettingGuide guide() {
         String words =
                 switch (this) {

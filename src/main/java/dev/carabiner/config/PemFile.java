@@ -8,7 +8,7 @@ import java.nio.file.Path;
 /**
  * A PEM file that a setting names.
  *
- * @param key of the setting, such as {@code http.tls.certificate}
+ * @param key the name of the setting, such as {@code http.tls.certificate}
  */
 public record PemFile(String key, Path path) {
     /**

@@ -4,8 +4,8 @@ package dev.carabiner.config;
  * A TCP port to listen on.
  *
  * @param number 0 to 65535; 0 takes any free port
- * @param named whether the user asked for this very number. If not, it is a default, and the member
- *     takes the next free port when it is in use
+ * @param named whether the user set this number. If false, it is a default, and the member takes
+ *     the next free port when it is in use
  */
 public record Port(int number, boolean named) {
     /** The greatest port number. */
@@ -17,7 +17,7 @@ public record Port(int number, boolean named) {
         }
     }
 
-    /** Whether any free port will do. */
+    /** Whether the number is 0, which means any free port. */
     public boolean isAny() {
         return number == 0;
     }

@@ -26,8 +26,8 @@ final class ServiceVariables {
         if (variable.endsWith(PORT)) {
             return ADDRESS.matcher(value).matches();
         }
-        // A user may well give a member a name while a service tells its address, so the value
-        // counts too.
+        // A user may set a member's name while a service of the same prefix exists, so check the
+        // value too.
         return variable.endsWith(NAME)
                 && LINK.matcher(value).matches()
                 && contain(variable.substring(0, variable.length() - NAME.length()) + PORT, environment);

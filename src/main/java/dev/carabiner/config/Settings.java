@@ -245,7 +245,7 @@ final class Settings {
         return read(key, hint, stripped -> atHome(Path.of(withoutLineBreak(written(key)))));
     }
 
-    /** No shell expands {@code ~} in a file. Earlier releases took it for a name, and what they stored there stays in use. */
+    /** No shell expands {@code ~} in a file. If the literal path exists, it stays in use, because it may hold data. */
     private static Path atHome(Path path) {
         return path.startsWith("~") && !Files.exists(path)
                 ? Path.of(System.getProperty("user.home") + path.toString().substring(1))

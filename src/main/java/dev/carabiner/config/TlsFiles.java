@@ -9,8 +9,8 @@ import java.util.Optional;
  *
  * @param certificate the endpoint's own certificate first, then those of its issuers in order
  * @param key the private key of the first certificate
- * @param authorities those whose certificates are accepted from the other side; empty if the
- *     endpoint asks for no certificate
+ * @param authorities the CAs that the endpoint trusts for its peer's certificate; empty if it
+ *     requests no certificate
  */
 public record TlsFiles(PemFile certificate, PemFile key, Optional<PemFile> authorities) {
     /** Returns the files, in the order in which {@link #parse} expects their contents. */
@@ -32,9 +32,9 @@ public record TlsFiles(PemFile certificate, PemFile key, Optional<PemFile> autho
 
     /**
      * Checks the contents of the files. The key must belong to the first certificate, which must be
-     * valid today; the other certificates must be those of its issuers.
+     * valid now; the other certificates must be those of its issuers.
      *
-     * @param contents of each of {@link #all}
+     * @param contents the bytes of each file, in the order of {@link #all}
      * @throws InvalidOptionException if they cannot be used; the message names key, path and what
      *     was expected
      */

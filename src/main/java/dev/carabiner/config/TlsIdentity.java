@@ -24,9 +24,9 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * The certificate and key of a TLS endpoint, and the authorities that it accepts. Already checked:
- * the key belongs to the certificate, and the certificate was valid when it was read. The printed
- * form reveals nothing of the key.
+ * The certificate and key of a TLS endpoint, and the CAs that it trusts. Already checked: the key
+ * belongs to the certificate, and the certificate was valid when it was read. The printed form
+ * reveals nothing of the key.
  */
 public final class TlsIdentity {
     private static final Duration EXPIRY_WARNING_PERIOD = Duration.ofDays(14);
@@ -85,8 +85,8 @@ public final class TlsIdentity {
     }
 
     /**
-     * Checks that another endpoint with the same authorities would accept this one, both as server
-     * and as client.
+     * Checks that another endpoint with the same CAs would accept this one, both as server and as
+     * client.
      *
      * @throws InvalidOptionException if it would not; the message names key, path and what
      *     was expected
@@ -138,7 +138,7 @@ public final class TlsIdentity {
         return PemBlock.text("PRIVATE KEY", key.getEncoded());
     }
 
-    /** Returns the certificates of the accepted authorities, as PEM. */
+    /** Returns the certificates of the trusted CAs, as PEM. */
     public Optional<String> authoritiesPem() {
         return authorities.map(PemCertificates::text);
     }
@@ -163,7 +163,7 @@ public final class TlsIdentity {
         }
     }
 
-    /** Whether the other identity has the same certificates, key and authorities. */
+    /** Whether the other identity has the same certificates, key and CAs. */
     public boolean isSameAs(TlsIdentity other) {
         return chain.equals(other.chain)
                 && Arrays.equals(key.getEncoded(), other.key.getEncoded())

@@ -16,9 +16,9 @@
  *       them completely. No message shows their contents.
  * </ul>
  *
- * <p>Glossary: a <b>key</b> is the dotted name of a setting ({@code locks.ttl.default}); its
- * <b>text</b> is what a user wrote for it; its <b>origin</b> is the place where the user wrote it:
- * a file, an environment variable, or a flag.
+ * <p>A <b>key</b> is the dotted name of a setting ({@code locks.ttl.default}); its <b>text</b> is
+ * what a user wrote for it; its <b>origin</b> is the place where the user wrote it: a file, an
+ * environment variable, or a flag. The page Glossary defines the other terms.
  */
 @NullMarked
 @CheckReturnValue
