@@ -23,14 +23,15 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Measures the waits, holds and losses of one client's or member's locks, from the binding on. The meters
- * begin with {@code carabiner.client}, and no tag has the name of a lock.
+ * Measures the waits, holds and losses of one client's or member's locks, from the call of
+ * {@link #bindTo} on. The names of the meters begin with {@code carabiner.client}, and no tag
+ * contains the name of a lock.
  */
 public final class LockMetrics implements MeterBinder {
     private final ScopedLocks locks;
     private final Tags tags;
 
-    /** @param tags keys and values in turns, which tell several clients of one registry apart */
+    /** @param tags alternating keys and values, which distinguish clients in one registry */
     public LockMetrics(Locks locks, String... tags) {
         this(locks.blocking(), tags);
     }

@@ -1,6 +1,6 @@
 /**
- * Gives the figures of an application's locks to its own Micrometer registry. The application brings
- * {@code micrometer-core}.
+ * Reports metrics of an application's locks to its own Micrometer registry. The application
+ * provides {@code micrometer-core}.
  *
  * <p>May use {@code dev.carabiner}, {@code holder.blocking}, {@code holder.scope} and
  * {@code holder.lease}. Entry class: {@link LockMetrics}.
