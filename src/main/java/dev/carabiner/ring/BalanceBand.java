@@ -1,8 +1,8 @@
 package dev.carabiner.ring;
 
 /**
- * The balance to expect of a ring. Of a hundred rings with these weights and virtual nodes, but
- * other names, ninety-nine have all their members within the band.
+ * The balance to expect of a ring. In 99 % of the rings with these weights and virtual nodes but
+ * other names, all members are within the band.
  *
  * @param min the lower bound of the smallest share for its weight, relative to the mean: at most 1
  * @param max the upper bound of the greatest share for its weight, relative to the mean: at least 1

@@ -7,9 +7,9 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A consistent-hash ring: tells which member owns a key. Immutable, so all threads may share one
- * snapshot; a change of members creates another ring. Looking up an owner takes a few nanoseconds
- * for any number of members. It allocates nothing beyond what the hash does
+ * A consistent-hash ring, which assigns each key to a member. Immutable, so all threads may share
+ * one snapshot; a change of members creates another ring. Looking up an owner takes a few
+ * nanoseconds for any number of members. It allocates nothing beyond what the hash does
  * ({@link RingHash#XXH3}: nothing).
  */
 public final class HashRing {
@@ -22,10 +22,7 @@ public final class HashRing {
     /** The maximum number of points of a ring, of all members together; they take about 300 MiB. */
     public static final int MAX_POINTS = 1 << 24;
 
-    /**
-     * If one member in this many has changed, drawing the ring anew takes less time than
-     * changing it.
-     */
+    /** If one member in this many has changed, rebuilding the ring is faster than editing it. */
     private static final int REDRAW_FROM = 25;
 
     private final RingHash hash;
@@ -226,7 +223,7 @@ public final class HashRing {
     /**
      * A hash of everything that decides which member owns a key: hash function, virtual nodes, and
      * name, weight and zone of each member. Equal on all cluster members that see the same ring,
-     * however they came to it.
+     * regardless of the order of changes.
      */
     public long digest() {
         Long known = digest;
@@ -239,11 +236,11 @@ public final class HashRing {
 
     /**
      * Finds exactly the ranges of keys that have another owner in the next ring. They are as few as
-     * possible, in order of their start; a range that runs over the top comes last. Owners are
-     * compared by name.
+     * possible, in order of their start; a range that wraps around comes last. Owners are compared
+     * by name.
      *
-     * @throws IllegalArgumentException if the rings hash keys differently, for then their ranges
-     *     cannot be compared
+     * @throws IllegalArgumentException if the rings hash keys differently, because then their
+     *     ranges cannot be compared
      */
     public List<MovedRange> diff(HashRing next) {
         requireSameKeys(next);

@@ -5,11 +5,11 @@ import java.util.Optional;
 
 /**
  * A range of keys that changed their owner: those whose hashes lie in {@code [start, end)}. A range
- * may run over the top of the circle; then its end is the smaller number. No range is empty: if
- * start and end are equal, it is the {@link #fullCircle}.
+ * may wrap around from the highest hash to 0; then its end is the smaller number. No range is
+ * empty: if start and end are equal, it is the {@link #fullCircle}.
  *
  * @param start the first hash, unsigned
- * @param end the first hash behind the range, unsigned
+ * @param end the first hash after the range, unsigned
  * @param from the name of the owner before, if there was one
  * @param to the name of the owner now, if there is one; always differs from {@code from}
  */
@@ -21,8 +21,8 @@ public record MovedRange(long start, long end, Optional<String> from, Optional<S
     }
 
     /**
-     * The part of the circle that these ranges of one difference cover, 0 to 1. About the same part
-     * of all keys moved.
+     * The fraction of all hashes that the ranges of one {@link HashRing#diff} cover, 0 to 1. About
+     * the same fraction of all keys moved.
      */
     public static double share(Collection<MovedRange> ranges) {
         long covered = 0;

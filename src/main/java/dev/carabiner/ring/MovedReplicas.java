@@ -5,11 +5,11 @@ import java.util.List;
 
 /**
  * A range of keys that got other replicas, or the same ones in another order: those whose hashes
- * lie in {@code [start, end)}. A range may run over the top of the circle; then its end is the
- * smaller number. If start and end are equal, the range is the whole circle.
+ * lie in {@code [start, end)}. A range may wrap around from the highest hash to 0; then its end is
+ * the smaller number. If start and end are equal, the range is the whole circle.
  *
  * @param start the first hash, unsigned
- * @param end the first hash behind the range, unsigned
+ * @param end the first hash after the range, unsigned
  * @param from the names of the replicas before, the owner first; empty if the ring had no members
  * @param to the names of the replicas now, the owner first; always differs from {@code from}
  */
@@ -22,7 +22,7 @@ public record MovedReplicas(long start, long end, List<String> from, List<String
         }
     }
 
-    /** The part of the circle that these ranges of one difference cover, 0 to 1. */
+    /** The fraction of all hashes that the ranges of one diff cover, 0 to 1. */
     public static double share(Collection<MovedReplicas> ranges) {
         return ranges.stream().mapToDouble(MovedReplicas::share).sum();
     }
@@ -37,7 +37,7 @@ public record MovedReplicas(long start, long end, List<String> from, List<String
                 .sum();
     }
 
-    /** The part of the circle that the range covers, above 0 to 1. */
+    /** The fraction of all hashes that the range covers: above 0, at most 1. */
     public double share() {
         return start == end ? 1 : Circle.share(end - start);
     }

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A change of a ring that is being considered. */
+/** A change of a ring, for a dry run with {@link WhatIf}. */
 public sealed interface ProposedChange {
     /**
      * Returns the ring after the change.
@@ -34,10 +34,10 @@ public sealed interface ProposedChange {
     }
 
     /**
-     * Parses {@code add:NAME[:WEIGHT[:ZONE]],remove:NAME}, with any number of changes. Names
-     * may contain colons, as in {@code host:5801}. The weight is the first number of at most
-     * {@link RingMember#MAX_WEIGHT} between colons, outside of brackets. The text behind it
-     * is the zone.
+     * Parses {@code add:NAME[:WEIGHT[:ZONE]],remove:NAME}, with any number of changes. Names may
+     * contain colons, as in {@code host:5801}. The weight is the first number of at most
+     * {@link RingMember#MAX_WEIGHT} between colons, outside of brackets. The text after it is the
+     * zone.
      *
      * @throws IllegalArgumentException if the text has another form
      */

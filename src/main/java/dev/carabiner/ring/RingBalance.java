@@ -10,10 +10,10 @@ import java.util.TreeMap;
  *
  * @param members each member's share of the circle by its name, 0 to 1; they add up to 1
  * @param zones the same by zone, without the members that have no zone
- * @param maxToMean the greatest share for its weight, relative to the mean: 1 is even, 1.2 means 20
- *     % more than due
- * @param minToMean the smallest share for its weight, relative to the mean: 1 is even, 0.8 means 20
- *     % less than due
+ * @param maxToMean the greatest share for its weight, relative to the mean: 1 is even, 1.2 means
+ *     20 % more than a fair share
+ * @param minToMean the smallest share for its weight, relative to the mean: 1 is even, 0.8 means
+ *     20 % less than a fair share
  * @param expected the bounds of both ratios for most rings with this many points
  */
 public record RingBalance(

@@ -5,12 +5,12 @@ import java.util.Optional;
 /**
  * A member as the ring sees it.
  *
- * @param name must stay the same over restarts, for the member's points come from it: 1 to 255
- *     characters, no control character
+ * @param name must stay the same over restarts, because the member's points are derived from it: 1
+ *     to 255 characters, no control character
  * @param weight the member's part of the keys, relative to the other members: above 0, at most
  *     {@link #MAX_WEIGHT}
- * @param zone names what may fail together with this member, if known: 1 to 255 characters, no
- *     control character
+ * @param zone the failure domain, such as a rack, if known: 1 to 255 characters, no control
+ *     character
  */
 public record RingMember(String name, double weight, Optional<String> zone) {
     /**

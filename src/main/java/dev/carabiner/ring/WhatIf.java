@@ -35,12 +35,12 @@ public record WhatIf(HashRing before, HashRing after, List<MovedRange> ranges) {
      *
      * @param from the present owner, if there is one
      * @param to the future owner, if there would be one
-     * @param share the part of all keys, 0 to 1
+     * @param share the fraction of all keys, 0 to 1
      * @param ranges the number of ranges that would move
      */
     public record Flow(Optional<String> from, Optional<String> to, double share, int ranges) {}
 
-    /** The part of all keys that would get another owner, 0 to 1. */
+    /** The fraction of all keys that would get another owner, 0 to 1. */
     public double moved() {
         return MovedRange.share(ranges);
     }

@@ -33,13 +33,13 @@
  * each time. A table of replicas would take more memory than the points, and most of it would
  * change with every member.
  *
- * <p>Glossary:
+ * <p>The terms of this package (the page Glossary defines the others):
  *
  * <ul>
  *   <li><b>point</b>: a place on the circle, unsigned, taken by one virtual node of one member.
  *   <li><b>virtual nodes</b>: how many points a member of weight 1 has.
- *   <li><b>range</b>: a stretch of the circle, start included, end excluded; it may run
- *       over the top.
+ *   <li><b>range</b>: a stretch of the circle, start included, end excluded; it may run over the
+ *       top, that is, wrap around from the highest hash to 0.
  *   <li><b>share</b>: the length of a range, or of all ranges of a member, as a part of the circle.
  *   <li><b>segment</b>: one of the equal parts of the circle. Their number is a power of two, and
  *       each has some 50 points.
@@ -47,7 +47,7 @@
  *   <li><b>owner</b>: inside the package, also the number that stands for a member in the table
  *       of points.
  *   <li><b>zone</b>: members that may fail together. All members without a zone count as one zone,
- *       for nothing says that they are apart.
+ *       because they are not known to fail independently.
  * </ul>
  */
 @NullMarked
