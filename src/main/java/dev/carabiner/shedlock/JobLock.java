@@ -24,7 +24,7 @@ final class JobLock extends AbstractSimpleLock {
     /** Gives the lease the minimum hold that the configuration has left. */
     static SimpleLock of(BlockingLease lease, LockConfiguration configuration, Duration ttl) {
         Duration left = Duration.between(ClockProvider.now(), configuration.getLockAtLeastUntil());
-        // That clock counts whole milliseconds. A fraction would keep a lock that asks for no hold.
+        // ShedLock's clock counts whole milliseconds. A fraction would become a minimum hold.
         lease.holdAtLeast(Duration.ofMillis(Math.max(0, left.toMillis())));
         return new JobLock(lease, configuration, ttl);
     }
@@ -64,7 +64,7 @@ final class JobLock extends AbstractSimpleLock {
             });
         } catch (LockException | InterruptedException failure) {
             if (failure instanceof LockException refused && refused.code().equals(ErrorCode.LOST.label())) {
-                // ShedLock allows no unlock after this, and the members may still keep the lease.
+                // ShedLock allows no unlock after this, and the members may still have the lease.
                 lease.close();
                 return Optional.empty();
             }
@@ -72,7 +72,7 @@ final class JobLock extends AbstractSimpleLock {
         }
     }
 
-    /** After one failure, {@code KeepAliveLockProvider} would never extend again. A lease that has ended throws {@code lost}. */
+    /** Retries until {@code lost}, because {@code KeepAliveLockProvider} stops at one failure. */
     private void renewWhileHeld(Duration ttl) throws InterruptedException {
         while (true) {
             try {

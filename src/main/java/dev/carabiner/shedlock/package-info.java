@@ -1,5 +1,5 @@
 /**
- * Runs the scheduled jobs of ShedLock under the locks of a cluster. The application brings
+ * Runs the scheduled jobs of ShedLock under the locks of a cluster. The application provides
  * {@code shedlock-core}; no other package needs it.
  *
  * <p>May use {@code dev.carabiner} and {@code base.text}. Entry class: {@link CarabinerLockProvider}.
