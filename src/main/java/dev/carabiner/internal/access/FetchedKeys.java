@@ -23,8 +23,9 @@ final class FetchedKeys {
 
     /**
      * @param interval between the regular fetches
-     * @param pause the least time between two fetches that tokens cause, so that strangers cannot
-     *     make a member flood the issuer; also the time between attempts while fetches fail
+     * @param pause the least time between two fetches that tokens cause, so that unauthenticated
+     *     clients cannot make a member flood the issuer; also the time between attempts while
+     *     fetches fail
      * @param timeout for one fetch
      */
     record Times(Duration interval, Duration pause, Duration timeout) {

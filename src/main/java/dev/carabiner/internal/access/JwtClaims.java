@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Checks the claims of a JSON Web Token; the library checks only the signature. Pure. A refusal
  * names the claim and the token's own value, but not the value of a setting: an issuer with many
- * tenants signs tokens for strangers too.
+ * tenants signs tokens for other tenants too.
  */
 final class JwtClaims {
     private static final long LAST_SECOND =

@@ -76,7 +76,7 @@ record KeysDownload(Vertx vertx, Jwt options, Duration timeout) {
                 .map(body -> FileText.of(body.getBytes()).text())
                 .recover(this::explained)
                 .andThen(over -> {
-                    // This also ends a request that is still under way.
+                    // This also ends a request that is still in flight.
                     Future<Void> unused = client.close();
                 });
     }

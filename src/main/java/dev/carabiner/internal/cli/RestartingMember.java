@@ -32,9 +32,9 @@ final class RestartingMember {
 
     /**
      * The pauses before each attempt to join again, including the first. When the other members
-     * remove the old life, they close all connections to this address. That would include
-     * connections that the new life had already opened. Messages under way on them would be lost,
-     * which is noticed only after 20 s.
+     * remove the old incarnation, they close all connections to this address. That would include
+     * connections that the new incarnation had already opened. Messages in flight on them would be
+     * lost, which is noticed only after 20 s.
      */
     private static final List<Duration> PAUSES =
             LongStream.of(1, 1, 2, 5, 10).mapToObj(Duration::ofSeconds).toList();
@@ -49,7 +49,7 @@ final class RestartingMember {
         this.options = options;
     }
 
-    /** Runs the member until it is told to stop or cannot go on. Returns the exit status. */
+    /** Runs the member until it is told to stop or cannot continue. Returns the exit status. */
     int run() throws InterruptedException {
         OrderlyStop stop = OrderlyStop.arm(terminal, this::close, () -> ExitStatus.OK);
         try {
@@ -70,7 +70,7 @@ final class RestartingMember {
     }
 
     /**
-     * Thrown when the member cannot go on and joining again would not help. The reason is
+     * Thrown when the member cannot continue and joining again would not help. The reason is
      * already printed.
      */
     private static final class EndedException extends Exception {
@@ -78,9 +78,9 @@ final class RestartingMember {
     }
 
     /**
-     * Runs a life after the first. If it cannot begin, tries again a limited number of times: the
-     * member was in the cluster with these settings before, so the obstacle is likely to pass, and
-     * there may be no supervisor to start a new process.
+     * Runs an incarnation after the first. If it cannot begin, tries again a limited number of
+     * times: the member was in the cluster with these settings before, so the obstacle is likely to
+     * pass, and there may be no supervisor to start a new process.
      */
     private Optional<CarabinerOptions> liveAnew(CarabinerOptions settings)
             throws InterruptedException, ExecutionException, EndedException {
@@ -102,8 +102,8 @@ final class RestartingMember {
     }
 
     /**
-     * Runs one life, from opening to close. Returns the settings for the next life, if there is to
-     * be one.
+     * Runs one incarnation, from opening to close. Returns the settings for the next, if there is
+     * to be one.
      */
     private Optional<CarabinerOptions> live(CarabinerOptions settings)
             throws InterruptedException, ExecutionException, EndedException {
@@ -149,8 +149,8 @@ final class RestartingMember {
 
     private CarabinerOptions anew(Carabiner member, Stopped why) {
         terminal.complain("restarting: " + why);
-        // Asks for the name and the ports of the first life, because clients and members know the
-        // member by them.
+        // Asks for the name and the ports of the first incarnation, because clients and members
+        // know the member by them.
         return options.with(Map.of(
                 "name",
                 member.name(),
@@ -189,7 +189,7 @@ final class RestartingMember {
 
     /**
      * Waits for the end of the member. Returns true if it was closed, as when an operator drained
-     * it, and false if it could not go on.
+     * it, and false if it could not continue.
      */
     private static boolean drained(Carabiner member) throws InterruptedException, ExecutionException {
         CompletableFuture<Boolean> end = new CompletableFuture<>();

@@ -26,7 +26,7 @@ final class EntityInstance {
     private @Nullable EntityMessage handling;
     private boolean hasRoom;
     private boolean evicted;
-    /** Whether a step is under way, or is about to be taken. */
+    /** Whether a step is in progress, or is about to be taken. */
     private boolean busy;
 
     long idleSinceNanos;
@@ -50,7 +50,7 @@ final class EntityInstance {
         wake();
     }
 
-    /** Has the next step taken, in a turn of its own: the user's code never runs in the middle of a change. */
+    /** Runs the next step as a separate task, so user code never runs in the middle of a change. */
     void wake() {
         if (!busy) {
             beginStep();

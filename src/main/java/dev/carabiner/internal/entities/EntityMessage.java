@@ -10,7 +10,7 @@ public interface EntityMessage {
     enum Failure {
         /** Not delivered. The sender looks for the key's host, and sends the message there. */
         MOVED,
-        /** Not delivered, and the caller is told so. */
+        /** Not delivered, and the caller is notified. */
         REFUSED,
         /** Delivered, but the lease has ended since. */
         UNKNOWN

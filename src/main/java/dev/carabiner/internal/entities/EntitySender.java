@@ -19,9 +19,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the messages of one context to the entities of one name. All messages of a key that are under way
- * take the same route. When that changes, the later ones wait here until the earlier ones are settled,
- * and those that came back go first. Owned by that context.
+ * Sends the messages of one context to the entities of one name. All messages of a key that are in
+ * flight take the same route. When that changes, the later ones wait here until the earlier ones
+ * are settled, and those that came back go first. Owned by that context.
  */
 public final class EntitySender {
     /** How many messages may be unsettled, whether they wait or not. */
@@ -53,9 +53,9 @@ public final class EntitySender {
     public enum Fate {
         /** The message was delivered, and the caller has the outcome. */
         DELIVERED,
-        /** It may have been, and the caller is told so. */
+        /** The message may have been delivered, and the caller is notified. */
         UNKNOWN,
-        /** It was not, and the caller is told so. */
+        /** The message was not delivered, and the caller is notified. */
         REFUSED,
         /** It was not, and the caller still waits. */
         RETURNED
@@ -222,7 +222,7 @@ public final class EntitySender {
         if (call.number > queue.delivered) {
             send(queue, call, route, leftMillis(call));
         } else {
-            // In a turn of its own, for the caller may send again.
+            // In a task of its own, because the caller may send again.
             var unused = ports.timers()
                     .after(
                             Duration.ZERO,

@@ -15,9 +15,10 @@ import java.util.function.LongSupplier;
 /**
  * The instances of one partition, under one lease. Owned by the host's context.
  *
- * <p>To stop, it pauses: it takes no more messages, waits for the steps under way, and closes all
- * instances. But a step may hang, or wait for a message to another key of this very partition. So it
- * prefers a moment at which no step runs. If a pause is long, it opens again until those steps have ended.
+ * <p>To stop, it pauses: it takes no more messages, waits for the steps in progress, and closes all
+ * instances. But a step may hang, or wait for a message to another key of this very partition. So
+ * it prefers a moment at which no step runs. If a pause is long, it opens again until those steps
+ * have ended.
  */
 final class HostedPartition {
     /** Well below the default time-out of the messages that wait meanwhile. */

@@ -14,7 +14,7 @@ final class InstancePool {
     static final String EXPIRED = "the message waited at its host for longer than its time-out";
 
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(1);
-    /** How many idle instances begin to close in one turn. */
+    /** How many idle instances begin to close in one iteration of the event loop. */
     private static final int SWEEP_LIMIT = 1_000;
 
     final EntityHost.Ports ports;

@@ -32,10 +32,10 @@ public final class ClientRates {
     private static final int MAX_CLIENTS = 10_000;
     private static final int TURN_TOKENS = 32;
 
-    /** Below this rate, the turn of one socket would make the others wait too long. */
+    /** Below this rate, a socket that borrows several tokens delays the others too long. */
     private static final int TURNS_FROM_RATE = 500;
 
-    /** How long a client stays in debt at most, after its last upkeep that was charged. */
+    /** The longest time that a client stays in debt after a charged renewal or release. */
     private static final long DEBT_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final OptionalInt perSecond;
@@ -127,8 +127,9 @@ public final class ClientRates {
     }
 
     /**
-     * Returns how many tokens a socket of a limited client may borrow before it waits for them. With only one, a
-     * busy event loop would serve a socket once in each of its turns, and the first socket would take the rest.
+     * Returns how many tokens a socket of a limited client may borrow before it waits for them.
+     * With only one, a busy event loop would serve a socket once in each iteration, and the first
+     * socket would take the rest.
      */
     public int turnOf(ClientKey client) {
         return rateOf(client) < TURNS_FROM_RATE ? 1 : TURN_TOKENS;

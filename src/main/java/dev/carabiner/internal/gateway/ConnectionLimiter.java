@@ -118,7 +118,7 @@ public final class ConnectionLimiter {
     public boolean begin(HttpConnection connection) {
         Use use = open.get(connection);
         // While it closes a connection, Vert.x delivers all pipelined requests that it has read in
-        // one turn. It stops at the first one that gets no answer.
+        // one iteration. It stops at the first one that gets no response.
         if (use == null || use.last || use.closingSinceNanos.isPresent()) {
             return false;
         }

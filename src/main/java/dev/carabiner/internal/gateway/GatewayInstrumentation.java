@@ -5,7 +5,7 @@ import java.util.Optional;
 /**
  * What observes the gateways of a member.
  *
- * @param observer is told of every request
+ * @param observer is notified of every request
  * @param metrics the content of {@code GET /metrics}; without it that path does not exist
  */
 public record GatewayInstrumentation(GatewayObserver observer, Optional<MetricsPage> metrics) {

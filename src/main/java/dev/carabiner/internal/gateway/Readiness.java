@@ -15,7 +15,7 @@ public interface Readiness {
      * @param reasons why the member is not ready, for people; empty if it is ready
      */
     record Verdict(List<String> reasons) {
-        /** Ready, without objections. */
+        /** The member is ready. */
         public static final Verdict READY = new Verdict(List.of());
 
         public Verdict {

@@ -140,7 +140,7 @@ public final class ClusterMember {
         return manager.mesh().get();
     }
 
-    /** Returns the id of this life of the member, which no other has. */
+    /** Returns the id of this incarnation of the member, which no other has. */
     public String memberId() {
         return manager.memberId();
     }

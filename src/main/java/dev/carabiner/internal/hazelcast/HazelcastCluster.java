@@ -276,9 +276,9 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
     }
 
     /**
-     * Starts Hazelcast anew. When a member notices the end of an earlier life of this one, it
-     * closes the connections to their common address, also the new one. Hazelcast waits in vain for
-     * the answers to what it sent there.
+     * Starts Hazelcast anew. When a member notices the end of an earlier incarnation of this one,
+     * it closes the connections to their common address, also the new one. Hazelcast waits in vain
+     * for the responses to requests on that connection.
      */
     private Future<Void> againAfter(Throwable failure, int attemptsLeft) {
         if (attemptsLeft == 0 || !isTransient(failure)) {

@@ -27,7 +27,7 @@ final class MemberAdmission {
     /**
      * Makes the member that starts with this configuration tell the others what they have to know.
      *
-     * @param memberId of this life of the member
+     * @param memberId of this incarnation of the member
      */
     static void prepare(Config config, SharedSettings settings, String memberId) {
         config.getMemberAttributeConfig().setAttribute(ID_ATTRIBUTE, memberId);

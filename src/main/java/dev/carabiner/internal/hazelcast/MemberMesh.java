@@ -33,9 +33,7 @@ final class MemberMesh {
             CarabinerOptions.defaults().cluster().meshPort().number();
 
     private static final long CLOSE_TIMEOUT_SECONDS = 3;
-    /**
-     * How long a stranger is dialled again, for a member that leaves looks like one for a moment.
-     */
+    /** How long to redial an unknown peer, because a leaving member briefly looks like one. */
     private static final Duration STRANGER_TIMEOUT = Duration.ofSeconds(6);
 
     private static final long POLL_INTERVAL_MILLIS = 20;
@@ -51,7 +49,7 @@ final class MemberMesh {
     /** Known once the mesh opens. */
     private volatile Optional<String> name = Optional.empty();
 
-    /** @param memberId of this life of the member */
+    /** @param memberId of this incarnation of the member */
     MemberMesh(CarabinerOptions options, SharedSettings settings, BusTls tls, String memberId) {
         this.options = options;
         this.settings = settings;

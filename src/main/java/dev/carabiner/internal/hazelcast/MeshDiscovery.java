@@ -15,9 +15,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Tells Hazelcast where other members are, as they have told it over the mesh. Hazelcast asks when
- * it joins, and again every two seconds to see whether there is another cluster to merge with. The
- * first answer waits until it is clear which member starts the cluster ({@link SeedChoice}).
+ * Tells Hazelcast where other members are, as they have announced over the mesh. Hazelcast asks
+ * when it joins, and again every two seconds to see whether there is another cluster to merge with.
+ * The first answer waits until it is clear which member starts the cluster ({@link SeedChoice}).
  */
 final class MeshDiscovery extends TcpIpConfig {
     private static final Logger LOG = System.getLogger(MeshDiscovery.class.getName());
@@ -37,7 +37,7 @@ final class MeshDiscovery extends TcpIpConfig {
 
     /**
      * @param name of this member
-     * @param memberId of this life of it
+     * @param memberId of this incarnation
      */
     MeshDiscovery(Vertx vertx, Mesh mesh, String name, String memberId) {
         this.vertx = vertx;
@@ -83,7 +83,7 @@ final class MeshDiscovery extends TcpIpConfig {
         chosen = true;
         List<String> addresses = choice.orElse(List.of());
         if (addresses.isEmpty()) {
-            // In the same turn, so that no other member decides the same meanwhile.
+            // In the same task, so that no other member decides the same meanwhile.
             mesh.notice(SeedChoice.NOTICE, SeedChoice.STARTS);
         }
         return Future.succeededFuture(addresses);

@@ -33,7 +33,7 @@ final class QuietLibraries {
             "com.hazelcast.internal.cluster.impl.MembershipManager", "is suspected to be dead",
             "com.hazelcast.internal.cluster.impl.ClusterHeartbeatManager", "does not have a connection to",
             "com.hazelcast.internal.partition.impl.MigrationManagerImpl", "Migration failed: ",
-            // Responses to or from the member, and its partition table, that were under way when it went.
+            // Responses to or from the member, and its partition table, in flight when it left.
             "com.hazelcast.spi.impl.operationservice.impl.OutboundResponseHandler", "Cannot send response: ",
             "com.hazelcast.spi.impl.operationservice.impl.InboundResponseHandler", "No Invocation found for ",
             "com.hazelcast.internal.partition.InternalPartitionService", "This is the master node and received ",
@@ -98,7 +98,7 @@ final class QuietLibraries {
         if (JointStop.FINISHED.equals(notices.get(JointStop.NOTICE))) {
             address.ifPresent(this::ending);
         } else {
-            address.ifPresent(endingSinceNanos::remove); // A new life has the address.
+            address.ifPresent(endingSinceNanos::remove); // A new incarnation has the address.
         }
     }
 

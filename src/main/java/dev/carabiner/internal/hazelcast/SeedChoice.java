@@ -25,7 +25,7 @@ final class SeedChoice {
      * Decides for one member. Ask again later if this returns empty.
      *
      * @param name of this member
-     * @param life of this member
+     * @param life the id of this member's incarnation
      * @param searched whether it has had time to find the others
      * @return the addresses to join, none if this member starts the cluster; empty if it
      *     has to wait
@@ -40,7 +40,7 @@ final class SeedChoice {
         return searched && first ? Optional.of(List.of()) : Optional.empty();
     }
 
-    /** Returns where Hazelcast listens at these members, as far as they have told it. */
+    /** Returns where Hazelcast listens at these members, if they have announced it. */
     static List<String> addresses(Collection<Neighbour> neighbours) {
         return neighbours.stream()
                 .flatMap(other -> other.notices().stream())

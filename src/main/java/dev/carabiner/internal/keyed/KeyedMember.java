@@ -50,8 +50,8 @@ final class KeyedMember {
     private final MemberLink link;
     private final Map<String, Consumer<KeyedDelivery>> consumers = new ConcurrentHashMap<>();
     /**
-     * The lanes with messages under way, each with its context. Only these lanes are told of
-     * a new ring.
+     * The lanes with messages in flight, each with its context. Only these lanes are notified of a
+     * new ring.
      */
     private final Set<BusyLane> busy = ConcurrentHashMap.newKeySet();
 
@@ -93,7 +93,7 @@ final class KeyedMember {
         }
     }
 
-    /** Returns the id of this life of the member. */
+    /** Returns the id of this incarnation of the member. */
     String id() {
         return id;
     }

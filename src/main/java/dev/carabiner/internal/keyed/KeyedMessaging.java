@@ -86,7 +86,7 @@ public final class KeyedMessaging {
      *     {@code too_large} if it never can be delivered, all with {@code ringVersion} in its
      *     details; with a {@link io.vertx.core.eventbus.ReplyException} if the handler failed the
      *     request; with an {@link IllegalArgumentException} if there is no codec for the body. Each
-     *     failure first passes through {@code told}
+     *     failure first passes through {@code translate}
      * @param told translates a failure for the users of the caller. It is applied here, because
      *     another future around this one would cost every request some time
      */

@@ -41,7 +41,7 @@ final class KeyedRoutes {
                 : idOfName.getOrDefault(view.ring().owner(key).name(), Optional.empty());
     }
 
-    /** Whether this life of a member is still in the ring register, in any state. */
+    /** Whether this incarnation of a member is still in the ring register, in any state. */
     boolean knows(String memberId) {
         return ids.contains(memberId);
     }

@@ -5,7 +5,7 @@ import java.util.Deque;
 
 /**
  * The messages of one key that are not settled: those that were sent, all to one member, and those
- * that wait for them. A lane creates a stream only if the key has messages under way when the lane
+ * that wait for them. A lane creates a stream only if the key has messages in flight when the lane
  * sorts them by key, as at a change of the ring. The stream ends with its last message. Only the
  * context of the lane changes it.
  */

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * Sends the keyed messages of one context. Messages of one key arrive in the order in which they
  * were sent, even if the key gets another owner in between.
  *
- * <p>All messages of a key that are under way at the same time go to the same member, because the
+ * <p>All messages of a key that are in flight at the same time go to the same member, because the
  * event bus keeps the order between two points. If the ring names another owner meanwhile, later
  * messages of that key wait here until the earlier ones are settled: answered, refused, or given
  * up. A message waits at most for its time-out; if that ends the wait, the message was certainly
@@ -52,7 +52,7 @@ final class OrderedSender<R> {
     /**
      * What a lane needs from its surroundings.
      *
-     * @param busy is told whether the lane has messages under way, whenever that changes
+     * @param busy is notified whether the lane has messages in flight, whenever that changes
      */
     record Ports<R>(
             Supplier<KeyedRoutes> routes,
@@ -86,7 +86,7 @@ final class OrderedSender<R> {
      * @param waiting the most of them that wait for earlier messages
      */
     record Limits(int underWay, int waiting) {
-        /** A message under way takes about half a kilobyte besides its body. */
+        /** A message in flight takes about half a kilobyte besides its body. */
         static final Limits DEFAULT = new Limits(100_000, 10_000);
     }
 
@@ -126,7 +126,7 @@ final class OrderedSender<R> {
      * Sends as {@link #submit(KeyedRequest)} does, and completes {@code answer} with the outcome.
      */
     void submit(KeyedRequest request, Completable<R> answer) {
-        // Count before reading the ring: only a busy lane is told of changes, and the ring may
+        // Count before reading the ring: only a busy lane is notified of changes, and the ring may
         // change right after it was read.
         count(1);
         KeyedRoutes routes = ports.routes().get();

@@ -13,9 +13,9 @@
  * <p>Invariants:
  *
  * <ul>
- *   <li>All messages of a key that a lane has under way at the same time go to one member.
+ *   <li>All messages of a key that a lane has in flight at the same time go to one member.
  *   <li>A message is passed on at most once, and only through a lane.
- *   <li>If a message is not delivered, its sender is told so, with the version of the ring.
+ *   <li>If a message is not delivered, its sender is notified, with the version of the ring.
  *   <li>A connection that closes ends at once all calls on it, as calls of which it is unknown
  *       whether they arrived. No message is sent twice.
  *   <li>Everything that waits for a context is bounded in number and in bytes ({@link ByteBudget}).

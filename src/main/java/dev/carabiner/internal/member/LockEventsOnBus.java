@@ -8,7 +8,7 @@ import io.vertx.core.json.JsonObject;
 
 /**
  * Publishes changes of locks on the event bus, to the consumers on this member only. Every member
- * that has consumers does so, so each consumer hears of each event once. Where callers are told
+ * that has consumers does so, so each consumer receives each event once. Where callers are told
  * apart, lease ids are left out, because the events are passed on, to browsers too. While this
  * member has no consumers, it asks no owner for events.
  */

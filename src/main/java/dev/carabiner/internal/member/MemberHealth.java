@@ -25,7 +25,7 @@ final class MemberHealth {
     private final SharedRing ring;
     private final Ticker ticker;
 
-    /** Owned by the check under way. */
+    /** Owned by the check in progress. */
     private ReadyRecord ready = ReadyRecord.NEW;
 
     private volatile List<String> objections = List.of();

@@ -41,10 +41,7 @@ final class MemberLeave {
     /** How long to wait for owners to acknowledge the coordinator's withdrawals, and for the last checkpoints. */
     private static final Duration WITHDRAWAL_TIMEOUT = Duration.ofMillis(500);
 
-    /**
-     * After how many looks at its own shards a leaving member reminds the others; 20 ms lie between
-     * two looks.
-     */
+    /** After how many checks of its shards, 20 ms apart, a leaving member reminds the others. */
     private static final int LOOKS_PER_NUDGE = 10;
 
     private final Vertx vertx;

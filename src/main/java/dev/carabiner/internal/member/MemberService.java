@@ -101,7 +101,7 @@ public final class MemberService {
      * waits for that. Call this once, before the application asks for its first lock, or there
      * would be two services.
      *
-     * @param observer is told of the work of the lock service
+     * @param observer is notified of the work of the lock service
      * @throws IllegalArgumentException if Vert.x is not clustered, or not by Carabiner's
      *     cluster manager
      */
@@ -142,7 +142,7 @@ public final class MemberService {
     /**
      * Creates the locks of the application in this process. Call this once, before {@link #join}.
      *
-     * @param calls is told of each call
+     * @param calls is notified of each call
      */
     public LinkedLocks locks(CoordinatorLink.Observer calls) {
         link = Optional.of(link(settings.bounds(), Optional.of(calls)));
@@ -335,7 +335,7 @@ public final class MemberService {
                 .orElse("development");
     }
 
-    /** Tells people why no clients should be sent to this member; empty if they should. */
+    /** The reasons why this member is not ready for clients, for people; empty if it is ready. */
     public List<String> objections() {
         return joined.filter(here -> !leaving.get())
                 .map(here -> here.health().objections())

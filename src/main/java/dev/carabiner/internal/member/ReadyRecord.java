@@ -36,7 +36,7 @@ record ReadyRecord(boolean served, OptionalLong aloneSinceNanos) {
         return new ReadyRecord(served, OptionalLong.of(aloneSinceNanos.orElse(nowNanos)));
     }
 
-    /** The reasons to send no clients to this member, out of those that it cannot do its work. */
+    /** Returns the obstacles if they make this member not ready, and otherwise an empty list. */
     List<String> objections(List<String> obstacles, long nowNanos) {
         boolean tolerated = aloneSinceNanos.isEmpty() || nowNanos - aloneSinceNanos.getAsLong() < TOLERANCE.toNanos();
         return served && tolerated ? List.of() : obstacles;

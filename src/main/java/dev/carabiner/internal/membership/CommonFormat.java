@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.OptionalLong;
 
 /**
- * Decides in which format the members write: the newest that all of them can. Goes over to a
- * newer one only after a while. Until then, a member of the old release may come back that had
- * only been restarted.
+ * Decides in which format the members write: the newest that all of them can. Switches to a newer
+ * format only after a delay, so that a member of the old release that was only restarting can still
+ * rejoin.
  */
 final class CommonFormat {
     private final int own;
@@ -18,7 +18,7 @@ final class CommonFormat {
 
     /**
      * @param own the newest format that this member can write
-     * @param delay after which the members go over to a newer one
+     * @param delay how long to wait before the switch to a newer format
      */
     CommonFormat(int own, Duration delay) {
         this.own = own;
@@ -26,10 +26,10 @@ final class CommonFormat {
     }
 
     /**
-     * Returns the format that should stand in the register.
+     * Returns the format that the register should name.
      *
-     * @param seen the newest descriptor that this member knows: if the register was lost, those
-     *     members may live
+     * @param seen the newest descriptor that this member knows: if the register was lost, the
+     *     members in it may still be alive
      */
     int of(RingDescriptor found, RingDescriptor seen, long nowNanos) {
         List<Member> members = found.members().isEmpty() ? seen.members() : found.members();

@@ -10,8 +10,8 @@ enum DesiredMembership {
     /** Registered, and active. */
     ACTIVE,
     /**
-     * Registered as leaving, or already removed by another member. But active while no other member
-     * is.
+     * Registered as leaving, or already removed by another member. The member stays active while no
+     * other member is active.
      */
     LEAVING,
     /** Not registered. */

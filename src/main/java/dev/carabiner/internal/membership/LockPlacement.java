@@ -11,16 +11,17 @@ import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 
 /**
- * Decides whether one member owns all shards of the lock table, and which. That is the leader: every
- * commit passes through it anyway, so the requests of a turn then need one message and one entry.
- * A large table is spread all the same, for one member would take too long to take it over.
+ * Decides whether one member owns all shards of the lock table, and which. It is the leader: every
+ * commit passes through it anyway, so the requests of one iteration need one message and one entry.
+ * A large table is spread, because one member would take too long to take it over.
  *
  * <p>Only the leader decides this. Other members merely replace an owner that is no longer active.
  */
 final class LockPlacement {
     /**
      * How long a member leads before it takes the shards of an active one. By then, a former leader
-     * that was silent is either removed, or can hand over in order, and a handover under way has ended.
+     * that was silent is either removed, or can hand over gracefully, and a handover in progress
+     * has ended.
      */
     static final Duration DELAY = Duration.ofSeconds(3);
 
@@ -34,12 +35,12 @@ final class LockPlacement {
     static final Duration SPREAD_DELAY = Duration.ofSeconds(15);
 
     /**
-     * The shards then leave in parts, one in this time. Callers of a shard wait until it has arrived,
-     * and all shards at once would take seconds.
+     * The shards then move in parts, one part in each interval. Callers of a shard wait until it
+     * has arrived, and all shards at once would take seconds.
      */
     static final Duration PART_INTERVAL = Duration.ofSeconds(2);
 
-    /** They are gathered only below this one, so that they do not move back and forth. */
+    /** Shards return to one owner only below this size, so that they do not move back and forth. */
     static final long SMALL_BYTES = LARGE_BYTES / 4;
 
     /** The members that have been able to vote for longest are likeliest to lead next. */
@@ -50,7 +51,7 @@ final class LockPlacement {
     private final boolean spread;
     private final LongSupplier registerBytes;
     private Optional<String> seenOwner = Optional.empty();
-    /** Since when this member leads, and that one is the owner; empty if it does not lead. */
+    /** Since when this member has led with the same owner; empty if it does not lead. */
     private OptionalLong sinceNanos = OptionalLong.empty();
 
     private OptionalLong largeNanos = OptionalLong.empty();
@@ -63,7 +64,7 @@ final class LockPlacement {
         this.spread = spread;
     }
 
-    /** Notes whether this member leads now, and which owner the register names. */
+    /** Records whether this member leads now, and which owner the register names. */
     void look(boolean leads, Optional<String> owner, long nowNanos) {
         long since = owner.equals(seenOwner) ? sinceNanos.orElse(nowNanos) : nowNanos;
         sinceNanos = leads ? OptionalLong.of(since) : OptionalLong.empty();
@@ -74,7 +75,7 @@ final class LockPlacement {
         lookedNanos = nowNanos;
     }
 
-    /** Returns what was left of the {@link #DELAY} at the last look; empty if none runs. */
+    /** Returns what was left of the {@link #DELAY} at the last update; empty if no delay runs. */
     Optional<Duration> delayLeft() {
         return sinceNanos.isEmpty()
                         || seenOwner.filter(id -> !id.equals(selfId)).isEmpty()
@@ -86,15 +87,15 @@ final class LockPlacement {
     /**
      * Returns the id of the member that should own all shards; empty if each belongs to the owner of its key.
      *
-     * @param before the one that the register names
-     * @param members those that it is about to list
+     * @param before the owner that the register names
+     * @param members the members that the register is about to list
      */
     Optional<String> owner(Optional<String> before, List<Member> members) {
         List<Member> active = members.stream()
                 .filter(member -> member.state() == MemberState.ACTIVE)
                 .toList();
         boolean leads = sinceNanos.isPresent();
-        // Whoever sets weights wants the work to follow them.
+        // An operator who sets different weights wants the locks to follow them.
         boolean weighted = members.stream().map(Member::weight).distinct().count() > 1;
         boolean large =
                 registerBytes.getAsLong() >= (before.isPresent() && partsDue() == 0 ? LARGE_BYTES : SMALL_BYTES);

@@ -18,10 +18,10 @@ import java.util.function.Consumer;
  * gone, and follows what other members write.
  *
  * <p>It works in passes, one at a time. A pass reads the register, lets
- * {@link MembershipReconciler} decide what should stand there, and writes that by compare-and-set;
- * passes go on until the register has the wanted value. A pass starts at each tick, and at each
- * hint that something changed. A lost hint costs one tick. A write of unknown outcome needs no
- * special case, for the next pass reads its result. As no value ever comes twice, a late write can
+ * {@link MembershipReconciler} decide the next value, and writes it by compare-and-set; passes
+ * continue until the register has the wanted value. A pass starts at each tick, and at each hint
+ * that something changed. A lost hint costs one tick. A write of unknown outcome needs no special
+ * case, because the next pass reads its result. No value is ever written twice, so a late write can
  * only take effect if nothing else has been written since.
  *
  * <p>Call all methods on the membership context, except {@link #view} and {@link #at},
@@ -53,9 +53,7 @@ public final class Membership implements SharedRing {
 
     private record Block(String holderId, long sinceNanos, boolean warned) {}
 
-    /**
-     * @param self this member; its state and incarnation are ignored, for the register decides them
-     */
+    /** @param self this member; the register decides its state and incarnation */
     public Membership(Member self, MembershipSettings settings, MembershipPorts ports) {
         this.self = self;
         this.settings = settings;
@@ -75,7 +73,7 @@ public final class Membership implements SharedRing {
     /**
      * Brings this member into the ring, and back in whenever it is removed, until it leaves.
      * Completes when the register lists the member as active. Retries for ever while the register
-     * does not answer. Fails, and closes, if the cluster draws its ring differently, if this
+     * does not respond. Fails, and closes, if the cluster draws its ring differently, if this
      * release cannot read the register, or if a living member keeps the name for longer than
      * {@link MembershipSettings#nameWait}.
      */
@@ -85,10 +83,10 @@ public final class Membership implements SharedRing {
     }
 
     /**
-     * Takes this member out of the ring, but leaves it in the register as leaving. Whenever no
-     * other member is active, this one is. Repeating it is harmless.
-     * Fails after {@link MembershipSettings#leaveTimeout}, but the attempts go on until
-     * the membership is closed.
+     * Takes this member out of the ring, but leaves it in the register as leaving. While no other
+     * member is active, this one stays active or becomes active again. Idempotent. Fails after
+     * {@link MembershipSettings#leaveTimeout}, but the attempts continue until the membership is
+     * closed.
      */
     public Future<Void> leave() {
         aim(DesiredMembership.LEAVING);
@@ -244,7 +242,7 @@ public final class Membership implements SharedRing {
         }
     }
 
-    /** Takes note of a value that the register holds or held. */
+    /** Processes a value that the register holds or held. */
     private void found(RingDescriptor descriptor) {
         if (!closed) {
             views.adopt(descriptor);
@@ -270,7 +268,7 @@ public final class Membership implements SharedRing {
         long now = ports.ticker().nanoTime();
         String taken = "name: " + self.name() + " is in use by the running member " + holder.id() + " at "
                 + holder.address() + " (expected: a unique name for each member)";
-        // A holder that is not connected has nearly always ended, and the leader removes it in a moment.
+        // A same-name member that is not connected has nearly always ended, and is soon removed.
         boolean warned = block.filter(
                         known -> known.warned() && known.holderId().equals(holder.id()))
                 .isPresent();

@@ -25,7 +25,7 @@ sealed interface MembershipAction {
         }
     }
 
-    /** Wait: another life holds this member's name in the register, and is not known to be gone. */
+    /** Wait: a same-name member is in the register, and is not known to be gone. */
     record Blocked(Member holder) implements MembershipAction {
         @Override
         public <R> R match(Cases<R> cases) {
@@ -41,7 +41,7 @@ sealed interface MembershipAction {
         }
     }
 
-    /** Give up: this member does not fit into that cluster. */
+    /** Give up: this member is incompatible with the cluster. */
     record Refused(String reason) implements MembershipAction {
         @Override
         public <R> R match(Cases<R> cases) {

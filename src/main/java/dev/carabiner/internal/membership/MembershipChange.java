@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The difference between a view and a later one. A new life of a member counts as one member that
- * left and one that joined.
+ * The difference between a view and a later one. A new incarnation of a member counts as one member
+ * that left and one that joined.
  *
  * @param changed members that are in both views but differ, as they are in the later one
  */

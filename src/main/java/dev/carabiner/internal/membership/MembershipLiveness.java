@@ -11,14 +11,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Decides which lives in the register are gone. If this member saw a life alive while it was
- * registered, that life is gone as soon as the engine no longer lists it. A life that this member
- * never saw may have registered before the engine's list shows it. So it is gone only if it is
- * still missing after a grace period.
+ * Decides which entries of the ring register belong to members that are gone. If this member saw
+ * another alive under its entry, the other is gone as soon as the engine no longer lists it. But a
+ * member may register before the engine lists it. So an entry that this member never saw alive is
+ * gone only if it is still missing after {@link MembershipSettings#joinGrace}.
  *
- * <p>A living member that was removed comes back under a new incarnation, which counts as a life
- * that was never seen. So if the engines of two members disagree about a third, they remove it and
- * let it in again no faster than once a grace period.
+ * <p>A living member that was removed comes back with the same id and a higher
+ * {@link Member#incarnation}, which makes a new entry. So if the engines of two members disagree
+ * about a third, they remove it and let it in again at most once in that time.
  */
 final class MembershipLiveness {
     private final String selfId;
@@ -42,7 +42,7 @@ final class MembershipLiveness {
         }
     }
 
-    /** Takes note of the members that are alive now, and of those that are registered. */
+    /** Records which members are alive now, and which are registered. */
     void look(LiveMembers engine, Collection<Member> registered, long nowNanos) {
         live = Set.copyOf(engine.ids());
         judges = engine.mayRemoveOthers();
@@ -62,20 +62,20 @@ final class MembershipLiveness {
         missingSince.keySet().retainAll(lives);
     }
 
-    /** Whether the engine listed this life at the last look. */
+    /** Whether the engine listed this member at the last update. */
     boolean isAlive(Member member) {
         return live.contains(member.id());
     }
 
-    /** Whether this life, which was registered at the last look, is certainly gone. */
+    /** Whether this member, which was registered at the last update, is certainly gone. */
     boolean isGone(Member member) {
         Life life = Life.of(member);
         return isTrusted() && !isAlive(member) && (seenAlive.contains(life) || untilGoneNanos(life) <= 0);
     }
 
     /**
-     * How long after the last look the next missing life will count as gone, unless it shows up.
-     * Empty if none is missing.
+     * How long after the last update the next missing member will count as gone, unless it shows
+     * up. Empty if none is missing.
      */
     Optional<Duration> untilNextVerdict() {
         if (!isTrusted()) {

@@ -13,15 +13,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the ring register. All callers that ask during one task share one read, which is sent when
- * that task has ended. So each caller gets a value that was read after its call. Reads do not wait
- * for each other: one lost answer delays only its own callers.
+ * Reads the ring register. All callers that request a read during one task share one read, which is
+ * sent when that task has ended. So each caller gets a value that was read after its call. Reads do
+ * not wait for each other: one lost response delays only its own callers.
  */
 final class MembershipReads {
-    /**
-     * The maximum number of unanswered reads. Further reads fail at once, until one of these is
-     * answered or times out.
-     */
+    /** The maximum number of reads in flight. Further reads fail at once. */
     static final int MAX_UNDER_WAY = 64;
 
     private final Register register;
@@ -44,8 +41,8 @@ final class MembershipReads {
     record Reading(@Nullable Buffer bytes, RingDescriptor descriptor) {}
 
     /**
-     * @param sink gets every descriptor that is read, even if the answer came too late for
-     *     its callers
+     * @param sink gets every descriptor that is read, even if the response came too late for its
+     *     callers
      */
     MembershipReads(
             MembershipPorts ports, Deadlines deadlines, MembershipSettings settings, Consumer<RingDescriptor> sink) {
@@ -58,7 +55,7 @@ final class MembershipReads {
     }
 
     /**
-     * Sends a read after this call. Fails with {@code unavailable} within the call time-out, and
+     * Sends a read after this call. Fails with {@code unavailable} within the call timeout, and
      * with {@link RingDescriptorException} if this release cannot read the value.
      */
     Future<Reading> fresh() {
@@ -88,7 +85,7 @@ final class MembershipReads {
         }
     }
 
-    /** The failure of all that the end of the membership cuts short. */
+    /** The failure of the calls that are pending when the membership closes, and of later ones. */
     static OperationFailure closed() {
         return unavailable("ring register: the membership is closed");
     }

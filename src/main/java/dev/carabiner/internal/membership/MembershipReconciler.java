@@ -7,10 +7,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Decides what this member writes next, from the value of the register and the members that
- * are alive. It looks only at the current value, never at earlier attempts, so every step may
- * be repeated. If the outcome of a write is unknown, this class either sees its result or
- * writes again.
+ * Decides what this member writes next, from the value of the register and the members that are
+ * alive. It uses only the current value, never earlier attempts, so every step may be retried. If
+ * the outcome of a write is unknown, this class either sees its result or writes again.
  */
 final class MembershipReconciler {
     private final Member self;
@@ -89,7 +88,7 @@ final class MembershipReconciler {
                 }
             }
             case LEAVING -> {
-                // Somebody has to serve the holders of members that leave. The compare-and-set
+                // One member has to serve the holders of members that leave. The compare-and-set
                 // picks one of several that leave at once.
                 boolean relieved =
                         members.stream().anyMatch(other -> !isSelf(other) && other.state() == MemberState.ACTIVE);
@@ -124,7 +123,10 @@ final class MembershipReconciler {
         return member.id().equals(self.id());
     }
 
-    /** Two lives cannot listen at one address. After a restart of all, no member has seen the old ones end. */
+    /**
+     * Two incarnations cannot listen at one address, so the earlier one has ended. After a restart
+     * of the whole cluster, no member has seen it end.
+     */
     private boolean isEarlierLife(Member member, MembershipLiveness liveness) {
         return !isSelf(member) && sharesPlace(self, member) && !liveness.isAlive(member);
     }

@@ -14,11 +14,11 @@ import java.time.Duration;
  * @param tick how often the register is read without a hint that it changed. A lost announcement
  *     costs this much
  * @param callTimeout how long a call to the register may take before its outcome counts as unknown
- * @param joinGrace how long a registered life may be missing from the engine's list before it
- *     counts as gone, unless this member saw it alive before. Longer than the engine takes to tell
- *     all members of a new one
+ * @param joinGrace how long a registered member may be missing from the engine's list before it
+ *     counts as gone, unless this member saw it alive before. Longer than the engine takes to
+ *     notify all members of a new one
  * @param nameWait how long a start waits for a living member of the same name to go. A little
- *     longer than the engine's detection time-out: a killed member that is restarted at once still
+ *     longer than the engine's detection timeout: a killed member that is restarted at once still
  *     looks alive
  * @param leaveTimeout how long leaving or removal may take
  * @param formatDelay how long all members must have been able to write a newer format before they

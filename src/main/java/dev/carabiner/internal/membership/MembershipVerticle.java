@@ -40,7 +40,7 @@ public final class MembershipVerticle extends VerticleBase {
     private volatile boolean givenUp;
 
     /**
-     * Creates the verticle. The register and the timers must answer on the context that calls them.
+     * Creates the verticle. The register and the timers must call back on the caller's context.
      *
      * @param self this member; its state and incarnation are ignored
      */
@@ -85,7 +85,7 @@ public final class MembershipVerticle extends VerticleBase {
      */
     @Override
     public Future<?> stop() {
-        // First, for the removal sends a hint to this member too.
+        // Unregister first, because the removal sends a hint to this member too.
         Future<Void> deaf =
                 hints == null ? Future.succeededFuture() : hints.unregister().otherwiseEmpty();
         return membership.remove().transform(removed -> {
@@ -101,7 +101,7 @@ public final class MembershipVerticle extends VerticleBase {
     }
 
     /**
-     * The ring, once this verticle is deployed. Usable from any context: answers and listeners run
+     * The ring, once this verticle is deployed. Usable from any context: futures and listeners run
      * on the caller's.
      */
     public SharedRing ring() {
@@ -117,7 +117,7 @@ public final class MembershipVerticle extends VerticleBase {
     }
 
     /**
-     * Ends the membership without a write to the register, which is known not to answer. May be
+     * Ends the membership without a write to the register, which is known not to respond. May be
      * called from any context.
      */
     public void giveUp() {

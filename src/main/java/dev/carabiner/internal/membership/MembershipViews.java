@@ -98,7 +98,9 @@ final class MembershipViews {
                                 now.view().ring()));
     }
 
-    /** Members without keys count as active too. The history lacks them, so the present ones stand in. */
+    /**
+     * Members without keys count as active too. The history lacks them, so use the present ones.
+     */
     private List<RingMember> keyOwners(RingDescriptor descriptor, List<RingMember> members) {
         return ifEnough(
                 members,

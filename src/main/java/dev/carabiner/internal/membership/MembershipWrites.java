@@ -15,8 +15,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Writes the ring register, and finds out which writes were applied. A write may be applied
- * although its answer says otherwise or never comes. It was applied if its commit id appears in the
+ * Writes the ring register, and finds out which writes were applied. A write may be applied even if
+ * its response reports a failure or never arrives. It was applied if its commit id appears in the
  * register. It was lost if a value of the same or a newer version appears without that id.
  */
 final class MembershipWrites {
@@ -61,7 +61,7 @@ final class MembershipWrites {
 
     /**
      * Creates the commit id of a write over this value. Unique even if a member ends its membership
-     * and begins another in the same life.
+     * and begins another in the same incarnation.
      */
     String commitId(RingDescriptor before) {
         begun++;
@@ -91,7 +91,7 @@ final class MembershipWrites {
                         .isPresent();
     }
 
-    /** An earlier life at the address of this one has certainly ended, so that takes no leader. */
+    /** Ignores an earlier incarnation at this address: it has ended, so no leader is needed. */
     private boolean removesOthers(RingDescriptor before, RingDescriptor after) {
         Set<String> kept = after.members().stream().map(Member::id).collect(Collectors.toSet());
         Optional<Member> self = after.members().stream()

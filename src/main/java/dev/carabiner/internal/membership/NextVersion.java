@@ -7,8 +7,9 @@ import dev.carabiner.internal.ports.Ticker;
  * Numbers the next descriptor. Versions rise by one, except where the register may have lost writes:
  * clients may know the versions of those, and would miss another value under one of them.
  *
- * <p>There the versions go on from a time in milliseconds since 1970. Members do not change once a
- * millisecond for long, so the lost versions are below it. Such numbers are exact in JavaScript.
+ * <p>In that case the versions continue from a time in milliseconds since 1970. The ring changes
+ * far less often than once a millisecond, so the lost versions are below that number. Such numbers
+ * are exact in JavaScript.
  */
 final class NextVersion {
     private final LiveMembers engine;

@@ -61,7 +61,7 @@ final class ReconcileLoop {
         }
     }
 
-    /** Ends a failed pass. It is repeated after a pause that grows from 10 ms to 500 ms. */
+    /** Ends a failed pass. It is retried after a pause that grows from 10 ms to 500 ms. */
     void retry(String reason) {
         running = false;
         Duration whole = backoff.next();

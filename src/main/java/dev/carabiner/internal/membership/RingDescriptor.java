@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * @param commitId names the write that created this value; no other write has it
  * @param members in order of name
  * @param lockOwner the id of the active member that owns all shards of the lock table, if one does
- * @param spreadParts how many {@link RingView#PARTS} of the shards have left that owner
+ * @param spreadParts how many {@code RingView.PARTS} of the shards have left that owner
  * @param history the rings before this one, newest first, at most {@link #MAX_HISTORY}
  */
 record RingDescriptor(

@@ -13,17 +13,16 @@
  *
  * <ul>
  *   <li>The members change only by a compare-and-set of the ring register. Announcements and the
- *       engine's list of living members are hints: they say when to look.
+ *       engine's list of living members are hints: they only trigger a read.
  *   <li>The version of the ring rises with every change, and the view of a member never goes back
  *       to an older one.
  *   <li>A version stands for one list of members, also after the register has lost writes or was
  *       lost as a whole: see {@link NextVersion}.
- *   <li>Every call ends: with its answer, at its deadline, or when the membership closes.
+ *   <li>Every call ends: with its response, at its deadline, or when the membership closes.
  * </ul>
  *
- * <p>Glossary: a <b>life</b> of a member lasts from its start to its end; its <b>incarnation</b>
- * distinguishes it from other lives of the same name. A <b>descriptor</b> lists the members and
- * says how the ring is drawn. A <b>pass</b> reads the register once, and acts on what it finds.
+ * <p>A <b>descriptor</b> lists the members and says how the ring is drawn. A <b>pass</b> reads the
+ * register once, and acts on its value. The page Glossary defines the other terms.
  */
 @NullMarked
 @CheckReturnValue

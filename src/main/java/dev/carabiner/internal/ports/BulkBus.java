@@ -9,18 +9,18 @@ import java.util.concurrent.Executor;
  * them: see {@link MemberBus}.
  *
  * <p>Messages to one member arrive in the order in which they were sent, for as long as the
- * connection to it lasts. The sender hears of each message that is refused, and of each connection
- * that ends.
+ * connection to it lasts. The sender is notified of each message that is refused, and of each
+ * connection that ends.
  *
  * <p>Everything happens on one context: {@link #execute} runs a task there, from any thread. It
  * throws a {@link java.util.concurrent.RejectedExecutionException} if the Vert.x of this member is
  * closed. The other methods must be called there.
  */
 public interface BulkBus extends Executor {
-    /** Takes what arrives. Called on the context of the bus. */
+    /** Receives messages and the ends of connections. Called on the context of the bus. */
     interface Receiver {
         /**
-         * A message has come. It shares the memory of all that arrived with it.
+         * Receives a message, which shares its memory with the messages that arrived with it.
          *
          * @param from the id of the sender
          */
@@ -35,12 +35,12 @@ public interface BulkBus extends Executor {
         void unreachable(String memberId);
     }
 
-    /** Sets who takes what arrives. */
+    /** Sets the receiver. */
     void receive(Receiver receiver);
 
     /**
-     * Sends a message to another member. Waits for the first connection to it, but for no
-     * further one.
+     * Sends a message to another member. The message waits for the first connection to that member,
+     * but not for a reconnect.
      *
      * @return the reason if the message is refused; it is not sent then
      */

@@ -5,7 +5,7 @@ import java.util.Set;
 
 /**
  * The members that the cluster engine considers alive. A port. Members may disagree for a while,
- * above all when one joins.
+ * especially when one joins.
  */
 @FunctionalInterface
 public interface LiveMembers {
@@ -17,12 +17,12 @@ public interface LiveMembers {
      */
     Set<String> ids();
 
-    /** Whether this member leads the registers. */
+    /** Whether this member is the Raft leader. */
     default boolean leads() {
         return false;
     }
 
-    /** The size of all registers at the last read of the ring register; 0 at a member that keeps none. */
+    /** The size of all registers at the last read of the ring; 0 if this member stores none. */
     default long registerBytes() {
         return 0;
     }
@@ -33,8 +33,8 @@ public interface LiveMembers {
     }
 
     /**
-     * When the group began that answered the last read of the ring register, or a later one, in
-     * milliseconds since 1970. An engine without groups says 0.
+     * When the group formed, in milliseconds since 1970: the group that served the last read of the
+     * ring register, or a later group. An engine without groups returns 0.
      */
     default long groupBornMillis() {
         return 0;

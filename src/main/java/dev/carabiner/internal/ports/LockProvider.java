@@ -6,9 +6,9 @@ import io.vertx.core.shareddata.Lock;
 import java.time.Duration;
 
 /**
- * Serves {@code vertx.sharedData().getLock}. Declared here, where Vert.x asks for locks, and
- * implemented by the package that has them. An application that starts the lock service itself
- * passes its provider in. Otherwise the first request for a lock finds one through the
+ * Serves {@code vertx.sharedData().getLock}. It is a port so that the cluster manager does not
+ * depend on the lock service, which implements it. An application that starts the lock service
+ * itself passes its provider in. Otherwise the first request for a lock finds one through the
  * {@link java.util.ServiceLoader}.
  */
 public interface LockProvider {
@@ -23,16 +23,16 @@ public interface LockProvider {
      * not block.
      *
      * @param timeout how long to wait; zero: take the lock only if it is free
-     * @return the lock, or a failure after the time-out; the provider defines what
+     * @return the lock, or a failure after the timeout; the provider defines what
      *     {@link Lock#release} does
      */
     Future<Lock> acquire(String name, Duration timeout);
 
     /**
-     * Takes the lock service of this member out of the cluster, in order if possible. Called before
-     * Hazelcast leaves. Repeating it is harmless.
+     * Takes the lock service of this member out of the cluster, gracefully if possible. Called
+     * before Hazelcast leaves. Idempotent.
      *
-     * @return completes when that has ended, after some seconds at most; never fails
+     * @return completes when the service has left, after some seconds at most; never fails
      */
     default Future<Void> leave() {
         return Future.succeededFuture();

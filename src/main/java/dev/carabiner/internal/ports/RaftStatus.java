@@ -6,11 +6,11 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The state of the members that keep the registers by Raft, as this member sees it.
+ * The state of the voters, as this member sees it.
  *
- * @param members how many of them are here
- * @param required how many there are to be
- * @param survives how many of them may end at once without the loss of a lease
+ * @param members how many voters are present
+ * @param required how many voters there should be
+ * @param survives how many voters may fail at once without the loss of a lease
  * @param explanation one line for people: what is missing, and what can be done
  * @param group the group of registers; empty before it has formed
  * @param survivors the voters that wait for {@code --begin-anew}, first the one to name; empty in any
@@ -30,16 +30,16 @@ public record RaftStatus(
         FORMING,
         /** All are present. */
         WHOLE,
-        /** Some are missing, but a majority answers. */
+        /** Some are missing, but a quorum responds. */
         DEGRADED,
-        /** So many have left that the rest only keeps the registers, until others come. */
+        /** Too few voters are left to serve. They only keep the registers until others join. */
         PARKED,
         /**
-         * Enough are present, but they do not answer at the moment: they are electing a leader, or
+         * Enough are present, but they do not respond at the moment: they are electing a leader, or
          * are too busy.
          */
         SILENT,
-        /** No majority answers; nothing can be read or written. */
+        /** No quorum responds; nothing can be read or written. */
         LOST;
 
         private final String label = name().toLowerCase(Locale.ROOT);
@@ -53,13 +53,13 @@ public record RaftStatus(
      * The present generation of the registers.
      *
      * @param id of the group; a new one each time the registers begin with nothing, or one member
-     *     goes on with them alone
-     * @param generation how often the group has begun anew, with other voters or a shorter log
-     * @param begun when the group began
+     *     continues with them alone
+     * @param generation the number of the generation; it rises with other voters or a new Raft log
+     * @param begun when the group formed
      * @param voters the ids of the members that vote
-     * @param durable the ids of those of them that have a data directory. One that is not connected has no
-     *     id, and stands here and in {@code voters} and {@code missing} with its name
-     * @param missing the addresses of those of them that do not answer
+     * @param durable the ids of the voters that have a data directory. A durable voter that is not
+     *     connected has no id, so its name appears here, in {@code voters} and in {@code missing}
+     * @param missing the addresses of the voters that do not respond
      * @param leader the id of the member that leads, if there is one
      */
     public record Group(
@@ -78,7 +78,7 @@ public record RaftStatus(
      */
     public record Survivor(String id, String name) {}
 
-    /** Whether so many are missing that nothing can be read or written. */
+    /** Whether too many voters are missing for any read or write. */
     public boolean isLost() {
         return state == State.LOST || state == State.PARKED;
     }

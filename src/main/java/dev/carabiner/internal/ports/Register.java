@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * One shared value, changed only by compare-and-set. A port: production keeps it in Vert.x
  * SharedData, a simulation in memory.
  *
- * <p>Both calls answer on the caller's context, each at most once, and perhaps very late or never.
+ * <p>All calls complete on the caller's context, each at most once, and perhaps very late or never.
  * If {@link #compareAndSet} fails, its outcome is unknown: the write may have been applied, or may
  * still be.
  */
@@ -22,8 +22,8 @@ public interface Register {
      *
      * @param expected exactly the bytes that were read
      * @param next must not change afterwards
-     * @return true if the value was written, else false; an engine that repeats calls may also
-     *     answer false for a write that it did apply
+     * @return true if the value was written, else false; an engine that retries calls may also
+     *     return false for a write that it did apply
      */
     Future<Boolean> compareAndSet(@Nullable Buffer expected, Buffer next);
 
@@ -38,8 +38,8 @@ public interface Register {
     }
 
     /**
-     * As {@link #compareAndSet}, but fails unless this member leads the registers now. A former leader
-     * that wakes from a pause must not act on what it believed then.
+     * As {@link #compareAndSet}, but fails unless this member is the Raft leader now. A former
+     * leader that wakes from a pause must not act on its stale view.
      */
     Future<Boolean> compareAndSetAsLeader(@Nullable Buffer expected, Buffer next);
 }

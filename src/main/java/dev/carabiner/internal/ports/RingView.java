@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param members all members in order of name, including those that are joining or leaving
  * @param ring drawn from the active members that take keys; empty while there are fewer active ones than
  *     {@code ring.minMembers}
- * @param lockRing the same for the shards of the lock table, drawn from all active members
+ * @param lockRing the ring for the shards of the lock table, drawn from all active members
  * @param lockOwner the active member that owns all shards of the lock table, if one does
  * @param spreadParts how many {@link #PARTS} of the shards follow the ring in spite of that owner
  */

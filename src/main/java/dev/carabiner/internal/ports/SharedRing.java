@@ -11,12 +11,12 @@ import java.util.function.Consumer;
  * {@link #view} and {@link #at} may be called from anywhere.
  */
 public interface SharedRing {
-    /** The latest view that this member has; answers at once. Its version never falls. */
+    /** The latest view that this member has; returns at once. Its version never falls. */
     RingView view();
 
     /**
-     * Reads the register and answers with its current value. Fails if the register does not answer.
-     * The read is sent after this call; an earlier read never serves it.
+     * Reads the register and completes with its current value. Fails if the register does not
+     * respond. The read is sent after this call; an earlier read never serves it.
      */
     Future<RingView> refresh();
 
@@ -34,8 +34,8 @@ public interface SharedRing {
     Runnable onChange(Consumer<RingView> listener);
 
     /**
-     * The ring of this version or an earlier one, as far back as the register remembers: 32 writes
-     * in our implementation.
+     * The ring of this version or an earlier one, as far back as the register has a history: 32
+     * writes.
      */
     default Optional<HashRing> at(long version) {
         RingView view = view();

@@ -1,7 +1,7 @@
 package dev.carabiner.internal.ports;
 
 /**
- * Why a member cannot go on.
+ * Why a member cannot continue.
  *
  * @param reason the reason, for people
  * @param remedy what to do about it
@@ -15,8 +15,8 @@ public record StopReason(String reason, Remedy remedy) {
          */
         NEW_LIFE,
         /**
-         * End the process. An operator has to look into it, or a supervisor has to start a
-         * new process.
+         * End the process. An operator has to investigate, or a supervisor has to start a new
+         * process.
          */
         NEW_PROCESS
     }

@@ -11,8 +11,8 @@ public interface Timers {
     Duration NEXT_TURN = Duration.ofNanos(1);
 
     /**
-     * Returns the delay after a small piece of work that has a deadline. Other tasks run after each piece,
-     * but sockets are read only now and then, because a turn of a busy loop is long.
+     * Returns the delay after a small piece of work that has a deadline. Other tasks run after each
+     * piece, but sockets are read only after every 16th, because a busy loop iterates slowly.
      */
     static Duration afterPiece(int number) {
         return number % 16 == 0 ? NEXT_TURN : Duration.ZERO;

@@ -40,8 +40,8 @@ public final class Channels {
     }
 
     /**
-     * Lets all messages of one turn of the event loop share one system call. Vert.x does so only
-     * for those that are written while it reads.
+     * Lets all messages of one iteration of the event loop share one system call. Vert.x does so
+     * only for those that are written while it reads.
      */
     public static void joinWrites(Channel channel) {
         ChannelHandlerContext handler = channel.pipeline().lastContext();

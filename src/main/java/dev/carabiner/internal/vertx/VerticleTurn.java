@@ -7,18 +7,18 @@ import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.CountDownLatch;
 
 /**
- * Lets the other tasks of a verticle with virtual threads run while one of them waits. They take
- * turns, and another one may hold the lock that this one waits for.
+ * Lets the other tasks of a verticle with virtual threads run while one of them waits. Vert.x runs
+ * only one of them at a time, and another task may hold the lock that this one waits for.
  *
- * <p>{@code Future.await()} does that too, but an interrupt makes it return without the turn. Vert.x
- * later hands the turn to the task that has gone, and the verticle never runs again.
+ * <p>{@code Future.await()} does that too, but an interrupt makes it return while the task is still
+ * suspended. Vert.x later resumes the task that has ended, and the verticle never runs again.
  */
 public final class VerticleTurn {
     private VerticleTurn() {}
 
     /**
-     * Runs a wait without the turn, and takes the turn back. On any other thread it just runs the
-     * wait. An interrupt stays set.
+     * Suspends the current task during a wait, and then resumes it. Outside a verticle with virtual
+     * threads, it just runs the wait. An interrupt stays set.
      */
     public static void giveAwayDuring(Runnable wait) {
         if (!(Vertx.currentContext() instanceof ContextInternal context
@@ -54,7 +54,7 @@ public final class VerticleTurn {
 
     private static void await(CountDownLatch turn, ContextInternal context) {
         boolean interrupted = false;
-        // A verticle that has ended gives no more turns. It interrupts its tasks instead.
+        // A verticle that has ended resumes no task. It interrupts its tasks instead.
         while (turn.getCount() > 0 && !(interrupted && Contexts.isClosed(context))) {
             try {
                 turn.await();

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Bounds waits for answers that may never come. A wait ends with its answer, at its deadline, or
- * when the deadlines are closed, whichever comes first. Call it, and complete the calls, on the
+ * Puts timeouts on calls that may never complete. A call ends with its response, at its deadline,
+ * or when this object is closed, whichever comes first. Call it, and complete the calls, on the
  * context of the timers.
  */
 public final class Deadlines {
@@ -28,8 +28,8 @@ public final class Deadlines {
     }
 
     /**
-     * Answers as {@code call} does, but fails with {@code unavailable} if that takes longer than
-     * {@code limit}. A later answer is ignored here. So after a failure the call may have taken
+     * Completes as {@code call} does, but fails with {@code unavailable} if that takes longer than
+     * {@code limit}. A later response is ignored. So after a failure the call may have taken
      * effect, may still do so, or may never.
      *
      * @param what names the call in error messages
@@ -49,7 +49,7 @@ public final class Deadlines {
         }));
         call.onComplete((answer, failure) -> {
             Timers.Timer deadline = open.remove(promise);
-            if (deadline != null) { // Otherwise the wait has ended before its answer.
+            if (deadline != null) { // Otherwise the call has timed out, or this object has closed.
                 deadline.cancel();
                 promise.complete(answer, failure);
             }
@@ -57,7 +57,7 @@ public final class Deadlines {
         return promise.future();
     }
 
-    /** Ends all waits, and all later ones, with this failure. */
+    /** Fails all pending calls, and all later ones, with this failure. */
     public void close(Throwable why) {
         closed = Optional.of(why);
         List<Map.Entry<Promise<?>, Timers.Timer>> ended = List.copyOf(open.entrySet());

@@ -5,9 +5,9 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 
 /**
- * Spreads a burst of tasks over several turns of the event loop, in order, so that the loop reads
- * its sockets and runs its timers in between. Without a burst, a task runs at once. It delays tasks
- * and never drops one; its users bound their number.
+ * Spreads a burst of tasks over several iterations of the event loop, in order, so that the loop
+ * reads its sockets and runs its timers in between. Without a burst, a task runs at once. It delays
+ * tasks and never drops one; its users bound their number.
  */
 public final class Pacer {
     private final Timers timers;
@@ -20,7 +20,7 @@ public final class Pacer {
 
     private record Task(long cost, Runnable work) {}
 
-    /** @param budget the cost after which a turn takes no further task */
+    /** @param budget the cost after which an iteration runs no further task */
     public Pacer(Timers timers, long budget) {
         this.timers = timers;
         this.budget = budget;
@@ -46,7 +46,7 @@ public final class Pacer {
 
     private void spend(long cost) {
         spent += cost;
-        // From half on, so that a steady trickle has a new budget before it needs one.
+        // Schedule the reset at half the budget, so that a steady trickle of tasks never waits.
         if (!scheduled && (2 * spent >= budget || !waiting.isEmpty())) {
             scheduled = true;
             Timers.Timer unused = timers.after(Timers.NEXT_TURN, this::nextTurn);

@@ -3,22 +3,22 @@ package dev.carabiner.internal.base.timing;
 import java.time.Duration;
 
 /**
- * Whether the peer of a WebSocket is gone. A peer that says nothing is pinged. It counts as gone
- * only if it has also left a ping unanswered for a whole interval: after a pause of this process
- * both sides look silent, and then the peer must get the chance to answer. Not thread-safe.
+ * Detects that the peer of a WebSocket is gone. A silent peer is pinged. It counts as gone only if
+ * it has also not responded to a ping for a whole interval: after a pause of this process both
+ * sides look silent, and then the peer must get the chance to respond. Not thread-safe.
  */
 public final class PeerSilence {
     private final long pingNanos;
     private final long silenceNanos;
     private long heardNanos;
     private long pingedNanos;
-    /** When the first ping was sent that is still unanswered. */
+    /** When the oldest ping without a response was sent. */
     private long askedNanos;
 
     /**
-     * @param ping how long the peer may say nothing before it is pinged, and how long it
-     *     has to answer
-     * @param silence how long the peer may say nothing before it counts as gone
+     * @param ping how long the peer may be silent before it is pinged, and how long it has to
+     *     respond
+     * @param silence how long the peer may be silent before it counts as gone
      */
     public PeerSilence(Duration ping, Duration silence, long nowNanos) {
         this.pingNanos = ping.toNanos();
@@ -28,7 +28,7 @@ public final class PeerSilence {
         this.askedNanos = nowNanos;
     }
 
-    /** Takes note that something came from the peer, a pong too. */
+    /** Records that a frame arrived from the peer. A pong counts too. */
     public void heard(long nowNanos) {
         heardNanos = nowNanos;
     }
@@ -43,7 +43,7 @@ public final class PeerSilence {
         return true;
     }
 
-    /** Whether the peer has said nothing for too long, asked or not. */
+    /** Whether the peer has been silent for too long, whether or not it was pinged. */
     public boolean isOverdue(long nowNanos) {
         return nowNanos - heardNanos > silenceNanos;
     }

@@ -1,10 +1,10 @@
 /**
- * Decisions about time that several packages take alike: how long to wait before the next attempt,
- * how long for an answer, and when a peer counts as gone.
+ * Timing that several packages share: how long to wait before the next attempt, how long for a
+ * response, and when a peer counts as gone.
  *
  * <p>May use {@code dev.carabiner}, the timers of {@code ports}, and futures of Vert.x.
  *
- * <p>Nothing here reads a clock: the caller says what time it is, and brings the timers.
+ * <p>Nothing here reads a clock: the caller passes the time and the timers.
  */
 @NullMarked
 @CheckReturnValue

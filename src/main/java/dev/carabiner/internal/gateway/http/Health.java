@@ -41,7 +41,7 @@ public final class Health {
     }
 
     /**
-     * Returns the result of the check under way, or starts one. Anybody may send any number of
+     * Returns the result of the check in progress, or starts one. Anybody may send any number of
      * probes.
      */
     Future<Verdict> check() {

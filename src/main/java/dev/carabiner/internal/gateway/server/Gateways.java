@@ -39,7 +39,7 @@ public final class Gateways {
     /**
      * Opens all gateways, with instrumentation.
      *
-     * @param watch is told of every request, and provides the content of {@code /metrics}
+     * @param watch is notified of every request, and provides the content of {@code /metrics}
      */
     public static Future<Gateways> open(
             Vertx vertx,

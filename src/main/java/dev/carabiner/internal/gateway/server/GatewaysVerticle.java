@@ -43,8 +43,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class GatewaysVerticle extends VerticleBase {
     /**
-     * How many bytes the server reads from one connection in one turn. Vert.x parses all of them
-     * before it can pause, and a tiny request then takes twenty times its size. Its default is 1 MiB.
+     * How many bytes the server reads from one connection in one iteration of the event loop.
+     * Vert.x parses all of them before it can pause, and a tiny request then takes twenty times its
+     * size. Its default is 1 MiB.
      */
     private static final int READ_LIMIT = 8 << 10;
 

@@ -40,7 +40,7 @@ public final class Conformance {
      *
      * @param scenarios some of {@link #scenarios}
      * @param port 0 for any free one
-     * @param progress told in one line what happens, on an event loop
+     * @param progress receives one line for each event, on an event loop
      */
     public static Future<Conformance> open(Vertx vertx, List<String> scenarios, int port, Consumer<String> progress) {
         Course course = new Course(scenarios.stream().map(Scenario::named).toList());

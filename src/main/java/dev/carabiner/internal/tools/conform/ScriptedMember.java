@@ -56,7 +56,7 @@ final class ScriptedMember extends VerticleBase {
     private boolean paused;
     private int credentials;
 
-    /** @param progress told in one line what happens */
+    /** @param progress receives one line for each event */
     ScriptedMember(int port, Course course, Consumer<String> progress) {
         this.wantedPort = port;
         this.course = course;

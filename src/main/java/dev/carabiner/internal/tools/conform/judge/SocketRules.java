@@ -22,7 +22,7 @@ final class SocketRules {
     private static final int STORM = 10;
 
     private static final long STORM_PERIOD = 1_000;
-    /** Two seconds until the ping, two for its answer, and some for clients that look twice. */
+    /** Two seconds until the ping, two for its response, and some for clients that check twice. */
     private static final long SILENCE = 5_500;
     /** Less than the second that the page asks for, because timers differ. */
     private static final long OVERLAP = 700;
@@ -83,7 +83,7 @@ final class SocketRules {
         }
     }
 
-    /** Whether the client had a lease then, or a request under way. */
+    /** Whether the client had a lease then, or a request in flight. */
     private boolean isBusyAt(long time) {
         return periods.stream().anyMatch(period -> period.includes(time))
                 || transcript.requests("lock.acquire", "lock.release").stream().anyMatch(one -> one.isOpenAt(time));
