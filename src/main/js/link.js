@@ -350,7 +350,8 @@ export class Link {
       return;
     }
     const { code = 'internal', message = 'no reason given', details } = error ?? {};
-    const failure = new CarabinerError(code, message, call?.repeated ? { ...details, repeated: true } : details);
+    const stated = { ...detailsInMessage(code, message), ...details };
+    const failure = new CarabinerError(code, message, call?.repeated ? { ...stated, repeated: true } : stated);
     if (failure.code !== 'unavailable' || isTooOld(failure)) {
       this.#refusals = 0;
     } else if (this.#refusals++ === 0) {
@@ -642,8 +643,19 @@ function isRepeatable({ op, args }) {
  * @param {CarabinerError} failure
  * @returns {boolean} whether the member, or another one of its cluster, is of a release without minimum holds
  */
-export function isTooOld({ code, message, details }) {
-  return details.format !== undefined || (code === 'bad_request' && message.startsWith('after: unknown field'));
+export function isTooOld({ details }) {
+  return details.format !== undefined || (details.field === 'after' && details.unknown === true);
+}
+
+/**
+ * @param {string} code
+ * @param {string} message
+ * @returns {object} the details that this client needs, and that members up to 0.2.0 state only in the message
+ */
+function detailsInMessage(code, message) {
+  const unknown = code === 'bad_request' && /^(\w+): unknown field/.exec(message);
+  const inUse = code === 'conflict' && /mode permit and limit (\d+)$/.exec(message);
+  return { ...(unknown && { field: unknown[1], unknown: true }), ...(inUse && { limit: Number(inUse[1]) }) };
 }
 
 /** Closes a socket that may still be connecting, of which some libraries complain. */

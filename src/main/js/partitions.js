@@ -198,8 +198,8 @@ export class Partitions {
   async #join() {
     const options = { mode: 'permit', limit: LIMIT_BASE + this.#count };
     const place = await this.#acquire(`${this.#prefix}group`, options).catch(failure => {
-      const limit = failure.code === 'conflict' && /mode permit and limit (\d{5})$/.exec(failure.message);
-      throw limit ? this.#conflict(Number(limit[1]) - LIMIT_BASE) : failure;
+      const count = failure.code === 'conflict' ? failure.details.limit - LIMIT_BASE : 0;
+      throw count > 0 ? this.#conflict(count) : failure;
     });
     this.#place = place;
     place.signal.addEventListener('abort', () => {

@@ -84,6 +84,7 @@ test('too long a hold, asked for before the member has told its bounds, gives th
 
 for (const [who, refusal] of [
   ['an older member', { code: 'bad_request', message: 'after: unknown field (expected: one of lock, leaseId, token)' }],
+  ['details and another message', { code: 'bad_request', details: { field: 'after', unknown: true } }],
   ['a cluster of format 3', { code: 'unavailable', details: { format: 3 } }],
 ]) {
   for (const [atLeast, passed, ttls] of [[90_000, 1_000, [89_000]], [31_000, 9_000, [30_000]], [20_000, 1_000, []]]) {

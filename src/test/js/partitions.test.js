@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { connect } from '../../main/js/client.js';
 import { PartitionRun } from '../../main/js/run.js';
 import { Share } from '../../main/js/share.js';
+import { Members, settle, time } from './member.js';
 
 function runOf(handler) {
   const loss = new AbortController();
@@ -40,3 +42,24 @@ test('a partition that stays free is adopted, unless it failed here, and is offe
   share.choose([], 4, 35_000);
   assert.equal(share.limit, 3);
 });
+
+for (const [what, error] of [
+  ['only the text of an older member', { message: 'the lock is in use with mode permit and limit 10008' }],
+  ['details and another message', { details: { limit: 10_008 } }],
+]) {
+  test(`a conflict with ${what} names the count of the group`, async t => {
+    t.mock.method(console, 'warn', () => {});
+    const members = new Members();
+    members.on['lock.acquire'] = () => {
+      throw { code: 'conflict', ...error };
+    };
+    const client = connect('http://a:8080', { WebSocket: members.WebSocket });
+    await settle();
+
+    const partitions = client.locks.partitions('work', 4, { start() {}, stop() {} });
+    const refused = assert.rejects(partitions.ready(), { message: 'count: 4 (expected: 8, with which work runs now)' });
+    await time.pass(100);
+    await refused;
+    await Promise.all([client.close(), time.pass(3_500)]);
+  });
+}

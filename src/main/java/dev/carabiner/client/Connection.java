@@ -8,7 +8,6 @@ import dev.carabiner.internal.protocol.WelcomeDocument;
 import dev.carabiner.internal.vertx.HostNames;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -56,7 +55,6 @@ final class Connection implements MemberSocket.Listener {
 
     // What the member of the current socket has announced.
     private int frame;
-    private JsonArray features = JsonArray.of();
     private JsonObject lastWelcome = JsonObject.of();
 
     /** The options with the credential of the current socket. */
@@ -170,8 +168,12 @@ final class Connection implements MemberSocket.Listener {
         return !lastWelcome.isEmpty();
     }
 
-    boolean offers(String feature) {
-        return up && features.contains(feature);
+    JsonObject welcome() {
+        return up ? lastWelcome : JsonObject.of();
+    }
+
+    private boolean offers(String feature) {
+        return WelcomeDocument.offers(welcome(), feature);
     }
 
     /** Returns how long an acquire that names held leases may be; 0 if the member does not take those. */
@@ -252,7 +254,6 @@ final class Connection implements MemberSocket.Listener {
 
     private void welcomed(MemberSocket from, JsonObject welcome) {
         lastWelcome = welcome;
-        features = welcome.getValue("features") instanceof JsonArray announced ? announced : JsonArray.of();
         user.welcomed();
         if (!options.discovering()) {
             return;
@@ -283,7 +284,6 @@ final class Connection implements MemberSocket.Listener {
         endSearch();
         lastWelcome = JsonObject.of();
         up = false;
-        features = JsonArray.of();
         offersSubprotocol &= options.discovering() || !closeReason.toString().contains("Invalid subprotocol");
         current = Optional.empty();
         lastCloseReason = Optional.of(closeReason);

@@ -136,9 +136,9 @@ final class SocketLink {
         return connection.map(Connection::bulkBytes).orElse(0);
     }
 
-    /** Whether the member of the current socket has announced a feature. */
-    boolean offers(String feature) {
-        return connection.filter(current -> current.offers(feature)).isPresent();
+    /** The {@code welcome} of the current socket; empty if there is none. */
+    JsonObject welcome() {
+        return connection.map(Connection::welcome).orElseGet(JsonObject::new);
     }
 
     /** Completes when the link is closed; fails if it cannot continue. */

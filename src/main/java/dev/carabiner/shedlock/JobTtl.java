@@ -2,16 +2,12 @@ package dev.carabiner.shedlock;
 
 import dev.carabiner.LockException;
 import dev.carabiner.internal.base.text.DurationText;
+import dev.carabiner.internal.protocol.ErrorDetails;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Turns {@code lockAtMostFor} into a time to live that the members accept. Their refusal names the bounds. */
 final class JobTtl {
-    private static final Pattern BOUNDS =
-            Pattern.compile("ttl: \\d+ \\(expected: [^()]* (\\d{1,18}) to (\\d{1,18})\\)$");
-
     private JobTtl() {}
 
     interface Request<T> {
@@ -24,15 +20,12 @@ final class JobTtl {
         try {
             return request.send(asked);
         } catch (LockException refused) {
-            Matcher bounds = BOUNDS.matcher(String.valueOf(refused.getMessage()));
-            if (!bounds.find()) {
-                throw refused;
-            }
-            Duration least = Duration.ofMillis(Long.parseLong(bounds.group(1)));
+            ErrorDetails details = ErrorDetails.of(refused);
+            Duration least = Duration.ofMillis(details.min("ttl").orElseThrow(() -> refused));
             if (asked.compareTo(least) < 0) {
                 return request.send(least);
             }
-            Duration most = Duration.ofMillis(Long.parseLong(bounds.group(2)));
+            Duration most = Duration.ofMillis(details.max("ttl").orElseThrow(() -> refused));
             throw new LockException(
                     refused.code(),
                     "lockAtMostFor: " + DurationText.format(asked) + " (expected: at most " + DurationText.format(most)

@@ -2,7 +2,8 @@
  * Runs the scheduled jobs of ShedLock under the locks of a cluster. The application provides
  * {@code shedlock-core}; no other package needs it.
  *
- * <p>May use {@code dev.carabiner} and {@code base.text}. Entry class: {@link CarabinerLockProvider}.
+ * <p>May use {@code dev.carabiner}, {@code base.text} and {@code protocol}. Entry class:
+ * {@link CarabinerLockProvider}.
  */
 @NullMarked
 @CheckReturnValue

@@ -3,6 +3,7 @@ package dev.carabiner.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.cluster.TestCluster;
+import dev.carabiner.internal.protocol.WelcomeDocument;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -88,7 +89,7 @@ final class OwnerPreferenceIT {
         assertThat(Stream.concat(first.asked().stream(), owner.asked().stream()).map(request -> request.getLong("id")))
                 .doesNotHaveDuplicates();
         assertThat(reconnects).hasValue(1);
-        assertThat(link.offers("b")).isTrue();
+        assertThat(WelcomeDocument.offers(link.welcome(), "b")).isTrue();
         TestCluster.awaitUntil(
                 "the old sockets to end",
                 () -> first.closes().size() == first.sockets().size());

@@ -3,6 +3,7 @@ package dev.carabiner.client;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.cluster.TestCluster;
+import dev.carabiner.internal.protocol.WelcomeDocument;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -32,8 +33,8 @@ final class ReconnectIT {
         var unused = TestCluster.await(link.call("lock.get", JsonObject.of()));
         Promise<Boolean> waited = Promise.promise();
         long beganNanos = System.nanoTime();
-        link.onReconnect(
-                () -> waited.tryComplete(link.offers("lock.renewAll") || System.nanoTime() - beganNanos > 1e9));
+        link.onReconnect(() -> waited.tryComplete(
+                WelcomeDocument.offers(link.welcome(), "lock.renewAll") || System.nanoTime() - beganNanos > 1e9));
         if (!welcomesAgain) {
             member.greet(socket -> {});
         }

@@ -134,10 +134,7 @@ public final class CoordinatorLink implements LockLink {
 
     @Override
     public Future<Void> checkHold(LeaseKey unused, long millis) {
-        return millis > bounds.ttlMax().toMillis()
-                ? Future.failedFuture(
-                        LockBounds.holdTooLong(millis, bounds.ttlMax().toMillis()))
-                : Future.succeededFuture();
+        return LockBounds.checkHold(millis, bounds.ttlMax().toMillis());
     }
 
     @Override

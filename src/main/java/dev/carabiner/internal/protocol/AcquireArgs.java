@@ -160,7 +160,7 @@ public record AcquireArgs(
                             .orElseThrow(() -> BadRequests.missing("token", "a fencing token"))
                             .value());
         } catch (OperationFailure refused) {
-            throw new OperationFailure(refused.code(), field + "." + refused.getMessage());
+            throw BadRequests.within(field, refused);
         }
     }
 

@@ -1,7 +1,5 @@
 package dev.carabiner.internal.protocol;
 
-import dev.carabiner.ErrorCode;
-import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.values.Ascii;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.LeaseId;
@@ -50,7 +48,7 @@ final class Arguments {
         for (String field : json.fieldNames()) {
             if (!known.contains(field)) {
                 String expected = known.isEmpty() ? "no arguments" : "one of " + String.join(", ", known);
-                throw BadRequests.because(field, "unknown field", expected);
+                throw BadRequests.unknown(field, "field", expected);
             }
         }
     }
@@ -68,7 +66,7 @@ final class Arguments {
 
     LockName lock() {
         String name = text("lock", LockName.MAX_BYTES).orElseThrow(() -> BadRequests.missing("lock", "a lock name"));
-        return checked(LockName::new, name);
+        return checked("lock", LockName::new, name);
     }
 
     /** The same, for a name that did not come as JSON. */
@@ -76,11 +74,11 @@ final class Arguments {
         if (name == null) {
             throw BadRequests.of("lock", null, "a string");
         }
-        return checked(LockName::new, text("lock", name, LockName.MAX_BYTES));
+        return checked("lock", LockName::new, text("lock", name, LockName.MAX_BYTES));
     }
 
     Optional<LeaseId> optionalLeaseId() {
-        return text("leaseId", LeaseId.MAX_LENGTH).map(id -> checked(LeaseId::new, id));
+        return text("leaseId", LeaseId.MAX_LENGTH).map(id -> checked("leaseId", LeaseId::new, id));
     }
 
     LeaseId leaseId() {
@@ -140,7 +138,7 @@ final class Arguments {
     static long integer(String field, @Nullable Object value, long min, long max) {
         return WholeNumber.of(value)
                 .filter(number -> number >= min && number <= max)
-                .orElseThrow(() -> BadRequests.of(field, value, "an integer, " + min + " to " + max));
+                .orElseThrow(() -> BadRequests.outOfRange(field, value, "an integer, ", min, max));
     }
 
     /** The fencing token of the grant that the request refers to. */
@@ -161,12 +159,12 @@ final class Arguments {
         List<FencingToken> tokens = new ArrayList<>(values.size());
         for (int i = 0; i < values.size(); i++) {
             Object value = values.getValue(i);
-            String each = "a fencing token, an integer, 1 to " + FencingToken.MAX;
+            String kind = "a fencing token, an integer, ";
             String element = field + "[" + i + "]";
             tokens.add(WholeNumber.of(value)
                     .filter(number -> number >= 1 && number <= FencingToken.MAX)
                     .map(FencingToken::new)
-                    .orElseThrow(() -> BadRequests.of(element, value, each)));
+                    .orElseThrow(() -> BadRequests.outOfRange(element, value, kind, 1, FencingToken.MAX)));
         }
         return tokens;
     }
@@ -179,8 +177,8 @@ final class Arguments {
         return WholeNumber.of(value)
                 .filter(millis -> millis >= min.toMillis() && millis <= max.toMillis())
                 .map(Duration::ofMillis)
-                .orElseThrow(() -> BadRequests.of(
-                        field, value, "an integer, milliseconds, " + min.toMillis() + " to " + max.toMillis()));
+                .orElseThrow(() -> BadRequests.outOfRange(
+                        field, value, "an integer, milliseconds, ", min.toMillis(), max.toMillis()));
     }
 
     <E extends Enum<E>> Optional<E> choice(String field, E[] choices, Function<E, String> label) {
@@ -225,11 +223,11 @@ final class Arguments {
      * Parses with a value type. These types throw messages in the same form, so the message is
      * passed on unchanged.
      */
-    static <T> T checked(Function<String, T> type, String text) {
+    static <T> T checked(String field, Function<String, T> type, String text) {
         try {
             return type.apply(text);
         } catch (IllegalArgumentException refused) {
-            throw new OperationFailure(ErrorCode.BAD_REQUEST, String.valueOf(refused.getMessage()));
+            throw BadRequests.about(field, String.valueOf(refused.getMessage()));
         }
     }
 }

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Creates the failures for malformed input, all in one form: {@code field: value (expected: ...)}.
+ * Clients up to 0.2.0 parse these messages, so the wording must not change.
  */
 public final class BadRequests {
     /**
@@ -33,8 +34,32 @@ public final class BadRequests {
      * explain little.
      */
     public static OperationFailure because(String field, String what, String expected) {
-        return new OperationFailure(
-                ErrorCode.BAD_REQUEST, printable(field) + ": " + what + " (expected: " + expected + ")");
+        return about(printable(field), printable(field) + ": " + what + " (expected: " + expected + ")");
+    }
+
+    /** Refuses an unknown name; {@code kind} is a word such as "field" or "query parameter". */
+    public static OperationFailure unknown(String field, String kind, String expected) {
+        OperationFailure failure = because(field, "unknown " + kind, expected);
+        failure.details().put(ErrorDetails.UNKNOWN, true);
+        return failure;
+    }
+
+    /** Refuses a number; {@code kind} precedes the bounds in the message, as "an integer, ". */
+    public static OperationFailure outOfRange(String field, @Nullable Object value, String kind, long min, long max) {
+        OperationFailure failure = of(field, value, kind + min + " to " + max);
+        failure.details().put(ErrorDetails.MIN, min).put(ErrorDetails.MAX, max);
+        return failure;
+    }
+
+    /** Returns the failure of a field as that of a field within {@code parent}. */
+    static OperationFailure within(String parent, OperationFailure failure) {
+        JsonObject details = failure.details().copy();
+        details.put(ErrorDetails.FIELD, parent + "." + details.getString(ErrorDetails.FIELD));
+        return new OperationFailure(failure.code(), parent + "." + failure.getMessage(), details);
+    }
+
+    static OperationFailure about(String field, String message) {
+        return new OperationFailure(ErrorCode.BAD_REQUEST, message, JsonObject.of(ErrorDetails.FIELD, field));
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.carabiner.internal.protocol;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.text.DurationText;
 import dev.carabiner.internal.values.LeaseRequest;
+import io.vertx.core.Future;
 import java.time.Duration;
 
 /**
@@ -40,8 +41,12 @@ public record LockBounds(Duration ttlDefault, Duration ttlMin, Duration ttlMax, 
         return Arguments.millis("after", millis, Duration.ZERO, ttlMax);
     }
 
-    /** The refusal of a minimum hold that no release could ask for. */
-    public static OperationFailure holdTooLong(long millis, long mostMillis) {
+    /** Fails with {@code bad_request} if a release would be refused with this minimum hold. */
+    public static Future<Void> checkHold(long millis, long mostMillis) {
+        return millis <= mostMillis ? Future.succeededFuture() : Future.failedFuture(holdTooLong(millis, mostMillis));
+    }
+
+    private static OperationFailure holdTooLong(long millis, long mostMillis) {
         return BadRequests.because(
                 "atLeast",
                 DurationText.format(Duration.ofMillis(millis)),

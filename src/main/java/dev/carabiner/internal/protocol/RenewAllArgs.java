@@ -35,7 +35,7 @@ public record RenewAllArgs(List<LeaseArgs> leases) {
             try {
                 leases.add(LeaseArgs.parse(lease));
             } catch (OperationFailure refused) {
-                throw new OperationFailure(refused.code(), "leases[" + i + "]." + refused.getMessage());
+                throw BadRequests.within("leases[" + i + "]", refused);
             }
         }
         return new RenewAllArgs(leases);

@@ -38,7 +38,7 @@ public record RequestFrame(Optional<Object> id, String op, JsonObject args) {
     public static RequestFrame parse(JsonObject frame) {
         for (String field : frame.fieldNames()) {
             if (!FIELDS.contains(field)) {
-                throw BadRequests.because(field, "unknown field", "id, op, args");
+                throw BadRequests.unknown(field, "field", "id, op, args");
             }
         }
         if (!(frame.getValue("op") instanceof String op)) {

@@ -90,7 +90,7 @@ public sealed interface Topic {
             return new Ring();
         }
         if (text.startsWith(Lock.PREFIX)) {
-            return new Lock(Arguments.checked(LockName::new, text.substring(Lock.PREFIX.length())));
+            return new Lock(Arguments.checked("lock", LockName::new, text.substring(Lock.PREFIX.length())));
         }
         if (text.startsWith(Locks.PREFIX) && text.length() <= Locks.PREFIX.length() + LockName.MAX_BYTES) {
             return new Locks(text.substring(Locks.PREFIX.length()));

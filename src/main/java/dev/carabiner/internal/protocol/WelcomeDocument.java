@@ -3,6 +3,7 @@ package dev.carabiner.internal.protocol;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a member tells a WebSocket client before its first request: the data of the event
@@ -26,6 +27,14 @@ public record WelcomeDocument(
     public WelcomeDocument {
         voters = List.copyOf(voters);
         others = List.copyOf(others);
+    }
+
+    public static boolean offers(JsonObject welcome, String feature) {
+        return welcome.getValue("features") instanceof JsonArray features && features.contains(feature);
+    }
+
+    public static Optional<Long> ttlMaxMillis(JsonObject welcome) {
+        return WholeNumber.of(welcome.getValue("ttl") instanceof JsonObject ttl ? ttl.getValue("max") : null);
     }
 
     public JsonObject toJson() {

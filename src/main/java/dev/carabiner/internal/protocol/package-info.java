@@ -3,7 +3,7 @@
  * to and from JSON.
  *
  * <p>May use {@code dev.carabiner}, {@code values}, {@code ring}, {@code base.text},
- * and JSON and buffers of Vert.x. It knows no gateway, member or clock.
+ * and JSON, buffers and futures of Vert.x. It knows no gateway, member or clock.
  *
  * <p>Entry class: {@link Op}. Each operation has a record of arguments with a static {@code parse},
  * and a record or function for its result.

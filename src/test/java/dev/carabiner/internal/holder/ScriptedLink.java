@@ -18,7 +18,7 @@ public final class ScriptedLink {
     private final List<Asked> open = new ArrayList<>();
     private final List<Asked> all = new ArrayList<>();
     private Optional<Outage> outage = Optional.empty();
-    private final JsonLink json = new JsonLink(this::call, () -> 0, feature -> false, () -> outage);
+    private final JsonLink json = new JsonLink(this::call, () -> 0, JsonObject::new, () -> outage);
     private long newestToken;
     private int holdChecks;
 

@@ -282,4 +282,13 @@ class ArgumentsTest {
             Function<JsonObject, Object> parser, String json, Object expected) {
         return org.junit.jupiter.params.provider.Arguments.of(parser, json, expected);
     }
+
+    @Test
+    void refusal_withinAList_namesTheWholePath() {
+        JsonObject args = new JsonObject("{\"leases\":[{\"lock\":\"..\"}]}");
+
+        assertThatThrownBy(() -> RenewAllArgs.parse(args))
+                .isInstanceOfSatisfying(OperationFailure.class, refusal -> assertThat(refusal.details())
+                        .isEqualTo(JsonObject.of("field", "leases[0].lock")));
+    }
 }

@@ -22,7 +22,7 @@ public record BusRequest(String op, JsonObject args) {
         }
         for (String field : request.fieldNames()) {
             if (!FIELDS.contains(field)) {
-                throw BadRequests.because(field, "unknown field", "op, args");
+                throw BadRequests.unknown(field, "field", "op, args");
             }
         }
         if (!(request.getValue("op") instanceof String op)) {

@@ -101,7 +101,7 @@ record OperationEndpoint(
                     ? "none"
                     : "one of "
                             + String.join(", ", query.keySet().stream().sorted().toList());
-            throw BadRequests.because(parameter, "unknown query parameter", known);
+            throw BadRequests.unknown(parameter, "query parameter", known);
         }
         return argument;
     }

@@ -65,7 +65,7 @@ final class RequestSchema {
         for (String field : args.fieldNames()) {
             if (!fields.containsKey(field)) {
                 String known = inBody.isEmpty() ? "no arguments" : "one of " + String.join(", ", inBody);
-                throw BadRequests.because(field, "unknown field", known);
+                throw BadRequests.unknown(field, "field", known);
             }
         }
         for (String field : fields.keySet()) {
@@ -118,7 +118,15 @@ final class RequestSchema {
         if (value instanceof String text && tooLong(field, text)) {
             return BadRequests.because(field, text.length() + " characters", expected(field));
         }
-        return BadRequests.of(field, value, expected(field));
+        JsonObject schema = fields.getOrDefault(field, new JsonObject());
+        return isInteger(field)
+                ? BadRequests.outOfRange(
+                        field, value, integerKind(schema), schema.getLong("minimum"), schema.getLong("maximum"))
+                : BadRequests.of(field, value, expected(field));
+    }
+
+    private static String integerKind(JsonObject schema) {
+        return "an integer, " + (schema.containsKey("title") ? schema.getString("title") + ", " : "");
     }
 
     private boolean tooLong(String field, String text) {
@@ -132,8 +140,7 @@ final class RequestSchema {
             return choices(field).stream().map(String::valueOf).collect(Collectors.joining(" | "));
         }
         if (isInteger(field)) {
-            String unit = schema.containsKey("title") ? schema.getString("title") + ", " : "";
-            return "an integer, " + unit + schema.getValue("minimum") + " to " + schema.getValue("maximum");
+            return integerKind(schema) + schema.getValue("minimum") + " to " + schema.getValue("maximum");
         }
         return schema.getString("title", "string".equals(schema.getString("type")) ? "a string" : "an object");
     }

@@ -130,7 +130,7 @@ final class BridgeFrames implements Subprotocol {
     private Request request(JsonObject frame) {
         for (String field : frame.fieldNames()) {
             if (!FIELDS.contains(field)) {
-                throw BadRequests.because(field, "unknown field", "one of address, body, headers, replyAddress, type");
+                throw BadRequests.unknown(field, "field", "one of address, body, headers, replyAddress, type");
             }
         }
         Object headers = frame.getValue("headers", new JsonObject());

@@ -108,7 +108,7 @@ final class SocketPrincipal {
     JsonObject authenticate(JsonObject args) {
         for (String field : args.fieldNames()) {
             if (!field.equals("token")) {
-                throw BadRequests.because(field, "unknown field", "token");
+                throw BadRequests.unknown(field, "field", "token");
             }
         }
         if (authenticator.ignoresCredentials()) {

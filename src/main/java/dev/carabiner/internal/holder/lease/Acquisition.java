@@ -9,6 +9,7 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.timing.Backoff;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.AcquireArgs;
+import dev.carabiner.internal.protocol.ErrorDetails;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.Grant;
@@ -345,7 +346,7 @@ public final class Acquisition implements LockRequest {
             forgetLeaseId();
             drawLeaseId();
             ask();
-        } else if (code == ErrorCode.BAD_REQUEST && bound.lower(wait, String.valueOf(failure.getMessage()))) {
+        } else if (code == ErrorCode.BAD_REQUEST && bound.lower(wait, ErrorDetails.of(failure))) {
             ask();
         } else if (code == ErrorCode.HELD && !options.waiting().isZero()) {
             fail(ServiceErrors.timeout("the lock was not granted in time"));

@@ -5,12 +5,14 @@ import dev.carabiner.Leader;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
 import dev.carabiner.internal.protocol.AcquireArgs;
+import dev.carabiner.internal.protocol.ErrorDetails;
 import dev.carabiner.internal.protocol.ListArgs;
 import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.protocol.LockEvents;
 import dev.carabiner.internal.protocol.NamesPage;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RenewedAll;
+import dev.carabiner.internal.protocol.WelcomeDocument;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.Grant;
 import dev.carabiner.internal.values.GrantId;
@@ -24,18 +26,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.IntSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The link of a client: it speaks the public protocol. */
 public final class JsonLink implements LockLink {
-    private static final Pattern TTL_BOUNDS = Pattern.compile("ttl: .* to (\\d{1,18})\\)");
-
     private final BiFunction<String, JsonObject, Future<JsonObject>> calls;
     private final IntSupplier bulkBytes;
-    private final Predicate<String> offers;
+    private final Supplier<JsonObject> welcome;
     private final Supplier<Optional<Outage>> outage;
     private volatile long acceptedHoldMillis;
     private Future<Void> holdCheck = Future.succeededFuture();
@@ -44,17 +41,17 @@ public final class JsonLink implements LockLink {
 
     /** @param calls sends an operation with its arguments to a member */
     public JsonLink(BiFunction<String, JsonObject, Future<JsonObject>> calls) {
-        this(calls, () -> 0, feature -> false, Optional::empty);
+        this(calls, () -> 0, JsonObject::new, Optional::empty);
     }
 
-    /** @param bulkBytes tells what {@link #bulkBytes} returns, for the connection of that moment */
+    /** The suppliers describe the current connection. {@code welcome} is empty until it arrives. */
     public JsonLink(
             BiFunction<String, JsonObject, Future<JsonObject>> calls,
             IntSupplier bulkBytes,
-            Predicate<String> offers,
+            Supplier<JsonObject> welcome,
             Supplier<Optional<Outage>> outage) {
         this.calls = calls;
-        this.offers = offers;
+        this.welcome = welcome;
         this.outage = outage;
         this.bulkBytes = bulkBytes;
     }
@@ -125,9 +122,16 @@ public final class JsonLink implements LockLink {
                 .mapEmpty();
     }
 
-    /** A time to live has the same limit, in all releases. So this asks to renew a lease that does not exist. */
+    /**
+     * A minimum hold has the same maximum as a time to live. If no {@code welcome} has stated it,
+     * this renews a lease that does not exist, and reads the error.
+     */
     @Override
     public Future<Void> checkHold(LeaseKey unused, long millis) {
+        Optional<Long> max = WelcomeDocument.ttlMaxMillis(welcome.get());
+        if (max.isPresent()) {
+            return LockBounds.checkHold(millis, max.get());
+        }
         if (millis <= acceptedHoldMillis) {
             return Future.succeededFuture();
         }
@@ -142,14 +146,11 @@ public final class JsonLink implements LockLink {
         return call(Op.LOCK_RENEW, lease(unused).put("ttl", millis))
                 .<Void>mapEmpty()
                 .recover(failure -> {
-                    Matcher bounds = TTL_BOUNDS.matcher(String.valueOf(failure.getMessage()));
-                    if (bounds.matches() && Long.parseLong(bounds.group(1)) < millis) {
-                        return Future.failedFuture(LockBounds.holdTooLong(millis, Long.parseLong(bounds.group(1))));
-                    }
                     if (ServiceErrors.code(failure) == ErrorCode.LOST) {
                         acceptedHoldMillis = millis;
                     }
-                    return Future.succeededFuture();
+                    return LockBounds.checkHold(
+                            millis, ErrorDetails.of(failure).max("ttl").orElse(millis));
                 });
     }
 
@@ -176,7 +177,7 @@ public final class JsonLink implements LockLink {
 
     @Override
     public Future<NamesPage> names(String prefix, String after) {
-        Op op = offers.test(Op.LOCK_NAMES.label()) ? Op.LOCK_NAMES : Op.LOCK_LIST;
+        Op op = WelcomeDocument.offers(welcome.get(), Op.LOCK_NAMES.label()) ? Op.LOCK_NAMES : Op.LOCK_LIST;
         return call(op, JsonObject.of("prefix", prefix, "after", after, "count", ListArgs.MAX_COUNT))
                 .map(NamesPage::parse);
     }

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.holder.lease;
 
+import dev.carabiner.internal.protocol.ErrorDetails;
 import java.time.Duration;
 
 /**
@@ -30,12 +31,16 @@ public final class MaxWait {
      *
      * @return whether the holder should ask again, with a shorter wait
      */
-    boolean lower(Duration refused, String message) {
-        if (!message.startsWith("wait:") || refused.compareTo(MIN_WAIT) <= 0) {
+    boolean lower(Duration refused, ErrorDetails details) {
+        if (!details.isAbout("wait") || refused.compareTo(MIN_WAIT) <= 0) {
             return false;
         }
-        Duration half = refused.dividedBy(2);
-        longest = half.compareTo(longest) < 0 ? half : longest;
+        // A maximum near zero would make the holder prolong its wait without a pause.
+        Duration lower = details.max("wait")
+                .map(Duration::ofMillis)
+                .filter(max -> max.compareTo(MIN_WAIT) >= 0 && max.compareTo(refused) < 0)
+                .orElse(refused.dividedBy(2));
+        longest = lower.compareTo(longest) < 0 ? lower : longest;
         return true;
     }
 

@@ -1,7 +1,7 @@
 package dev.carabiner.internal.holder.lease;
 
-import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.protocol.ErrorDetails;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.values.LeaseKey;
 import io.vertx.core.Future;
@@ -46,8 +46,6 @@ record MinimumHold(HolderContext context, LockLink link, LeaseKey key, LinkedLea
     /** Whether the member is of format 3, or some other member of its cluster is. */
     private static boolean isTooOld(Throwable failure) {
         return failure instanceof OperationFailure refused
-                && (LockFailures.isOfFormat(refused)
-                        || (refused.code() == ErrorCode.BAD_REQUEST
-                                && String.valueOf(refused.getMessage()).startsWith("after: unknown field")));
+                && (LockFailures.isOfFormat(refused) || ErrorDetails.of(refused).isUnknown("after"));
     }
 }

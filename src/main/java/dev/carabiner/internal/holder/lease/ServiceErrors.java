@@ -4,6 +4,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.LockException;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.LockFailures;
+import io.vertx.core.json.JsonObject;
 import org.jspecify.annotations.Nullable;
 
 /** Translates failures of the service for a holder and its callers. */
@@ -44,7 +45,8 @@ public final class ServiceErrors {
         if (failure instanceof LockException said) {
             return said;
         }
-        return new LockException(code(failure).label(), String.valueOf(failure.getMessage()));
+        JsonObject details = failure instanceof OperationFailure error ? error.details() : new JsonObject();
+        return new LockException(code(failure).label(), String.valueOf(failure.getMessage()), details);
     }
 
     public static LockException unavailable(String message) {

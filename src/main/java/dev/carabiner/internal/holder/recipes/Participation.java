@@ -8,6 +8,7 @@ import dev.carabiner.internal.holder.lease.HolderContext;
 import dev.carabiner.internal.holder.lease.LinkedLease;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
 import dev.carabiner.internal.ports.Timers;
+import dev.carabiner.internal.protocol.ErrorDetails;
 import dev.carabiner.internal.protocol.PartitionLocks;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -19,8 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -37,7 +36,6 @@ final class Participation {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
     private static final Duration WAKE_DELAY = Duration.ofMillis(10);
-    private static final Pattern OTHER_LIMIT = Pattern.compile("mode permit and limit (\\d{5})$");
     private static final List<ErrorCode> REFUSALS =
             List.of(ErrorCode.CONFLICT, ErrorCode.BAD_REQUEST, ErrorCode.FORBIDDEN, ErrorCode.UNAUTHENTICATED);
 
@@ -287,13 +285,11 @@ final class Participation {
     }
 
     private Throwable explained(Throwable refused) {
-        Matcher limit = OTHER_LIMIT.matcher(String.valueOf(refused.getMessage()));
-        return ServiceErrors.is(ErrorCode.CONFLICT, refused) && limit.find()
-                ? conflict(Integer.parseInt(limit.group(1)) - PartitionLocks.LIMIT_BASE)
-                : refused;
+        long count = ErrorDetails.of(refused).limit().orElse(0L) - PartitionLocks.LIMIT_BASE;
+        return ServiceErrors.is(ErrorCode.CONFLICT, refused) && count > 0 ? conflict(count) : refused;
     }
 
-    private LockException conflict(int other) {
+    private LockException conflict(long other) {
         return new LockException(
                 ErrorCode.CONFLICT.label(),
                 "count: " + locks.count() + " (expected: " + other + ", with which " + locks.name() + " runs now)");

@@ -141,7 +141,7 @@ public final class SetAcquisition {
         } else if (ServiceErrors.is(ErrorCode.HELD, why) && !options.waiting().isZero()) {
             giveUp(ServiceErrors.timeout(name + ": the lock was not granted in time"));
         } else {
-            giveUp(new LockException(why.code(), name + ": " + why.getMessage()));
+            giveUp(new LockException(why.code(), name + ": " + why.getMessage(), why.details()));
         }
     }
 

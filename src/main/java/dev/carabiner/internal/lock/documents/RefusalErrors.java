@@ -6,6 +6,7 @@ import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.LockView;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.rules.Refusal;
+import dev.carabiner.internal.protocol.ErrorDetails;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 
@@ -15,12 +16,14 @@ public final class RefusalErrors {
 
     /** The error for a refusal, as {@code reader} may see it. */
     public static OperationFailure of(LockReply.Refused refused, Principal reader) {
-        JsonObject details = refused.view().map(view -> inUse(view, reader)).orElseGet(JsonObject::new);
-        return new OperationFailure(code(refused.reason()), refused.message(), details);
+        OperationFailure failure = of(refused.reason(), refused.message());
+        refused.view().ifPresent(view -> failure.details().mergeIn(inUse(view, reader)));
+        return failure;
     }
 
     public static OperationFailure of(Refusal reason, String message) {
-        return new OperationFailure(code(reason), message);
+        JsonObject details = reason == Refusal.CONFLICT ? ErrorDetails.ofConflict(message) : new JsonObject();
+        return new OperationFailure(code(reason), message, details);
     }
 
     /** The holders of the lock and the number of waiters, for a caller that did not get it. */

@@ -1763,6 +1763,11 @@ components:
                   description: With `held` and `conflict`, the holders of the lock, at most 100.
                   items: {$ref: '#/components/schemas/Holder'}
                 waiting: {type: integer, format: int64, minimum: 0, description: The number of requests that wait for it.}
+                limit: {type: integer, description: 'With `conflict`, the `limit` of permits with which the lock is in use.'}
+                field: {type: string, description: 'With `bad_request`, the field at fault, such as `ttl` or `leases[0].token`.'}
+                unknown: {type: boolean, description: True if the member does not know that field.}
+                min: {type: integer, format: int64, description: 'If that field is an integer out of range, its lower bound.'}
+                max: {type: integer, format: int64, description: 'If that field is an integer out of range, its upper bound.'}
                 op: {type: string, description: 'With `forbidden` for a missing scope, the operation.'}
                 scope: {type: string, description: 'With `forbidden`, the scope that the caller lacks.'}
                 retryAfter:
@@ -1784,7 +1789,7 @@ components:
           examples:
             outOfBounds:
               value:
-                error: {code: bad_request, message: 'count: 5000 (expected: an integer, 1 to 1000)', details: {}}
+                error: {code: bad_request, message: 'count: 5000 (expected: an integer, 1 to 1000)', details: {field: count, min: 1, max: 1000}}
     Unauthenticated:
       description: '`unauthenticated`: the request has no valid credentials.'
       content:

@@ -244,6 +244,21 @@ class ContractTest {
         assertThat(refusalOfAcquire(body)).hasMessageStartingWith(parts[1].trim());
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'limit':0}                         | {'field':'limit','min':1,'max':1000000}",
+                "{'tll':5}                           | {'field':'tll','unknown':true}",
+                "{'mode':'open'}                     | {'field':'mode'}"
+            })
+    void refusal_hasItsFiguresInDetails(String row) {
+        String[] parts = row.replace('\'', '"').split("\\|", 2);
+
+        OperationFailure refusal = (OperationFailure) refusalOfAcquire(Buffer.buffer(parts[0].trim()));
+
+        assertThat(refusal.details()).isEqualTo(new JsonObject(parts[1]));
+    }
+
     private static Throwable refusalOfAcquire(Buffer body) {
         OperationEndpoint acquire = endpoint(Op.LOCK_ACQUIRE);
         return catchThrowable(() -> {

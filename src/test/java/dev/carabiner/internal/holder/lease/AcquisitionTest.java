@@ -224,20 +224,16 @@ final class AcquisitionTest {
     }
 
     @Test
-    void wait_thatAMemberFindsTooLong_isHalvedUntilItIsTaken() {
+    void wait_thatAMemberFindsTooLong_isSplitAtItsMaximum() {
         Future<Lease> acquiring = locks.acquire("jobs", TRY.waitingFor(Duration.ofMinutes(4)));
         ScriptedLink.Asked first = link.take("lock.acquire");
         link.fail(first, ErrorCode.BAD_REQUEST, "wait: 240000 (expected: an integer, milliseconds, 0 to 60000)");
-        link.fail(
-                link.take("lock.acquire"),
-                ErrorCode.BAD_REQUEST,
-                "wait: 120000 (expected: an integer, milliseconds, 0 to 60000)");
-        ScriptedLink.Asked third = link.take("lock.acquire");
-        assertThat(third.args().getLong("wait")).isEqualTo(60_000);
+        ScriptedLink.Asked second = link.take("lock.acquire");
+        assertThat(second.args().getLong("wait")).isEqualTo(60_000);
         Future<Lease> next = locks.acquire("other", TRY.waitingFor(Duration.ofMinutes(4)));
         ScriptedLink.Asked learned = link.take("lock.acquire");
         assertThat(learned.args().getLong("wait")).isEqualTo(60_000);
-        link.grant(third, 7);
+        link.grant(second, 7);
         link.grant(learned, 8);
 
         assertThat(acquiring.succeeded()).isTrue();

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 final class RenewalScheduleTest {
     private final ManualHolder time = new ManualHolder();
     private final RenewalSchedule schedule = new RenewalSchedule(
-            time, new JsonLink((op, args) -> respond(args), () -> 64_000, feature -> true, Optional::empty));
+            time, new JsonLink((op, args) -> respond(args), () -> 64_000, JsonObject::new, Optional::empty));
     private final List<RenewalSchedule.Entry> entries = new ArrayList<>();
     private Duration delay = Duration.ofMillis(10);
     private int inFlight;

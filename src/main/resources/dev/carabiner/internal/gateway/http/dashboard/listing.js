@@ -60,7 +60,8 @@ async function readPage(session, args, part) {
     return { locks, next };
   } catch (failure) {
     // A load balancer or a rollback can connect the page to a member that does not know the argument.
-    if (!(failure instanceof Error && failure.message.startsWith('contains: unknown'))) {
+    const { details } = /** @type {{details?: {field?: string, unknown?: boolean}}} */ (failure);
+    if (details?.field !== 'contains' || !details.unknown) {
       throw failure;
     }
     const page = await readPage(session, args, '');

@@ -1,0 +1,154 @@
+package dev.carabiner.internal.holder;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.ErrorCode;
+import dev.carabiner.Lease;
+import dev.carabiner.LockException;
+import dev.carabiner.LockOptions;
+import dev.carabiner.OperationFailure;
+import dev.carabiner.RecordedPartitions;
+import dev.carabiner.internal.holder.lease.JsonLink;
+import dev.carabiner.internal.values.LeaseId;
+import dev.carabiner.internal.values.LeaseKey;
+import dev.carabiner.internal.values.LockName;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Tests that a holder finds the figures of an error in its details, or in an older member's message. */
+final class ErrorFiguresTest {
+    private static final LockOptions OPTIONS = LockOptions.defaults().withTtl(Duration.ofSeconds(9));
+
+    private final ManualHolder time = new ManualHolder();
+    private final ScriptedLink link = new ScriptedLink(time);
+    private final LinkedLocks locks = link.locks("tester");
+
+    enum Member {
+        WITH_ONLY_THE_TEXT,
+        WITH_DETAILS_AND_ANOTHER_TEXT;
+
+        OperationFailure error(ErrorCode code, String text, JsonObject details) {
+            return this == WITH_ONLY_THE_TEXT
+                    ? new OperationFailure(code, text)
+                    : new OperationFailure(code, "reworded (from 1 to 2)", details);
+        }
+
+        OperationFailure outOfRange(String field, long max) {
+            return error(
+                    ErrorCode.BAD_REQUEST,
+                    field + ": 240000 (expected: an integer, milliseconds, 0 to " + max + ")",
+                    JsonObject.of("field", field, "min", 0, "max", max));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void wait_tooLong_isSplitAtTheMaximum(Member member) {
+        var unused = locks.acquire("jobs", OPTIONS.waitingFor(Duration.ofMinutes(4)));
+        link.take("lock.acquire").answer().fail(member.outOfRange("wait", 50_000));
+
+        assertThat(link.take("lock.acquire").args().getLong("wait")).isEqualTo(50_000);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void wait_whereNoneIsAllowed_fails(Member member) {
+        Future<Lease> lease = locks.acquire("jobs", OPTIONS.waitingFor(Duration.ofSeconds(2)));
+        link.take("lock.acquire").answer().fail(member.outOfRange("wait", 0));
+        link.take("lock.acquire").answer().fail(member.outOfRange("wait", 0));
+
+        assertThat(link.isQuiet()).isTrue();
+        assertThat(((LockException) lease.cause()).code()).isEqualTo("bad_request");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void after_unknown_leavesTheLeaseToExpire(Member member) {
+        Future<Lease> lease = locks.acquire("jobs", OPTIONS.heldAtLeast(Duration.ofSeconds(30)));
+        link.grant(link.take("lock.acquire"), 7);
+        lease.result().close();
+        JsonObject details = JsonObject.of("field", "after", "unknown", true);
+        link.take("lock.release")
+                .answer()
+                .fail(member.error(ErrorCode.BAD_REQUEST, "after: unknown field (expected: one of lock)", details));
+
+        assertThat(link.take("lock.renew").args().getLong("ttl")).isEqualTo(30_000);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void after_outOfRange_isNoSignOfAnOlderMember(Member member) {
+        Future<Lease> lease = locks.acquire("jobs", OPTIONS.heldAtLeast(Duration.ofSeconds(30)));
+        link.grant(link.take("lock.acquire"), 7);
+        lease.result().close();
+        link.take("lock.release").answer().fail(member.outOfRange("after", 20_000));
+
+        assertThat(link.count("lock.renew")).isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void partitions_ofAnotherCount_nameThatCount(Member member) {
+        Future<Void> ready =
+                locks.partitions("work", 4, new RecordedPartitions()).ready();
+        time.passMillis(100);
+        link.take("watch.start");
+        link.take("lock.acquire")
+                .answer()
+                .fail(member.error(
+                        ErrorCode.CONFLICT,
+                        "the lock is in use with mode permit and limit 10008",
+                        JsonObject.of("limit", 10_008)));
+        time.passMillis(100);
+
+        assertThat(ready.cause()).hasMessage("count: 4 (expected: 8, with which work runs now)");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void hold_tooLongAndWithoutWelcome_isFoundByARenewal(Member member) {
+        JsonLink json = new JsonLink((op, args) -> op.equals("lock.acquire")
+                ? Promise.<JsonObject>promise().future()
+                : op.equals("lock.renew")
+                        ? Future.failedFuture(member.outOfRange("ttl", 60_000))
+                        : Future.succeededFuture(JsonObject.of()));
+
+        Future<Lease> lease = acquireWithHold(json, Duration.ofMinutes(4));
+
+        assertThat(lease.cause()).hasMessage("atLeast: 4m (expected: at most 1m, the members' locks.ttl.max)");
+    }
+
+    @Test
+    void hold_isCheckedAgainstTheWelcome_withoutARequest() {
+        List<String> ops = new ArrayList<>();
+        JsonLink json = new JsonLink(
+                (op, args) -> {
+                    ops.add(op);
+                    return Promise.<JsonObject>promise().future();
+                },
+                () -> 0,
+                () -> JsonObject.of("ttl", JsonObject.of("max", 60_000)),
+                Optional::empty);
+
+        assertThat(acquireWithHold(json, Duration.ofMinutes(1)).isComplete()).isFalse();
+        assertThat(ops).containsExactly("lock.acquire");
+        assertThat(json.checkHold(new LeaseKey(new LockName("jobs"), new LeaseId("a")), 60_001)
+                        .cause())
+                .hasMessageStartingWith("atLeast: ");
+        assertThat(ops).containsExactly("lock.acquire");
+    }
+
+    private Future<Lease> acquireWithHold(JsonLink json, Duration hold) {
+        Future<Lease> lease = new LinkedLocks(time, json, "tester").acquire("jobs", OPTIONS.heldAtLeast(hold));
+        time.settle();
+        return lease;
+    }
+}
