@@ -32,8 +32,7 @@ record Address(String host, int port, boolean tls, String path) {
     }
 
     /**
-     * Parses the address of a member, or of a proxy in front of it, and adds the path of the
-     * gateway if it is missing.
+     * Parses the address of a member or proxy, and adds the gateway's path if it is missing.
      *
      * @throws IllegalArgumentException if the address is not valid. The message never shows user
      *     information, which may be a secret.

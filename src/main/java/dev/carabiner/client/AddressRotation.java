@@ -16,8 +16,8 @@ import java.util.random.RandomGenerator;
  * between half and the whole, so that clients that lost the same member do not all return at
  * once. Pure.
  *
- * <p>A host name may have several IP addresses. Each turn of the name takes another one, and a
- * round lasts until all of them have had a turn.
+ * <p>A host name may have several IP addresses. Each try of the name takes another one, and a round
+ * lasts until all of them have been tried.
  */
 final class AddressRotation {
     /** The longest pause in the first round. */
@@ -52,8 +52,9 @@ final class AddressRotation {
     }
 
     /**
-     * Chooses the IP address to try now: a random one that has not had its turn, so that clients
-     * spread over the members. The preferred IP version comes first; the other may have no route.
+     * Chooses the IP address to try now: a random one that is untried in this round, so that
+     * clients spread over the members. The preferred IP version comes first; the other may have no
+     * route.
      *
      * @param resolved the IP addresses of {@link #here}, the preferred one first
      */
@@ -75,7 +76,7 @@ final class AddressRotation {
         return host.last;
     }
 
-    /** Records that the client has gone to this one of its addresses. */
+    /** Records that the client has moved to this address, out of the usual order. */
     void moveTo(Address address, String ip) {
         Host host = hosts.computeIfAbsent(address, first -> new Host());
         host.count = Math.max(1, host.count);
@@ -96,7 +97,7 @@ final class AddressRotation {
         return addresses.size() > 1 || turns() > 1;
     }
 
-    /** How many turns each address gets in a round. */
+    /** How many tries each address gets in a round. */
     private int turns() {
         return hosts.values().stream().mapToInt(host -> host.count).max().orElse(1);
     }
@@ -110,7 +111,7 @@ final class AddressRotation {
     /**
      * Moves on to the next address.
      *
-     * @param sentOn whether the current member itself told the client to use another one
+     * @param sentOn whether the current member closed the socket because it is leaving
      * @return how long to pause before trying it; zero in the first round if {@code sentOn} is true
      *     and there is another address
      */
@@ -121,7 +122,7 @@ final class AddressRotation {
         if (round == 0) {
             return sentOn && hasOthers() ? Duration.ZERO : Duration.ofMillis(random.nextLong(FIRST_DELAY.toMillis()));
         }
-        // The turns share the pause: the one IP address that works must not come up more rarely.
+        // The tries share the pause, or a host's only working IP address would be tried too rarely.
         long most =
                 Math.max(FIRST_DELAY.toMillis(), backoff.afterFailures(round).toMillis() / turns());
         return Duration.ofMillis(most / 2 + random.nextLong(most / 2 + 1));

@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 
 /**
  * A client for applications that block their threads, and have no Vert.x. It changes members and
- * keeps its leases as {@link CarabinerClient} does. One client serves all threads of a process.
+ * renews its leases as {@link CarabinerClient} does. One client serves all threads of a process.
  *
  * <pre>{@code
  * try (BlockingClient client = BlockingClient.connect("ws://a:8080", "ws://b:8080");
@@ -43,10 +43,10 @@ public final class BlockingClient implements AutoCloseable {
      * Connects to one of the members, and returns when it has accepted a socket.
      *
      * @throws LockException {@code unavailable} if there was no socket within
-     *     {@link ClientOptions#connecting}, or if the thread was interrupted, which stays set;
-     *     {@code unauthenticated} or {@code forbidden} if a member refused the credentials. Nothing is
-     *     left open then
-     * @throws IllegalStateException if the Vert.x or Netty of the class path is too old; it names the cure
+     *     {@link ClientOptions#connecting}, or if the thread was interrupted (its interrupt status
+     *     stays set); {@code unauthenticated} or {@code forbidden} if a member refused the
+     *     credentials. Nothing is left open then
+     * @throws IllegalStateException if the Vert.x or Netty on the class path is too old
      */
     public static BlockingClient connect(ClientOptions options) {
         return connect(own -> CarabinerClient.connect(own, options));
@@ -79,9 +79,10 @@ public final class BlockingClient implements AutoCloseable {
     }
 
     /**
-     * Withdraws the waits, gives open leases 10 s to be closed, and returns when the threads of this
-     * client have ended, which takes about a second more. A lease that is still open after the 10 s
-     * is lost, and left to expire. An interrupt only stays set. May be called again.
+     * Withdraws the waits, gives open leases 10 s to be closed, and returns when the threads of
+     * this client have ended, which takes about a second more. A lease that is still open after the
+     * 10 s is lost, and left to expire. An interrupt does not end the wait, and the thread's
+     * interrupt status stays set. May be called again.
      *
      * <p>Called under {@code withLock}, {@code withLocks} or a held {@code asLock}, it returns at
      * once, and the client closes when that work has ended.

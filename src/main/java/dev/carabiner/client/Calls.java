@@ -14,15 +14,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/**
- * The unanswered calls, in the order in which they were made. Pure; owned by the context
- * of the link.
- */
+/** The pending calls, oldest first. Pure; owned by the context of the link. */
 final class Calls {
     private final int bound;
     private final int boundOfAcquires;
     private final Map<Long, Request> open = new LinkedHashMap<>();
-    /** The same calls by the end of their waits, so that a check of time limits skips those that still wait. */
+    /** The same calls by the end of their waits, so that timeout checks skip those that wait. */
     private final NavigableMap<WaitEnd, Request> byWaitEnd = new TreeMap<>();
 
     private final SendWindow window = new SendWindow();
@@ -39,9 +36,9 @@ final class Calls {
     }
 
     /**
-     * @param bound the most unanswered calls; a tenth of them is reserved for operations that do
-     *     not acquire. Cancels are counted apart: each wait may need one, all at the same time. So are
-     *     renewals, which no other call may crowd out.
+     * @param bound the most pending calls; a tenth is reserved for operations that do not acquire.
+     *     Cancels have their own count, because all waits may be cancelled at once. Renewals have
+     *     their own too, so that no other call can crowd them out.
      */
     Calls(int bound) {
         this.bound = bound;
@@ -135,7 +132,7 @@ final class Calls {
         return over.stream().flatMap(id -> remove(id).stream()).toList();
     }
 
-    /** Whether the current member should have answered one of the calls by now. */
+    /** Whether the current member should have responded to one of the calls by now. */
     boolean anyOverdueAt(long nowNanos) {
         return byWaitEnd.entrySet().stream()
                 .takeWhile(call -> call.getValue().isLateAt(nowNanos))
@@ -143,17 +140,17 @@ final class Calls {
                         && !window.holdsBack(call.getKey().id()));
     }
 
-    /** Whether the current socket has carried a call that is unanswered. */
+    /** Whether a call was sent over the current socket, and has no response yet. */
     boolean anyInFlight() {
         return open.size() > window.backlog();
     }
 
-    /** Whether the calls are few, and none was sent before that time. They are then likely to end soon. */
+    /** Whether the calls are few and were not sent before {@code nanos}, so likely to end soon. */
     boolean areFewAndNewerThan(long nanos) {
         return open.size() <= SendWindow.SIZE && open.values().stream().noneMatch(call -> call.wasSentBefore(nanos));
     }
 
-    /** Whether the next call to send keeps or ends a lease. */
+    /** Whether the next call to send is a renewal, release or downgrade. */
     boolean isNextUrgent() {
         return window.hasUrgent();
     }

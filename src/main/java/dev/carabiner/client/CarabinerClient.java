@@ -34,19 +34,19 @@ import java.util.function.Supplier;
  * context of the caller.
  *
  * <p><b>Change of member.</b> When the socket ends, the client connects to the next address: at
- * once if the member said that it is leaving (close code 1001), otherwise within 100 ms. Once it
- * has tried all addresses in vain, it pauses before each further try; the pauses double up to 5 s.
- * The client also leaves a member that is silent for {@link ClientOptions#silence}, that is 4 s
- * late with an answer, or that has answered only {@code unavailable} for a second.
+ * once if the member is leaving (close code 1001), otherwise within 100 ms. Once it has tried all
+ * addresses in vain, it pauses before each further try; the pauses double up to 5 s. The client
+ * also leaves a member that is silent for {@link ClientOptions#silence}, that is 4 s late with a
+ * response, or that has responded only with {@code unavailable} for a second.
  *
- * <p>The client renews its leases over the next socket. It also sends each unanswered call again
- * there, with the same {@code leaseId} and the rest of its wait. So a wait keeps its place in the
- * queue if it reaches another member within about 4 s; {@code limits.rate} decides how many waits
- * do. If the <em>owner</em> of a lock changes, the members deal with it; the client notices a
- * slower answer at most.
+ * <p>The client renews its leases over the next socket. It also retries each pending call there,
+ * with the same {@code leaseId} and the rest of its wait. So a wait keeps its place in the queue if
+ * it reaches another member within about 4 s; {@code limits.rate} decides how many waits do. If the
+ * <em>owner</em> of a lock changes, the client notices a slower response at most.
  *
- * <p>A client that releases 100 leases a second moves to the member that owns the locks, if that is among its addresses.
- * It moves only with no call in flight, and never once it has acquired without renewal, or by {@link #call}.
+ * <p>A client that releases 100 leases a second moves to the member that owns the locks, if that is
+ * among its addresses. It moves only while no call is in flight. It never moves after it has
+ * acquired a lease without renewal, or through {@link #call}.
  *
  * <p><b>Outage.</b> Without a connection, an acquire fails with {@code unavailable} 2 s after the end
  * of its wait, or after the loss of the connection if that is later. It is cancelled in the background.
@@ -129,16 +129,14 @@ public final class CarabinerClient {
                     new OperationFailure(ErrorCode.UNAVAILABLE, "vertx: closed (expected: an open Vert.x)"));
         }
         CallerPromise<CarabinerClient> connected = new CallerPromise<>(owner);
-        // Passed as a Completable, it would keep this class from loading beside Vert.x 4, and from saying why.
+        // A Completable here would stop this class from loading with Vert.x 4, before its version
+        // check.
         link.open().map(client).onComplete(connected::succeed, connected::fail);
         link.closed().onComplete(ended -> Contexts.forget(owner, closing));
         return connected.future();
     }
 
-    /**
-     * Connects to a single address, with the defaults. For a cluster, give several addresses with
-     * {@link ClientOptions}.
-     */
+    /** Connects to one address, with the defaults. {@link ClientOptions} takes several. */
     public static Future<CarabinerClient> connect(Vertx vertx, String address) {
         return connect(vertx, ClientOptions.of(address));
     }
@@ -172,12 +170,11 @@ public final class CarabinerClient {
      * Calls any operation of the cluster, such as {@code lock.get}, {@code ring.owner} or
      * {@code watch.start}, with the same arguments as on the other gateways.
      *
-     * <p>If the socket ends before the answer, the client sends the call again over the next one.
-     * It does not repeat {@code members.drain}, {@code cluster.beginAnew},
-     * nor {@code lock.break} without a {@code leaseId} or
-     * {@code tokens}, because a repeat could hit the next life of the member, or the next holder;
-     * nor does it repeat operations that it does not know. These calls fail with
-     * {@code unavailable}, although they may have been carried out.
+     * <p>If the socket ends before the response, the client retries the call over the next one. It
+     * does not retry {@code members.drain}, {@code cluster.beginAnew}, or {@code lock.break}
+     * without a {@code leaseId} or {@code tokens}: a retry could affect a member that has restarted
+     * meanwhile, or the lock's next holder. Nor does it retry operations that it does not know.
+     * These calls fail with {@code unavailable}, although they may have been carried out.
      *
      * <p>The client adds a {@code leaseId} to a {@code lock.acquire} that has none.
      * {@code onClose: release} takes effect at {@link #close} and when the process ends, as long as
@@ -185,15 +182,14 @@ public final class CarabinerClient {
      * the lease lasts until the end of its time to live.
      *
      * @param args the arguments, which are copied; optional ones may be left out
-     * @return the result. Fails with an {@link dev.carabiner.OperationFailure}: with the error that
-     *     a member answered; {@code unavailable} if no member answered within the wait and 10 s
-     *     more, or 2 s more for an acquire without a connection
-     *     (the outcome is then unknown: repeat the call with the same {@code leaseId}, or
-     *     cancel it); {@code too_many} if {@link ClientOptions#inFlight} calls are unanswered
-     *     already; {@code too_large} if the request is longer than {@link ClientOptions#frame};
-     *     {@code bad_request} if {@code args} have no JSON form. If a member has refused a repeated
-     *     request, {@code details} has {@code repeated: true}: the earlier one may have been carried
-     *     out.
+     * @return the result. Fails with an {@link dev.carabiner.OperationFailure}: with a member's
+     *     error; {@code unavailable} if no member responded within the wait plus 10 s, or plus 2 s
+     *     for an acquire without a connection (the outcome is then unknown: retry the call with the
+     *     same {@code leaseId}, or cancel it); {@code too_many} if {@link ClientOptions#inFlight}
+     *     calls are pending already; {@code too_large} if the request is longer than
+     *     {@link ClientOptions#frame}; {@code bad_request} if {@code args} have no JSON form. If a
+     *     member has refused a retry, {@code details} has {@code repeated: true}: an earlier
+     *     attempt may have been carried out.
      */
     public Future<JsonObject> call(String op, JsonObject args) {
         if (Op.LOCK_ACQUIRE.label().equals(op)) {
@@ -210,10 +206,10 @@ public final class CarabinerClient {
      *
      * <ul>
      *   <li>{@code watch.resumed} {@code {watching, state}}: the client may have missed events of
-     *       these topics. It has changed sockets, or it has read them again, as it does every 5 s,
-     *       and found other holders or versions than the events told. {@code state} includes the
-     *       effect of what was missed; it has the form that {@code watch.start} answers. Many topics
-     *       come in several such events. Later events are newer than this state, or included in it.
+     *       these topics. Either it has changed sockets, or its check every 5 s has found holders
+     *       or versions that no event reported. {@code state} includes the missed changes, in the
+     *       form that {@code watch.start} returns. Many topics are split over several such events.
+     *       Later events are newer than this state, or included in it.
      *   <li>{@code watch.ended} {@code {topics, error}}: the client no longer watches these topics,
      *       because the member refused them.
      * </ul>
@@ -242,14 +238,14 @@ public final class CarabinerClient {
 
     /**
      * Closes the client. It withdraws the waits of {@link #locks}, and gives work under
-     * {@link Locks#withLock} 10 s to end. It then completes {@link dev.carabiner.Lease#lost} of each
-     * lease that is still held, and releases it; a lease under which work still runs is left to
-     * expire. At last it closes the socket. Leases acquired by {@link #call} remain, unless they have
-     * {@code onClose: release}. Unanswered and later calls fail with {@code unavailable}. Further
+     * {@link Locks#withLock} 10 s to end. It then completes {@link dev.carabiner.Lease#lost} of
+     * each lease that is still held, and releases it; a lease under which work still runs is left
+     * to expire. Finally it closes the socket. Leases acquired by {@link #call} remain, unless they
+     * have {@code onClose: release}. Pending and later calls fail with {@code unavailable}. Further
      * calls of this method return the outcome of the first.
      *
      * @return completes when the members have confirmed all this, or 3 s after the work has ended;
-     *     never fails. Called by the function of a {@code withLock}, it completes at once
+     *     never fails. Called from inside {@code withLock}, it completes at once
      */
     public Future<Void> close() {
         if (closing.compareAndSet(false, true)) {

@@ -16,9 +16,9 @@ import javax.net.ssl.TrustManagerFactory;
  *
  * @param addresses the addresses of members, or of proxies in front of them: {@code ws},
  *     {@code wss}, {@code http} or {@code https}, at least one. The client begins with a random
- *     one, so that clients with the same list spread over the members, and then tries them in turn.
- *     It tries every IP address of a host name. Name several members, or a host name that resolves
- *     to several: a client with one address has nowhere to go when that member leaves.
+ *     one, so that clients with the same list spread over the members, and then tries them in
+ *     order. It tries every IP address of a host name. Name several members, or a host name that
+ *     resolves to several: a client with one address has nowhere to go when that member leaves.
  * @param credential sent as {@code Authorization: Bearer} with each handshake
  * @param holder text that shows people who holds a lock, used where
  *     {@link dev.carabiner.LockOptions#holder} is empty; at most 256 characters. If this is empty
@@ -27,18 +27,18 @@ import javax.net.ssl.TrustManagerFactory;
  *     1 ms, default 10 s. Zero if it does not wait: see {@link #connectingInBackground}
  * @param silence how long a member may be silent before the client leaves it for the next one;
  *     500 ms to 1 min, default 3 s. The client sends a ping after two fifths of this time. A wait
- *     keeps its place in the queue if the client repeats it at another member within 4 s, so a
- *     longer silence costs places.
- * @param inFlight how many calls may be unanswered at once, including waits; 10 to 20,000, default
+ *     keeps its place in the queue if the client retries it at another member within 4 s, so with a
+ *     longer time, waits may lose their places.
+ * @param inFlight how many calls may be pending at once, including waits; 10 to 20,000, default
  *     20,000. A tenth is reserved for operations other than {@code lock.acquire}, so that waits
- *     never block renewals and releases. Calls of {@code lock.cancel} have the same limit to
- *     themselves, and so do renewals.
+ *     never block renewals and releases. Cancels and renewals are each counted separately, against
+ *     the same limit.
  * @param frame the longest request in bytes; at least 1024, default 64 KiB, which is also the
  *     default limit of members ({@code limits.frame})
  * @param trust which certificates to accept from {@code wss} and {@code https} addresses, such as
  *     {@code new PemTrustOptions().addCertPath("ca.pem")}; default: those that the JVM trusts. The
  *     client always checks the host name against the certificate.
- * @param certificate the client certificate for members that ask for one
+ * @param certificate the client certificate for members that require one
  *     ({@code http.tls.clientCa}); default: none
  * @param discovering whether the client also tries the members that its member names; see
  *     {@link #discoveringMembers}; default: false
@@ -166,10 +166,10 @@ public record ClientOptions(
     }
 
     /**
-     * The same options, for an application that must start while the cluster is down. {@code connect}
-     * returns at once, and the client keeps trying. Until it reaches a member, calls fail with
-     * {@code unavailable} as in any outage. If a member refuses the credentials, the client logs that
-     * and ends. Takes the place of {@link #connectingFor}.
+     * The same options, for an application that must start while the cluster is down.
+     * {@code connect} returns at once, and the client keeps trying. Until it reaches a member,
+     * calls fail with {@code unavailable} as in any outage. If a member refuses the credentials,
+     * the client logs that and ends. Replaces {@link #connectingFor}.
      */
     public ClientOptions connectingInBackground() {
         return withConnecting(Duration.ZERO);
@@ -186,7 +186,7 @@ public record ClientOptions(
                 addresses, credential, holder, connecting, atMost, inFlight, frame, trust, certificate, discovering);
     }
 
-    /** The same options, with another limit on unanswered calls. */
+    /** The same options, with another limit on pending calls. */
     public ClientOptions withInFlight(int atMost) {
         return new ClientOptions(
                 addresses, credential, holder, connecting, silence, atMost, frame, trust, certificate, discovering);
@@ -223,7 +223,7 @@ public record ClientOptions(
         return withCertificate(KeyCertOptions.wrap(own));
     }
 
-    /** The same options, with a client certificate for members that ask for one. */
+    /** The same options, with a client certificate for members that require one. */
     public ClientOptions withCertificate(KeyCertOptions own) {
         return new ClientOptions(
                 addresses,

@@ -21,10 +21,7 @@ record CloseReason(int code, String text) {
 
     private static final int GOING_AWAY = 1001;
     private static final int TOO_BIG = 1009;
-    /**
-     * The close codes that members and proxies use, by convention, for HTTP's 401 and 403; codes
-     * from 4000 on are free for private use.
-     */
+    /** By convention, 4401 and 4403 are the close codes for HTTP's 401 and 403. */
     private static final int UNAUTHENTICATED = 4401;
 
     private static final int FORBIDDEN = 4403;
@@ -64,7 +61,7 @@ record CloseReason(int code, String text) {
         }
     }
 
-    /** Whether the member is leaving and told the client to use another one. */
+    /** Whether the member is leaving, so that the client should use another one. */
     boolean isSentOn() {
         return code == GOING_AWAY;
     }
@@ -75,8 +72,7 @@ record CloseReason(int code, String text) {
     }
 
     /**
-     * The failure that ends the client, if the member refused its credentials: every further try
-     * would fail too.
+     * The failure that ends the client if the member refused its credentials, as all others would.
      */
     Optional<OperationFailure> refusal(Address address) {
         return switch (code) {

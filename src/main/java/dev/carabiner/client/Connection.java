@@ -24,8 +24,8 @@ final class Connection implements MemberSocket.Listener {
     /** How long a connection must have lasted for its end to start a new series of tries. */
     private static final Duration STABLE_PERIOD = Duration.ofSeconds(1);
     /**
-     * The client leaves a member that has answered only {@code unavailable}, at least this many
-     * times and for longer than {@link #REFUSAL_PERIOD}.
+     * The client leaves a member after this many {@code unavailable} responses in a row, if they
+     * span more than {@link #REFUSAL_PERIOD}.
      */
     private static final int REFUSAL_LIMIT = 3;
 
@@ -33,10 +33,10 @@ final class Connection implements MemberSocket.Listener {
     /** How long an abandoned socket stays open after its successor has carried all retries. */
     private static final long CUT_DELAY_MILLIS = 1_000;
 
-    /** However many calls come in an outage, they begin no more rounds than one in this time. */
+    /** The least time between two rounds of reconnects that calls trigger during an outage. */
     private static final Duration HURRY_INTERVAL = Duration.ofSeconds(2);
 
-    /** What a request takes beside its leases. */
+    /** The size of a {@code lock.renewAll} request without its leases. */
     private static final int ENVELOPE_BYTES = 128;
 
     private final Vertx vertx;
@@ -63,9 +63,9 @@ final class Connection implements MemberSocket.Listener {
     private Optional<OwnerSearch> search = Optional.empty();
     /**
      * The socket that the client has abandoned. When it is cut, its member withdraws the client's
-     * waits. If the owner heard of that before the waits arrived through the next member, they
-     * would lose their places. So the client cuts it only after the next socket has had time to
-     * carry them.
+     * waits. If that reached the owner before the waits arrived through the next member, they would
+     * lose their places. So the client cuts it only after the next socket has had time to carry
+     * them.
      */
     private Optional<MemberSocket> abandoned = Optional.empty();
 
@@ -80,16 +80,13 @@ final class Connection implements MemberSocket.Listener {
         /** A socket is open, and nothing has been sent over it yet. */
         void up();
 
-        /** The member has said what it offers. */
+        /** The member has sent its {@code welcome}. */
         void welcomed();
 
         /** A message has arrived. */
         void heard(ServerMessage message);
 
-        /**
-         * The socket is gone. Calls sent over it may or may not have been carried out, and will not
-         * be answered.
-         */
+        /** The socket is gone. Its calls get no response, and may have been carried out. */
         void down(CloseReason closeReason);
 
         /** A member has refused the credentials; there will be no further socket. */
@@ -116,7 +113,7 @@ final class Connection implements MemberSocket.Listener {
         guarded(this::attempt);
     }
 
-    /** Without this, nothing would ever follow an attempt that throws. */
+    /** Runs a step of connecting, and schedules the next attempt if the step throws. */
     private void guarded(Runnable step) {
         try {
             step.run();
@@ -176,7 +173,7 @@ final class Connection implements MemberSocket.Listener {
         return WelcomeDocument.offers(welcome(), feature);
     }
 
-    /** Returns how long an acquire that names held leases may be; 0 if the member does not take those. */
+    /** The most bytes of an acquire with {@code holding}; 0 if the member lacks that feature. */
     int holdingBytes() {
         return offers(AcquireArgs.HOLDING) ? Math.min(frame, options.frame()) : 0;
     }
@@ -312,10 +309,7 @@ final class Connection implements MemberSocket.Listener {
         }));
     }
 
-    /**
-     * Ends a long pause with a quick round over all members, for a call that cannot wait so long. The
-     * cluster may be back.
-     */
+    /** Ends a long pause for an urgent call, and tries all members: the cluster may be back. */
     void hurry(long nowNanos) {
         if (retryTimer.isPresent() && nowNanos - hurriedNanos >= HURRY_INTERVAL.toNanos()) {
             hurriedNanos = nowNanos;
@@ -329,9 +323,7 @@ final class Connection implements MemberSocket.Listener {
         return refusal.code() == ErrorCode.UNAUTHENTICATED && credentials.isThereAnother();
     }
 
-    /**
-     * Records an answer: {@code unavailable}, or one that shows that the member can do its work.
-     */
+    /** Records a response, and leaves a member that responds only with {@code unavailable}. */
     void answered(boolean unavailable) {
         long now = System.nanoTime();
         current.ifPresent(socket -> socket.answered(unavailable, now));
@@ -343,7 +335,7 @@ final class Connection implements MemberSocket.Listener {
         }
     }
 
-    /** Looks for the owner of the locks, and tells if that is another member, to which a spare socket is then open. */
+    /** Searches for the owner of the locks. Runs {@code onFound} if that is another member. */
     void searchOwner(Runnable onFound) {
         endSearch();
         if (offers(WelcomeDocument.OWNER) && rotation.hasOthers()) {
@@ -356,7 +348,9 @@ final class Connection implements MemberSocket.Listener {
         search = Optional.empty();
     }
 
-    /** Goes on over the spare socket, if it is still open. No call may be in flight: a wait would lose its place. */
+    /**
+     * Switches to the spare socket, if open. No call may be in flight: a wait would lose its place.
+     */
     void moveToOwner() {
         search.ifPresent(ended -> ended.take((socket, greetings) -> {
             current.ifPresent(MemberSocket::cut);

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The holder name of a client whose user has set none: {@code HOST:PID}. Asks only the kernel and
+ * The holder name of a client whose user has set none: {@code HOST:PID}. Reads only the kernel and
  * the environment, because {@link InetAddress#getLocalHost} waits for DNS.
  */
 final class DefaultHolder {

@@ -16,9 +16,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One WebSocket to one member, from the lookup of its host to its end. Owned by the event loop of the link.
- */
+/** One WebSocket to one member, from the lookup of its host. Owned by the link's event loop. */
 final class MemberSocket {
     private static final short DONE = 1000;
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
@@ -56,7 +54,7 @@ final class MemberSocket {
         this.begunNanos = nowNanos;
     }
 
-    /** Creates a socket whose time for the handshake runs from now; call it on the event loop of the link. */
+    /** Creates a socket, whose handshake timeout starts now. Call it on the link's event loop. */
     static MemberSocket begin(WebSocketClient client, Address address, ClientOptions options, Listener listener) {
         ClientWebSocket socket = client.webSocket();
         MemberSocket member = new MemberSocket(address, socket, options.silence(), listener, System.nanoTime());
@@ -176,8 +174,7 @@ final class MemberSocket {
 
     void send(String text) {
         if (!over) {
-            // A write fails if the connection has failed; the end of the socket is
-            // reported separately.
+            // A write fails only with the connection, whose end is reported separately.
             socket.writeTextMessage(text).onFailure(broken -> {});
         }
     }
@@ -194,7 +191,7 @@ final class MemberSocket {
         return silence.isGone(nowNanos);
     }
 
-    /** Records an answer, and whether it was {@code unavailable}. */
+    /** Records a response, and whether it was {@code unavailable}. */
     void answered(boolean unavailable, long nowNanos) {
         if (!unavailable) {
             refusals = 0;
@@ -204,8 +201,8 @@ final class MemberSocket {
     }
 
     /**
-     * Whether this member has answered only {@code unavailable}, at least {@code times} times and
-     * for longer than {@code since}.
+     * Whether at least {@code times} responses in a row were {@code unavailable}, for longer than
+     * {@code since}.
      */
     boolean isUseless(int times, Duration since, long nowNanos) {
         return refusals >= times && nowNanos - refusedSinceNanos > since.toNanos();

@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
  * A small Vert.x for callers that block, which leaves no thread and no file behind.
  *
  * <p>Only threads of its own group call it. So all threads that Vert.x and Netty start are in that
- * group too. And if the caller is a worker of another Vert.x, no answer is queued behind that caller.
+ * group too. And if the caller is a worker of another Vert.x, no result is queued behind that
+ * caller.
  */
 final class OwnVertx {
     /** Netty's helper ends a second after its last task, but other users of Netty may keep it busy. */
@@ -59,7 +60,7 @@ final class OwnVertx {
         }
     }
 
-    /** Returns when Vert.x has closed and its threads have ended. An interrupt only stays set. */
+    /** Returns when Vert.x has closed and its threads have ended. Keeps the interrupt status. */
     void close() {
         beginToClose();
         boolean unused = BlockedThreads.join(closed);

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /**
- * Moves a busy link to the owner's member. It first drains the calls in flight, so that none is sent twice.
- * Owned by the context of the link.
+ * Moves a busy link to the member that owns the locks. It first waits for the calls in flight, so
+ * that none is sent twice. Owned by the context of the link.
  */
 final class OwnerMove {
     private final Vertx vertx;
@@ -31,7 +31,7 @@ final class OwnerMove {
         allowed = condition;
     }
 
-    /** Counts a new call, and looks for the owner if the link is busy enough. */
+    /** Counts a new call, and searches for the owner if the link is busy enough. */
     void admitted(Request request, Connection connection) {
         if (preference.searchesAfter(request, System.nanoTime()) && allowed.getAsBoolean()) {
             connection.searchOwner(() -> beginDrain(connection));

@@ -4,14 +4,14 @@ import dev.carabiner.internal.protocol.Op;
 import java.time.Duration;
 
 /**
- * Decides when a client looks for the member that owns the locks, where a request takes one hop less. Only a busy one
- * does, so that most connections stay spread over the members. Pure; owned by the context of the link.
+ * Decides when a client searches for the owner of the locks, which saves a hop. Only a busy client
+ * does, so that most connections stay spread. Pure; owned by the context of the link.
  */
 final class OwnerPreference {
     /** For how long new calls may be held back, so that those in flight end before a move. */
     static final Duration DRAIN_TIMEOUT = Duration.ofMillis(100);
 
-    /** A client is busy if it releases so many leases in a period. */
+    /** A client is busy if it releases this many leases in one {@link #PERIOD}. */
     private static final int BUSY_RELEASES = 100;
 
     private static final Duration PERIOD = Duration.ofSeconds(1);
@@ -26,7 +26,7 @@ final class OwnerPreference {
         nextSearchNanos = nowNanos;
     }
 
-    /** Notes a call, and returns whether to search now. */
+    /** Counts a call, and returns whether to search now. */
     boolean searchesAfter(Request request, long nowNanos) {
         if (!request.op().equals(Op.LOCK_RELEASE.label()) || nowNanos - nextSearchNanos < 0) {
             return false;

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
- * Looks for the member that owns all locks, by opening a spare socket to one address after another. It sends no request,
- * and a failure only takes it to the next address. Owned by the context of the link.
+ * Searches for the member that owns all locks, with a spare socket to one address after another. It
+ * sends no request, and skips an address that fails. Owned by the context of the link.
  */
 final class OwnerSearch implements MemberSocket.Listener {
     private static final int SOCKET_LIMIT = 16;
@@ -113,7 +113,7 @@ final class OwnerSearch implements MemberSocket.Listener {
         next();
     }
 
-    /** Gives up a member that is slow to welcome; called periodically. */
+    /** Skips a member whose {@code welcome} is late; called periodically. */
     void tick(long nowNanos) {
         if (spare.filter(socket -> socket.age(nowNanos).compareTo(options.silence()) > 0)
                 .isPresent()) {
@@ -121,7 +121,7 @@ final class OwnerSearch implements MemberSocket.Listener {
         }
     }
 
-    /** Hands over the socket to the owner and what it has said, if it is still open. Ends the search. */
+    /** Ends the search, and passes on the owner's socket and its messages, if it is still open. */
     void take(BiConsumer<MemberSocket, List<String>> taker) {
         Optional<MemberSocket> taken = spare.filter(socket -> found);
         List<String> said = List.copyOf(greetings);

@@ -16,16 +16,15 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * One unanswered call. The client may send it to several members in turn: repeats with the same
- * lease id have the effect of one request. The client gives it up {@link #ANSWER_TIMEOUT} after the
- * end of its wait.
+ * One pending call. The client may send it to several members: retries with the same lease id have
+ * the effect of one request. The call fails {@link #ANSWER_TIMEOUT} after its wait ends.
  */
 final class Request {
-    /** How long after the end of its wait a call may remain unanswered, over all members. */
+    /** How long after the end of its wait a call may remain pending, over all members. */
     static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
     /**
-     * How long after the end of the wait one member may take to answer before the client leaves it.
-     * Members answer within 2 s or not at all; the rest is for slow networks and busy machines.
+     * How long after the end of the wait one member may take to respond before the client leaves
+     * it. Members respond within 2 s or never; the rest is for slow networks and busy machines.
      */
     static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(4);
 
@@ -79,7 +78,7 @@ final class Request {
         this.outcome = outcome;
         this.args = args;
         boolean acquires = op.equals(Op.LOCK_ACQUIRE.label());
-        // Without a lease id, a repeat would create another lease.
+        // Without a lease id, a retry would create another lease.
         this.named = !acquires || args.getValue("leaseId") != null;
         if (!named) {
             args.put("leaseId", UUID.randomUUID().toString());
@@ -113,7 +112,7 @@ final class Request {
         return op.equals(Op.LOCK_CANCEL.label());
     }
 
-    /** Whether this call keeps, shares or ends a lease, and so must not queue behind other calls. */
+    /** Whether this call is a renewal, release or downgrade, and so may pass the other calls. */
     boolean isUrgent() {
         return renews() || op.equals(Op.LOCK_RELEASE.label()) || op.equals(Op.LOCK_DOWNGRADE.label());
     }
@@ -124,10 +123,9 @@ final class Request {
     }
 
     /**
-     * Whether the client may send this call again although a member may have carried it out.
-     * Most operations name a lease or only read, and can be repeated. But a repeated break of
-     * "the current leases" could hit a successor, and a repeated drain could hit the next life
-     * of the member.
+     * Whether the client may retry this call although a member may have carried it out. Most
+     * operations name a lease or only read. But a retried break of "the current leases" could end a
+     * later lease, and a retried drain could stop the member's next incarnation.
      */
     boolean isRepeatable() {
         return KNOWN.contains(op)
@@ -141,20 +139,20 @@ final class Request {
     }
 
     /**
-     * The message to send now, with the rest of the wait. If the wait is over, it asks for 1 ms
-     * rather than none, so that the answer is still {@code timeout} and not {@code held}.
+     * The message to send now, with the rest of the wait. If the wait is over, it requests 1 ms
+     * rather than none, so that the error is still {@code timeout} and not {@code held}.
      */
     String message(long id, long nowNanos, int holdingBytes) {
         if (waitMillis > 0) {
             args.put(WAIT, Math.max(1, waitMillis - millisSinceCall(nowNanos)));
         }
-        // A repeat must not prolong a minimum hold. The first request has what the caller wrote.
+        // A retry must not prolong a minimum hold. The first attempt has the caller's value.
         if (afterMillis > 0 && isSent()) {
             args.put(AFTER, Math.max(1, afterMillis - millisSinceCall(nowNanos)));
         }
         String text = encoded(id, args);
         if (args.getValue(AcquireArgs.HOLDING) instanceof JsonArray holding) {
-            // They only help to name a deadlock, and must not fail the acquire.
+            // These leases only help to name a deadlock, and must not fail the acquire.
             JsonObject fewer = args.copy();
             for (int count = holding.size();
                     text.getBytes(StandardCharsets.UTF_8).length > holdingBytes
@@ -193,7 +191,7 @@ final class Request {
         return (nowNanos - calledNanos) / 1_000_000;
     }
 
-    /** Whether the member to which it was sent last should have answered by now. */
+    /** Whether the member to which it was sent last should have responded by now. */
     boolean isOverdueAt(long nowNanos) {
         return sentNanos.isPresent()
                 && isRepeatable()
@@ -207,7 +205,7 @@ final class Request {
         return nowNanos - waitEndNanos() > SILENCE_TIMEOUT.toNanos();
     }
 
-    /** Whether the client gives up waiting for an answer. */
+    /** Whether the client gives up waiting for a response. */
     boolean isOverAt(long nowNanos) {
         return nowNanos - waitEndNanos() > ANSWER_TIMEOUT.toNanos();
     }
@@ -218,8 +216,7 @@ final class Request {
     }
 
     void succeed(JsonObject result) {
-        // The member counts the wait from when it got the request; for the caller the wait began
-        // with the call.
+        // The member counts the wait from its request, but the caller counts from the call.
         if (acquires() && result.getValue(WAITED) instanceof Number waited) {
             long before = sentNanos.map(this::millisSinceCall).orElse(0L);
             result.put(WAITED, waited.longValue() + before);
@@ -231,10 +228,7 @@ final class Request {
         outcome.failed(failure);
     }
 
-    /**
-     * Fails with what a member has answered. If this was a repeat, the details say so: an earlier
-     * request, whose answer did not arrive, may have been carried out.
-     */
+    /** Fails with a member's error. Marks a retry, since an earlier attempt may have had effect. */
     void refuse(OperationFailure failure) {
         fail(
                 repeated

@@ -7,20 +7,22 @@ import java.util.Set;
 
 /**
  * Decides which call goes over the socket next, so that the client stays at most {@link #SIZE}
- * calls ahead of what its member has read. Pure; owned by the context of the link.
+ * calls ahead of its member's reading. Pure; owned by the context of the link.
  *
- * <p>A member reads only so far ahead of {@code limits.rate}, and one of an older release not at all.
- * Behind thousands of waits, a renewal would come too late, and the member would seem silent. So the
- * backlog stays here, where renewals and releases can pass it.
+ * <p>A member reads only a little ahead of {@code limits.rate}, and an older one not at all. Behind
+ * thousands of waits, a renewal would come too late, and the member would seem silent. So the
+ * backlog stays here, where renewals go first, and then releases and downgrades. Unlike the
+ * ordering rule (see the page Architecture), this ignores which lease a call names; a cancel stays
+ * behind its acquire.
  *
- * <p>A call has been read when it is answered. A wait may not be answered for an hour, so a client
- * whose window is full sends a {@code ping} request: its answer confirms all calls before it.
+ * <p>A response shows that its call was read. A wait may get none for an hour, so a client whose
+ * window is full sends a {@code ping} request, whose response confirms all earlier calls.
  */
 final class SendWindow {
     /** A member with a rate of 1,000 reads this many calls in 200 ms. */
     static final int SIZE = 200;
 
-    /** A member stops reading at 1,000 unanswered releases and cancels, and would then see no renewal. */
+    /** A member stops reading at 1,000 pending releases and cancels, and then misses renewals. */
     static final int ENDING_LIMIT = 400;
 
     private final Set<Long> renewals = new LinkedHashSet<>();
@@ -105,10 +107,7 @@ final class SendWindow {
         return next;
     }
 
-    /**
-     * Whether the caller must send a ping now, after it has sent all that it may. Counts it as
-     * sent.
-     */
+    /** Whether the caller must send a ping now, after its calls. Counts the ping as sent. */
     boolean takePing() {
         if (pinging || front().isEmpty() || !isFull()) {
             return false;
@@ -119,7 +118,6 @@ final class SendWindow {
         return true;
     }
 
-    /** Records the answer to the ping. */
     void pingAnswered() {
         pinging = false;
         beforePing.clear();

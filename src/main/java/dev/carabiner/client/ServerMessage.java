@@ -44,7 +44,7 @@ sealed interface ServerMessage {
         }
     }
 
-    /** An event, which answers no request. */
+    /** An event, which the member sends without a request. */
     record Event(String name, JsonObject data) implements ServerMessage {
         @Override
         public <R> R match(Cases<R> cases) {
@@ -89,8 +89,7 @@ sealed interface ServerMessage {
                 .filter(code -> code.label().equals(label))
                 .findFirst()
                 .map(code -> new OperationFailure(code, message, details))
-                // The code may come from a later version; the client must not conclude anything
-                // from it.
+                // The code may come from a later release, so the client concludes nothing from it.
                 .orElseGet(() -> new OperationFailure(
                         ErrorCode.INTERNAL, BadRequests.printable(label) + ": " + message, details));
     }

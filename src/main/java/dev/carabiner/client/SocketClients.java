@@ -13,10 +13,7 @@ import java.util.Map;
  * one name. Owned by the context of the link.
  */
 final class SocketClients {
-    /**
-     * The longest answer, in bytes: a page of a thousand locks with their waiters comes as
-     * one message.
-     */
+    /** The longest response, in bytes: one page may have a thousand locks with their waiters. */
     private static final int LONGEST_ANSWER = 32 << 20;
 
     private final Vertx vertx;
@@ -29,7 +26,6 @@ final class SocketClients {
         this.options = options;
     }
 
-    /** The client for this address. */
     WebSocketClient of(Address address) {
         WebSocketClient client = byHost.computeIfAbsent(address.host(), this::create);
         // Discovered members come and go.

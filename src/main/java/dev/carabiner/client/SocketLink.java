@@ -27,10 +27,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
-/**
- * Sends calls over a connection. If a socket ends, it sends the unanswered calls again over the
- * next one.
- */
+/** Sends calls over a connection, and retries the pending ones over each new socket. */
 final class SocketLink {
     private static final System.Logger LOG = System.getLogger(SocketLink.class.getName());
     private static final long TICK_INTERVAL_MILLIS = 200;
@@ -38,7 +35,7 @@ final class SocketLink {
     /** How long a client connects in the background before it logs why it has no member. */
     private static final Duration WARNING_DELAY = Duration.ofSeconds(5);
 
-    /** Leases are renewed on a new socket when its welcome allows doing so in bulk, or after this time. */
+    /** How long renewals wait for a new socket's {@code welcome}, which may allow them in bulk. */
     private static final Duration WELCOME_TIMEOUT = Duration.ofSeconds(1);
 
     /** The id of the ping of {@link SendWindow}. The ids of calls begin at 1. */
@@ -70,7 +67,7 @@ final class SocketLink {
 
     /** Whether a member has ever sent a welcome. */
     private boolean expectsWelcome;
-    /** Since when a new socket is open whose listeners have not been told. */
+    /** When a new socket opened, until the reconnect listeners have been notified. */
     private Optional<Long> reconnectedNanos = Optional.empty();
 
     private boolean warned;
@@ -157,8 +154,8 @@ final class SocketLink {
     }
 
     /**
-     * Keeps the link from moving to the owner unless this holds. A member tells of a loss, and applies {@code onClose}, only
-     * on the socket that acquired or renewed a lease last. So all leases must be renewed right after a move.
+     * Allows a move to the owner only under this condition. A member reports a loss, and applies
+     * {@code onClose}, only on a lease's latest socket. So a move must renew all leases.
      */
     void moveOnlyIf(BooleanSupplier condition) {
         move.onlyIf(condition);
@@ -308,7 +305,7 @@ final class SocketLink {
             message = request.message(
                     id, nowNanos, connection.map(Connection::holdingBytes).orElse(0));
         } catch (EncodeException noJson) {
-            // Handled here: if the exception went on, the calls behind this one would not be sent.
+            // If this exception propagated, the calls behind this one would not be sent.
             calls.remove(id).ifPresent(call -> call.fail(BadRequests.because("args", "not JSON", "JSON values")));
             return Optional.empty();
         }
@@ -363,8 +360,7 @@ final class SocketLink {
                     .forEach(call ->
                             call.fail(unavailable(call.op() + " may or may not have been executed: " + closeReason)));
             if (closeReason.isTooBig()) {
-                // One of the calls was too long, and would end the next socket too. The longest is
-                // the likely one.
+                // One call was too long, probably the longest. It would end the next socket too.
                 calls.removeLongest().ifPresent(SocketLink.this::refuseAsTooLong);
             }
         }
@@ -387,7 +383,7 @@ final class SocketLink {
         @Override
         public void heard(ServerMessage message) {
             if (message.answers(PING_ID)) {
-                calls.pingAnswered(); // A member answers it even if it can do nothing else.
+                calls.pingAnswered(); // A member responds to it even if it can do nothing else.
             } else {
                 boolean unavailable = message.match(this);
                 connection.ifPresent(current -> current.answered(unavailable));
@@ -476,8 +472,7 @@ final class SocketLink {
     }
 
     /**
-     * Closes the link for good. All calls under way fail; members cancel the waits, and leases
-     * remain. Further calls have no effect.
+     * Closes the link for good. Pending calls fail, members cancel the waits, and leases remain.
      */
     Future<Void> close() {
         Contexts.run(context, () -> finish(unavailable("this client is closed")), closed::tryComplete);

@@ -9,16 +9,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What listeners were told about one topic: the leases of its locks, or the version of the members
- * or the ring. A later read that differs from it shows that they may have missed an event. Owned by
- * the context of the link.
+ * The state of one topic as the listeners know it: its leases, or the version of the members or the
+ * ring. If a later read differs, they may have missed an event. Owned by the link's context.
  */
 final class WatchedState {
     private static final String LOCK = "lock:";
     private static final String LOCKS = "locks:";
 
     private final String topic;
-    /** Each with whether it is only kept. */
+    /** For each lease, whether it is released and in its minimum hold. */
     private final Map<HeldLease, Boolean> leases = new HashMap<>();
 
     private long version;

@@ -20,22 +20,16 @@ import java.util.function.Consumer;
  * Keeps the watched topics, and watches them again over each new socket. It stores topics as the
  * caller wrote them; the member checks their form. Owned by the context of the link.
  *
- * <p>Events can be lost on an open socket too, so it reads all topics again every 5 s (rule R5), and
- * tells the listeners of those whose state is not what they were told.
+ * <p>Events can be lost on an open socket too, so it reads all topics again every 5 s (rule R5),
+ * and notifies the listeners of each topic whose state differs from the one they know.
  */
 final class Watcher {
-    /**
-     * The event when topics are watched again: {@code {watching, state}} of these topics, as
-     * {@code watch.start} answers it.
-     */
+    /** The event when topics are watched again: {@code {watching, state}}, as in a response. */
     static final String RESUMED = "watch.resumed";
     /** The event when the member has refused topics for good: {@code {topics, error}}. */
     static final String ENDED = "watch.ended";
 
-    /**
-     * How many topics go into one request: a topic may take 1 KiB, and a request must fit
-     * into a frame.
-     */
+    /** The most topics in one request: a topic may take 1 KiB, and a request must fit a frame. */
     private static final int TOPIC_LIMIT = 20;
 
     private static final long RETRY_DELAY_MILLIS = 1_000;
@@ -51,7 +45,7 @@ final class Watcher {
     private final Set<String> interrupted = new HashSet<>();
 
     private OptionalLong readTimer = OptionalLong.empty();
-    /** Counts sockets, so that answers and retries that belong to an earlier one are ignored. */
+    /** Counts sockets, so that responses and retries of an earlier one are ignored. */
     private long socket;
 
     /** Sends a request to the member. */
@@ -68,7 +62,7 @@ final class Watcher {
     /**
      * Tracks the topics of a caller's request.
      *
-     * @return the outcome to use for the request; it passes the answer on to {@code caller}
+     * @return the outcome to use for the request; it passes the response on to {@code caller}
      */
     Request.Outcome following(String op, JsonObject args, Request.Outcome caller) {
         List<String> named = named(args);
@@ -76,7 +70,7 @@ final class Watcher {
             return new Followed(result -> started(named, result), caller);
         }
         if (op.equals(Op.WATCH_STOP.label())) {
-            stopped(named); // Removed now, and again after the answer, because a start may still be under way.
+            stopped(named); // Again after the response, because a start may be in flight.
             return new Followed(result -> stopped(named), caller);
         }
         return caller;
@@ -95,10 +89,7 @@ final class Watcher {
         }
     }
 
-    /**
-     * The topics in the arguments; values that are not text are left out, because the member will
-     * refuse them.
-     */
+    /** The topics in the arguments, without values that are not text. The member refuses those. */
     private static List<String> named(JsonObject args) {
         if (!(args.getValue("topics") instanceof JsonArray array)) {
             return List.of();
@@ -123,7 +114,7 @@ final class Watcher {
         some.forEach(interrupted::remove);
     }
 
-    /** Notes an event of the member that the listeners get. */
+    /** Applies an event that the listeners receive. */
     void heard(String event, JsonObject data) {
         topics.values().forEach(told -> told.apply(event, data));
     }

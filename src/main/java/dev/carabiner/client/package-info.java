@@ -13,24 +13,23 @@
  * <p>Invariants:
  *
  * <ul>
- *   <li>Each call ends: with an answer, or with {@code unavailable} at most 10 s after its wait.
- *   <li>If a socket ends, the client sends each unanswered call over the next one, with the same
+ *   <li>Each call ends: with a response, or with {@code unavailable} at most 10 s after its wait.
+ *   <li>If a socket ends, the client sends each pending call over the next one, with the same
  *       {@code leaseId} and the rest of its wait. So a call keeps its place in the queue, and the
- *       service grants nothing twice. It does not repeat what must not happen twice:
- *       {@code lock.break} without a {@code leaseId} or {@code tokens}, {@code members.drain},
- *       and {@code cluster.beginAnew}.
+ *       service grants nothing twice. It does not retry operations that must not happen twice:
+ *       {@code lock.break} without a {@code leaseId} or {@code tokens}, {@code members.drain}, and
+ *       {@code cluster.beginAnew}.
  *   <li>A renewal or a release queues behind at most {@value SendWindow#SIZE} calls of other kinds.
  *   <li>TLS and the header {@code Host} use the name in an address, whichever IP address is dialed.
  *   <li>A discovered member is never less safe to talk to than the addresses that the user gave.
  *   <li>The client leaves a working member only with no call in flight, and over a socket that is open already.
- *   <li>An answer counts only if it comes over the current socket.
+ *   <li>A response counts only if it comes over the current socket.
  *   <li>{@code waited} in a grant counts from the call, over all sockets. A holder that adds it to
- *       the time of sending never believes in a lease for too long.
- *   <li>The client leaves a member that is silent for too long, or that answers only
- *       {@code unavailable}. It resets the old socket a second after the new one has all calls. To
- *       its member that is a broken network, not a client that is done.
- *   <li>The client pauses before each retry, and longer each time, except after a member said that
- *       it leaves.
+ *       the time of sending never relies on a lease for too long.
+ *   <li>The client leaves a member that is silent for too long, or that responds only with
+ *       {@code unavailable}. It resets the old socket a second after the new one has carried all
+ *       retries, so that the old member sees a network failure and not an orderly close.
+ *   <li>The client pauses before each reconnect, longer each time, unless its member is leaving.
  * </ul>
  */
 @NullMarked
