@@ -32,7 +32,7 @@ public record AcquireSpan(Optional<Span> span) {
         span.orElseThrow().end(Map.of(OUTCOME, "granted", "carabiner.token", tokens), null);
     }
 
-    /** A lock that another caller has is an answer, and no error. */
+    /** A lock that another caller holds is a normal outcome, so the span records no error. */
     private void refused(Throwable why) {
         boolean taken = ServiceErrors.is(ErrorCode.HELD, why) || ServiceErrors.is(ErrorCode.TIMEOUT, why);
         span.orElseThrow().end(Map.of(OUTCOME, ServiceErrors.forCaller(why).code()), taken ? null : why);

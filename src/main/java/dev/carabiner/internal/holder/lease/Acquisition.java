@@ -25,16 +25,12 @@ import java.util.function.Consumer;
 
 /**
  * One acquire of a lock, from the first request to a lease or a refusal. While the outcome is
- * unknown, the holder repeats the request under the same lease id; the repeats have the effect of
- * one request. If it fails in the end and something of it may remain at the service, the holder
- * cancels it.
+ * unknown, the holder retries under the same lease id, with the effect of one request. If the
+ * acquire fails, and a wait or lease may remain at the service, the holder cancels it.
  */
 @SuppressWarnings("NullAway.Init") // Fields are set in begin, before which nothing is sent.
 public final class Acquisition implements LockRequest {
-    /**
-     * How long the holder seeks an answer even if the wait is shorter. A member that leaves or dies
-     * is replaced in less time.
-     */
+    /** How long the holder retries even if the wait is shorter. A failover takes less time. */
     static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
 
     private final HolderContext context;
@@ -53,7 +49,7 @@ public final class Acquisition implements LockRequest {
     private final Promise<Void> settled = Promise.promise();
     private Map<String, Acquisition> byLeaseId;
     private LeaseRequest request;
-    /** Counts the requests: only the failure of the last one decides. */
+    /** Counts the attempts: only the failure of the last one decides. */
     private int lastAttempt;
     /** Whether the outcome of a request under this lease id is unknown. */
     private boolean unknown;
@@ -63,7 +59,7 @@ public final class Acquisition implements LockRequest {
     private Optional<Timers.Timer> timer = Optional.empty();
     private Optional<Timers.Timer> outageTimer = Optional.empty();
 
-    /** What the caller is told once the cancel has been tried. */
+    /** The failure that the caller gets after the first attempt to cancel. */
     private Optional<LockException> failure = Optional.empty();
 
     private final Backoff backoff = new Backoff(Duration.ofMillis(25), Duration.ofMillis(500));
@@ -124,16 +120,13 @@ public final class Acquisition implements LockRequest {
         return outcome.future();
     }
 
-    /**
-     * Completes with the outcome. If there was a cancel, it also waits until the service has
-     * answered that, or has not for a time to live.
-     */
+    /** Completes with the outcome, and after a cancel when that has succeeded or timed out. */
     public Future<Void> settled() {
         return settled.future();
     }
 
     /**
-     * Sends the first request, in its turn.
+     * Sends the first request, when {@link HolderFlow} admits it.
      *
      * @param asking holds this acquire under its current lease id, until it is over
      * @param keeper gets the lease before the caller does
@@ -169,7 +162,7 @@ public final class Acquisition implements LockRequest {
                 .map(outage -> Duration.ofNanos(Math.max(0, outage.giveUpNanos(deadlineNanos) - context.nanoTime())));
     }
 
-    /** Tells the caller in time if the link has no connection, whatever step the acquire is at. */
+    /** Fails the acquire in time if the link has no connection, whatever step it is at. */
     public void watchOutage() {
         outageTimer.ifPresent(Timers.Timer::cancel);
         outageTimer = outageLeft().map(left -> context.after(left, this::endIfCutOff));
@@ -181,7 +174,7 @@ public final class Acquisition implements LockRequest {
             return;
         }
         giveUp(ServiceErrors.unavailable(link.outage().orElseThrow().message()));
-        failure.ifPresent(outcome::tryFail); // The cancel goes on.
+        failure.ifPresent(outcome::tryFail); // The cancel continues.
     }
 
     private void drawLeaseId() {
@@ -208,7 +201,7 @@ public final class Acquisition implements LockRequest {
         }
     }
 
-    /** Sends the request. A repeat during the wait prolongs it and keeps its place in the queue. */
+    /** Sends the request. A retry during the wait prolongs it and keeps its place in the queue. */
     private void ask() {
         assert context.isCurrent() : "not on the holder's context";
         cancelTimer();
@@ -220,7 +213,7 @@ public final class Acquisition implements LockRequest {
         if (left.compareTo(wait) > 0) {
             askAfter(bound.soonerThan(wait));
         }
-        // At least 1 in a repeat after the end of the wait: with 0 it would be another request.
+        // At least 1 in a retry after the end of the wait: with 0 it would be another request.
         link.acquire(request, options.waiting().isZero() ? 0 : Math.max(1, wait.toMillis()), options.holding())
                 .onComplete(answer -> context.run(() -> {
                     if (answer.succeeded()) {
@@ -235,7 +228,7 @@ public final class Acquisition implements LockRequest {
         FencingToken token = answer.token();
         LinkedLease delivered = outcome.future().result();
         if (granted.equals(request.key()) && delivered != null && delivered.token() == token.value()) {
-            return; // This answers a repeat, which counts as a renewal; the caller has the lease already.
+            return; // The grant of a retry counts as a renewal; the caller has the lease.
         }
         if (over || !granted.equals(request.key())) {
             // The acquire is over, or continues under another lease id, so the caller will never
@@ -252,7 +245,7 @@ public final class Acquisition implements LockRequest {
         if (leftNanos(terms) >= ttlNanos / 2) {
             deliver(terms);
         } else {
-            // Little time may be left: another clock measured the wait, and the answer may have
+            // Little time may be left: another clock measured the wait, and the response may have
             // been delayed.
             confirm(terms.token(), context.nanoTime() + ttlNanos);
         }
@@ -308,10 +301,7 @@ public final class Acquisition implements LockRequest {
         }
     }
 
-    /**
-     * Continues under a new lease id: the service holds nothing under the old one, and will grant
-     * nothing under it.
-     */
+    /** Continues under a new lease id, because the service has ended the old one for good. */
     private void lapsed() {
         forgetLeaseId();
         drawLeaseId();
@@ -334,15 +324,14 @@ public final class Acquisition implements LockRequest {
         boolean waiting = context.nanoTime() - deadlineNanos < 0;
         Optional<Duration> retryAfter = LockFailures.retryAfter(failure);
         if (request.otherLimits() && failure instanceof OperationFailure said && LockFailures.isOfFormat(said)) {
-            fail(ServiceErrors.forCaller(failure)); // An upgrade is nothing to wait for in silence.
+            fail(ServiceErrors.forCaller(failure)); // Retries would hide the need to upgrade.
         } else if (code == ErrorCode.UNAVAILABLE) {
             unknown = true;
             again(ServiceErrors.forCaller(failure));
         } else if (code == ErrorCode.LOST) {
             lapsed();
         } else if (code == ErrorCode.TIMEOUT && waiting) {
-            // The holder had split the wait, and its request to prolong it came too late. Nothing
-            // is held.
+            // The holder split the wait, and prolonged it too late. Nothing is held.
             forgetLeaseId();
             drawLeaseId();
             ask();
@@ -372,7 +361,9 @@ public final class Acquisition implements LockRequest {
         }
     }
 
-    /** Tells of a failure at once, if the {@link #outcome} has to wait for a cancel. */
+    /**
+     * Sets who learns of a failure at once, while the {@link #outcome} has to wait for a cancel.
+     */
     public void onCancel(Consumer<LockException> listener) {
         cancelListener = listener;
     }
@@ -390,8 +381,9 @@ public final class Acquisition implements LockRequest {
         over = true;
         cancelTimer();
         if (unknown) {
-            // The caller is told after the first try to cancel. If the service did not answer that,
-            // the holder repeats the cancel for as long as a lease of this request could live.
+            // The caller gets the failure after the first attempt to cancel. If that has no
+            // response, the holder retries the cancel for as long as a lease of this request could
+            // live.
             RetriedRelease cancelling = RetriedRelease.cancel(context, link, request);
             failure = Optional.of(why);
             cancelling.firstTry().onSuccess(tried -> outcome.tryFail(why));
@@ -407,7 +399,7 @@ public final class Acquisition implements LockRequest {
         replaceTimer(context.after(delay, this::ask));
     }
 
-    /** Sets the only timer. An earlier one would go on asking for a lease that has ended. */
+    /** Sets the only timer. An earlier one would keep requesting a lease that has ended. */
     private void replaceTimer(Timers.Timer next) {
         cancelTimer();
         timer = Optional.of(next);

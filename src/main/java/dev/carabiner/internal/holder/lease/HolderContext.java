@@ -23,10 +23,12 @@ public interface HolderContext extends Timers {
     /** Creates a lease id that has never been used. */
     LeaseId newLeaseId();
 
-    /** Runs a task on this context, after what runs there now. Does nothing once Vert.x has closed. */
+    /** Runs a task on this context, after the current one. Does nothing once Vert.x has closed. */
     void run(Runnable task);
 
-    /** The same for a task that answers a caller. Once Vert.x has closed, {@code ended} answers in its place. */
+    /**
+     * The same for a task that a caller awaits. Once Vert.x has closed, {@code ended} runs instead.
+     */
     default void run(Runnable task, Runnable ended) {
         run(task);
     }
@@ -38,17 +40,14 @@ public interface HolderContext extends Timers {
     <T> Promise<T> promise();
 
     /**
-     * The same, for a promise that only this context completes. The future may show it only once the
-     * context of the caller has run.
+     * The same, but only this context may complete it. Its future may stay incomplete until the
+     * caller's context has run.
      */
     default <T> Promise<T> answer() {
         return promise();
     }
 
-    /**
-     * The context of the caller; equal for all calls from one verticle, whichever request they are
-     * part of.
-     */
+    /** The context of the caller; equal for all calls from one verticle, in any request. */
     Caller caller();
 
     /** The verticle that calls; equal for all calls from one instance, and empty outside verticles. */

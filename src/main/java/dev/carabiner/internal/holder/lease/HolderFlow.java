@@ -3,12 +3,12 @@ package dev.carabiner.internal.holder.lease;
 import dev.carabiner.internal.base.timing.Pacer;
 import java.time.Duration;
 
-/** What all acquires and leases of one holder share, so that many of them do not flood its link. */
+/** The queues and limits that all acquires and leases of a holder share, to protect its link. */
 public final class HolderFlow {
     /** The longest wait that members accept by default. */
     private static final Duration MAX_WAIT = Duration.ofHours(1);
 
-    /** How many acquires begin in one turn of the holder's context. */
+    /** How many acquires begin in one iteration of the holder's context. */
     private static final int TURN_LIMIT = 512;
 
     private final MaxWait maxWait = new MaxWait(MAX_WAIT);
@@ -22,7 +22,7 @@ public final class HolderFlow {
         this.retries = new RetryQueue(context);
     }
 
-    /** Begins an acquire: now or, in a burst, after those before it. Runs on the holder's context. */
+    /** Begins an acquire: now or, in a burst, after earlier ones. Runs on the holder's context. */
     public void start(Runnable acquire) {
         starts.run(1, acquire);
     }

@@ -4,7 +4,7 @@ import dev.carabiner.Lease;
 import io.vertx.core.Future;
 import java.time.Duration;
 
-/** What work runs under: one lease, or a set of them. */
+/** The lease, or the set of leases, under which work runs. */
 public interface Holding {
     /** The name of the lock, or the names of all, for people. */
     String lock();

@@ -139,7 +139,7 @@ public final class JsonLink implements LockLink {
             checkedHoldMillis = millis;
             holdCheck = askForHold(unused, millis);
         }
-        return holdCheck; // A burst of acquires shares one, or these would crowd out the real renewals.
+        return holdCheck; // Shared, or a burst of acquires would crowd out the real renewals.
     }
 
     private Future<Void> askForHold(LeaseKey unused, long millis) {
@@ -192,7 +192,7 @@ public final class JsonLink implements LockLink {
         listener = only;
     }
 
-    /** Takes an event of the member, on the holder's context. */
+    /** Handles an event of the member, on the holder's context. */
     public void heard(String event, JsonObject data) {
         if (event.equals(LockEvents.LOST)) {
             listener.lost(data.getString("leaseId"), data.getLong("token"), loss(data.getString("reason")), "");
@@ -206,12 +206,12 @@ public final class JsonLink implements LockLink {
         return outage.get();
     }
 
-    /** Notes, on the holder's context, that the socket has ended. */
+    /** Reports, on the holder's context, that the socket has ended. */
     public void disconnected() {
         listener.disconnected();
     }
 
-    /** Notes, on the holder's context, that calls go over another socket now. */
+    /** Reports, on the holder's context, that calls go over another socket now. */
     public void reconnected() {
         listener.reconnected();
     }

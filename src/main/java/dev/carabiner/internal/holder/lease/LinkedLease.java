@@ -22,9 +22,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * A lease as its holder keeps it: renewed, lost or released. Each renewal counts from when it
- * was sent. Only the holder's clock or the service decides that the lease is lost, never a
- * failed request.
+ * A lease at its holder, until it is lost or released. Each renewal counts from when it was sent.
+ * Only the holder's clock or the service decides that the lease is lost, never a failed request.
  */
 public final class LinkedLease implements Lease, Holding {
     private static final Logger LOG = System.getLogger(LinkedLease.class.getName());
@@ -32,7 +31,7 @@ public final class LinkedLease implements Lease, Holding {
     /** How long the holder waits for the listeners of {@link #lost} on a context that is blocked. */
     private static final Duration TELLING_TIMEOUT = Duration.ofMillis(500);
 
-    /** Until its end is so near, a lease shares its wake-ups with the others. */
+    /** Until this time before its end, a lease uses coarse timers, which leases share. */
     private static final long NEAR_NANOS = 40_000_000;
 
     private final HolderContext context;
@@ -41,10 +40,7 @@ public final class LinkedLease implements Lease, Holding {
     private final Terms granted;
     private final Optional<RenewalSchedule.Entry> renewals;
     private final Promise<Loss> lost = Promise.promise();
-    /**
-     * One future for each calling context, however often it asks: listeners stay registered for as
-     * long as the lease lives.
-     */
+    /** One future for each calling context, because listeners stay until the lease ends. */
     private final Map<HolderContext.Caller, Future<Loss>> lostThere = new ConcurrentHashMap<>();
 
     private final Promise<Void> released = Promise.promise();
@@ -53,28 +49,26 @@ public final class LinkedLease implements Lease, Holding {
 
     /** Written on the holder's context only. */
     private volatile Stage stage = Stage.HELD;
-    /**
-     * The time until which the holder may rely on the lease. Written on the holder's context only.
-     */
+    /** Until when the holder may rely on the lease. Written on the holder's context only. */
     private volatile long untilNanos;
 
     /** How many downgrades may have had their effect. Written on the holder's context only. */
     private volatile int downgrades;
 
-    /** Until when the lock stays taken although the lease is released. */
+    /** The end of the minimum hold. */
     private volatile OptionalLong keptUntilNanos = OptionalLong.empty();
 
     /** The end of the maximum hold. */
     private volatile OptionalLong atMostUntilNanos = OptionalLong.empty();
 
-    // Owned by the holder's context.
-    // The grant, or the renewal that lasts longest. As an object, each would burden the collector.
+    // Owned by the holder's context. The terms of the grant or of the renewal that lasts longest,
+    // as plain fields to save an allocation for each renewal.
     private long latestFromNanos;
     private long latestTtlMillis;
 
     private boolean renewing;
 
-    /** Whether the lease is lost here, but the service may still keep it. */
+    /** Whether the lease is lost here, but the service may still have it. */
     private boolean lingers;
 
     private Optional<Timers.Timer> expiry = Optional.empty();
@@ -220,9 +214,7 @@ public final class LinkedLease implements Lease, Holding {
         return settled.future();
     }
 
-    /**
-     * Begins to watch the clock and to renew. Runs on the holder's context, like all methods below.
-     */
+    /** Starts the expiry timer and renewals. Runs on the holder's context, like all below. */
     void begin() {
         renewals.ifPresent(entry -> entry.renewed(granted.countsFromNanos(), granted.ttlMillis()));
         watchTheClock();
@@ -245,7 +237,7 @@ public final class LinkedLease implements Lease, Holding {
         }
     }
 
-    /** Gives the lease up after so long, unless that is zero. */
+    /** Sets the maximum hold, after which the lease is lost. Zero means none. */
     public void holdAtMost(Duration most) {
         if (!most.isZero()) {
             atMostUntilNanos = OptionalLong.of(context.nanoTime() + LeaseClock.nanos(most));
@@ -263,7 +255,7 @@ public final class LinkedLease implements Lease, Holding {
     }
 
     public Future<Void> renewHere(long ttlMillis) {
-        // Later renewals keep the new time, and the schedule would find out too late that it is shorter.
+        // Later renewals use the new ttl, and the schedule would notice a shorter one too late.
         long asked = renewing ? Math.max(ttlMillis, latestTtlMillis) : ttlMillis;
         return ifHeld(() -> sendRenewal(() -> link.renewFor(key, granted.token(), asked)));
     }
@@ -306,8 +298,7 @@ public final class LinkedLease implements Lease, Holding {
             } else if (ServiceErrors.code(answer.cause()) == ErrorCode.LOST) {
                 lose(Loss.GONE);
             }
-            // An answer that arrives after the end changes nothing: callers that know of
-            // the loss may have acted on it.
+            // A response after the end changes nothing: callers may have acted on the loss.
             if (stage != Stage.HELD) {
                 promise.fail(ServiceErrors.lost(this + " is not held any more"));
             } else if (answer.succeeded()) {
@@ -322,7 +313,7 @@ public final class LinkedLease implements Lease, Holding {
     private void renewed(long sentNanos, long ttl) {
         assert context.isCurrent() : "not on the holder's context";
         long until = LeaseClock.untilNanos(sentNanos, ttl);
-        // Answers can overtake each other, but none may bring the end nearer.
+        // Responses can overtake each other, but none may shorten the lease.
         if (stage == Stage.HELD && until - untilNanos > 0) {
             latestFromNanos = sentNanos;
             latestTtlMillis = ttl;
@@ -331,7 +322,7 @@ public final class LinkedLease implements Lease, Holding {
         }
     }
 
-    /** Requests go over another connection now. So many other leases were told before this one. */
+    /** Renews early on a new connection. {@code before} counts the leases notified earlier. */
     public void reconnected(int before) {
         renewals.ifPresent(entry -> entry.reconnected(before));
     }
@@ -344,7 +335,7 @@ public final class LinkedLease implements Lease, Holding {
     private void lose(Loss how, String reason) {
         if (stage == Stage.HELD) {
             LOG.log(Level.WARNING, "lock {0} was lost while held: {1}", lock(), reason);
-            // An unanswered renewal may have reached the service.
+            // A renewal without a response may have reached the service.
             lingers = how == Loss.EXPIRED;
             stop(Stage.LOST);
             lost.complete(how);
@@ -352,7 +343,7 @@ public final class LinkedLease implements Lease, Holding {
         }
     }
 
-    /** Tells the holder, whose work may still run, and leaves the lease to expire after its minimum hold. */
+    /** Reports a loss while work may still run. The lease expires after its minimum hold. */
     public void abandon() {
         if (stage == Stage.HELD) {
             LOG.log(Level.WARNING, "work under lock {0} did not end in time; its lease is left to expire", lock());
@@ -363,7 +354,7 @@ public final class LinkedLease implements Lease, Holding {
         }
     }
 
-    /** Tells the holder, and releases the lease when its listeners have run. */
+    /** Reports a loss, and releases the lease when its listeners have run. */
     public void revoke() {
         if (stage == Stage.HELD) {
             tellGone().transform(heard -> sendRelease()).onComplete(answered -> settled.complete());

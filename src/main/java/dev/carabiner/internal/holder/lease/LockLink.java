@@ -24,12 +24,11 @@ import java.util.Optional;
  */
 public interface LockLink {
     /**
-     * The field in the details of a failure that says that the link had sent the request before. The
-     * earlier one may have been carried out.
+     * The field in a failure's details that marks a retry: an earlier attempt may have had effect.
      */
     String REPEATED = "repeated";
 
-    /** The subject to put into requests; empty where the member finds it out by itself. */
+    /** The subject to put into requests; empty where the member determines it. */
     String subject();
 
     /** Acquires a lease. A link may leave out the leases that the caller is holding meanwhile. */
@@ -47,19 +46,21 @@ public interface LockLink {
 
     Future<RenewedAll> renewAll(List<GrantId> grants);
 
-    /** Renews a lease with another time to live, which later renewals keep. Returns that time. */
+    /**
+     * Renews a lease with another time to live, which later renewals use too. Returns that time.
+     */
     Future<Long> renewFor(LeaseKey key, FencingToken token, long ttlMillis);
 
     Future<Void> release(LeaseKey key, FencingToken token);
 
-    /** Releases a lease, whose lock stays taken for so much longer. Members of format 3 refuse this. */
+    /** Releases a lease with a minimum hold. Members of format 3 refuse this. */
     Future<Void> releaseAfter(LeaseKey key, FencingToken token, long afterMillis);
 
     /**
-     * Asks whether the service would keep a lock for so long, and changes nothing.
+     * Checks whether the service would accept this minimum hold, and changes nothing.
      *
      * @param unused a lock that the caller may take, with a lease id that it never uses
-     * @return fails with {@code bad_request} if it is known that it would not
+     * @return fails with {@code bad_request} if the hold is known to be too long
      */
     Future<Void> checkHold(LeaseKey unused, long millis);
 
@@ -80,7 +81,7 @@ public interface LockLink {
     /** Reads one page of the names of the locks that are held or waited for. */
     Future<NamesPage> names(String prefix, String after);
 
-    /** Returns the outage of this moment; empty while there is a connection, as there always is in a member. */
+    /** Returns the current outage; empty while there is a connection, and always in a member. */
     default Optional<Outage> outage() {
         return Optional.empty();
     }
@@ -88,7 +89,7 @@ public interface LockLink {
     /** Sets the only listener. Called once, before any other method. */
     void listen(Listener listener);
 
-    /** Hears what the service says without being asked, on the holder's context. */
+    /** Receives the events of the service, on the holder's context. */
     interface Listener {
         /** A lease has ended. {@code reason} is that of the operator who broke it, or empty. */
         void lost(String leaseId, long token, Lease.Loss how, String reason);

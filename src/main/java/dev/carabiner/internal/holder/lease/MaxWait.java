@@ -9,10 +9,7 @@ import java.time.Duration;
  */
 public final class MaxWait {
     private static final Duration MIN_WAIT = Duration.ofSeconds(1);
-    /**
-     * How long before the end of a wait the holder asks to prolong it: enough time to replace a
-     * lost connection.
-     */
+    /** How long before its end the holder prolongs a wait: enough to replace a lost connection. */
     private static final Duration PROLONG_LEAD_TIME = Duration.ofSeconds(10);
 
     // Owned by the holder's context.
@@ -29,7 +26,7 @@ public final class MaxWait {
     /**
      * Lowers the limit if the service refused a wait as too long.
      *
-     * @return whether the holder should ask again, with a shorter wait
+     * @return whether the holder should retry, with a shorter wait
      */
     boolean lower(Duration refused, ErrorDetails details) {
         if (!details.isAbout("wait") || refused.compareTo(MIN_WAIT) <= 0) {
@@ -44,10 +41,7 @@ public final class MaxWait {
         return true;
     }
 
-    /**
-     * How long after the start of a wait the holder must ask to prolong it, so that it keeps its
-     * place in the queue.
-     */
+    /** How long after its start the holder must prolong a wait, to keep its place in the queue. */
     Duration soonerThan(Duration wait) {
         Duration tenth = wait.dividedBy(10);
         return wait.minus(tenth.compareTo(PROLONG_LEAD_TIME) < 0 ? tenth : PROLONG_LEAD_TIME);

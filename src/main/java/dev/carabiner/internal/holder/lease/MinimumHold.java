@@ -8,7 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 
 /**
- * Releases a lease whose lock is to stay taken until a certain time. Runs on the holder's context.
+ * Releases a lease with a minimum hold. Runs on the holder's context.
  *
  * @param terms the last grant or renewal of the lease
  */
@@ -29,7 +29,7 @@ record MinimumHold(HolderContext context, LockLink link, LeaseKey key, LinkedLea
         });
     }
 
-    /** Keeps the lock by the lease itself, where members cannot keep it or work still runs under it. */
+    /** Renews the lease to cover the hold: for older members, or while work still runs under it. */
     Future<Void> leaveToExpire() {
         if (untilNanos - terms.untilNanos() <= 0) {
             return Future.succeededFuture();

@@ -5,10 +5,10 @@ import java.time.Duration;
 /**
  * The time in which a client has no connection.
  *
- * @param message what an acquire that gives up tells its caller
+ * @param message the message with which an acquire fails if it gives up
  */
 public record Outage(long sinceNanos, String message) {
-    /** Time enough to move to another member, so that callers do not notice the end of one. */
+    /** Time enough to move to another member, so that callers do not notice a failover. */
     private static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(2);
 
     /** Returns when an acquire whose wait ends at this time gives up, if the outage lasts. */

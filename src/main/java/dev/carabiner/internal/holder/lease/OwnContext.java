@@ -23,20 +23,17 @@ import java.util.function.Supplier;
 
 /**
  * An event-loop context that belongs to no verticle. The timers of a verticle's context end when
- * the verticle is undeployed, but the holder must go on renewing the leases of other verticles.
+ * the verticle is undeployed, but the holder must continue to renew the leases of other verticles.
  */
 public final class OwnContext implements HolderContext {
-    /** Equal to no earlier caller, whose futures take no more listeners. */
+    /** The caller once Vert.x has closed. The futures of earlier callers accept no listeners. */
     private static final Caller AFTER_THE_END = Promise::promise;
 
     private final Vertx vertx;
     private final Context context;
     private final Context owner;
     private final Timers timers;
-    /**
-     * Serves callers outside any context of this Vert.x; otherwise each of their calls would create
-     * a new one.
-     */
+    /** Serves callers outside any context of this Vert.x, so that no call creates a new one. */
     private final Context outside;
 
     /**

@@ -16,18 +16,18 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Renews the leases of one holder, with one timer: each a third into its time to live, and soon again
- * if that fails or is not answered. Leases that are due at about the same time share a request, and
- * so stay together. Each lease decides for itself what an answer means. Runs on the holder's context.
+ * Renews the leases of one holder, with one timer: each after a third of its time to live, and soon
+ * again after a failure or without a response. Leases that are due at about the same time share a
+ * request, and so stay together. Runs on the holder's context.
  */
 public final class RenewalSchedule {
-    /** Shorter leases go alone and at once: the response for several takes 2 s if one owner is silent. */
+    /** Shorter leases are renewed singly: a bulk response takes 2 s if one owner is silent. */
     private static final long BULK_TTL_MILLIS = 5_000;
 
-    /** A lease joins others up to this part of its time to live before it is due. */
+    /** A lease is renewed early, with others, by at most its time to live divided by this. */
     private static final int EARLY_PART = 30;
 
-    // What may be unanswered at once. Beyond it, renewals wait here, the most pressing first.
+    // The limits on renewals in flight. Further ones wait here, the earliest expiry first.
     private static final int LEAST_WINDOW = 256;
     private static final int MOST_WINDOW = 4_096;
     private static final int REQUEST_LIMIT = 512;
@@ -38,7 +38,7 @@ public final class RenewalSchedule {
     /** The time between two leases that are renewed only because the connection is new. */
     private static final Duration RECONNECT_INTERVAL = Duration.ofMillis(2);
 
-    /** What a lease takes in a request beside its two texts. */
+    /** The size of a lease in a request, without its lock name and lease id. */
     private static final int LEASE_BYTES = 56;
 
     private final HolderContext context;
@@ -54,9 +54,9 @@ public final class RenewalSchedule {
     private int leasesInFlight;
     private int requestsInFlight;
 
-    /** Hears what came of the renewals of one lease. */
+    /** Receives the outcomes of the renewals of one lease. */
     public interface Listener {
-        /** Calls {@link Entry#renewed} if this answer extends the lease. */
+        /** Calls {@link Entry#renewed} if this response extends the lease. */
         void renewed(long sentNanos, long ttlMillis);
 
         void notRenewed(Throwable failure);
@@ -106,8 +106,8 @@ public final class RenewalSchedule {
         }
 
         /**
-         * Renews ahead of time, because requests go over another connection. Many leases take their time:
-         * a member has just failed, and the others are busy with that.
+         * Renews early, because requests use another connection. Many leases are spread over time:
+         * a member has just failed, and the others are busy with the failover.
          *
          * @param before how many leases have done so before this one
          */
@@ -230,7 +230,7 @@ public final class RenewalSchedule {
         private final long sentNanos = context.nanoTime();
         private final boolean counted;
 
-        /** The answer may be lost on the way. */
+        /** Retries the renewals, because the response may be lost. */
         private final Timers.Timer repeat;
 
         private int open;

@@ -11,10 +11,7 @@ import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/**
- * Ends a lease, or the wait for it: repeats the request until the service has answered, or until
- * the lease must have ended by itself.
- */
+/** Ends a lease or a wait. Retries until the service responds, or the lease must have expired. */
 public final class RetriedRelease {
     private final HolderContext context;
     private final Supplier<Future<Void>> request;
@@ -39,29 +36,24 @@ public final class RetriedRelease {
         return new RetriedRelease(context, ttlMillis, () -> link.release(key, token));
     }
 
-    /** Begins to release a lease whose lock is to stay taken. */
+    /** Begins to release a lease with a minimum hold. */
     static RetriedRelease release(MinimumHold hold) {
         return new RetriedRelease(hold.context(), hold.terms().ttlMillis(), hold::release);
     }
 
-    /**
-     * Begins to cancel an acquire. Afterwards nothing is held, even if the cancel raced with
-     * the grant.
-     */
+    /** Begins to cancel an acquire. Afterwards nothing is held, even if it raced with the grant. */
     public static RetriedRelease cancel(HolderContext context, LockLink link, LeaseRequest request) {
         return new RetriedRelease(context, request.ttlMillis(), () -> link.cancel(request.key()));
     }
 
-    /**
-     * Completes when the first request has succeeded or failed, for callers that cannot wait long.
-     */
+    /** Completes when the first attempt has ended, for callers that cannot wait long. */
     Future<Void> firstTry() {
         return first.future();
     }
 
     /**
-     * Whether this request ended the lease, as far as can be told. Fails with {@code unavailable}
-     * if the service did not answer in time.
+     * Whether this request ended the lease, as far as is known. Fails with {@code unavailable} if
+     * the service did not respond in time.
      */
     public Future<Boolean> answered() {
         return answered.future();
@@ -82,8 +74,7 @@ public final class RetriedRelease {
     private void failed(Throwable failure) {
         ErrorCode code = ServiceErrors.code(failure);
         if (code == ErrorCode.LOST) {
-            // The service may answer a repeat with "lost" because an earlier request, whose answer
-            // did not arrive, ended the lease.
+            // A retry may get "lost" because an earlier attempt ended the lease.
             answered.complete(repeated || ServiceErrors.isRepeated(failure));
         } else if (code != ErrorCode.UNAVAILABLE && code != ErrorCode.TOO_MANY) {
             answered.fail(ServiceErrors.forCaller(failure));

@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Repeats the acquires of one holder that a saturated member has refused. They go in order and in
- * small pieces, and each refusal stops them again. So the retries do not grow with the number of
- * callers. Runs on the holder's context.
+ * Retries the acquires of one holder that a saturated member has refused. It sends them in order
+ * and in small batches, and pauses at each refusal. So the retries do not grow with the number of
+ * callers. Renewals and releases never wait here. Runs on the holder's context.
  */
 public final class RetryQueue {
     private static final int PIECE = 128;
@@ -27,9 +27,10 @@ public final class RetryQueue {
     }
 
     /**
-     * Runs {@code retry} in its turn, or {@code late} at the deadline, whichever comes first.
+     * Runs {@code retry} when the queue reaches it, or {@code late} at the deadline, whichever
+     * comes first.
      *
-     * @param sinceNanos when the caller first asked; the oldest goes first
+     * @param sinceNanos when the acquire began; the oldest goes first
      * @return cancels both
      */
     public Timers.Timer add(Duration pause, long sinceNanos, long deadlineNanos, Runnable retry, Runnable late) {
@@ -43,8 +44,8 @@ public final class RetryQueue {
     }
 
     /**
-     * Puts a new acquire behind the refused ones, which newcomers would otherwise starve. At its deadline it
-     * is sent in any case. Returns empty, and does nothing, if none waits or it has no time to.
+     * Queues a new acquire behind the refused ones, so that these do not starve. It is sent at its
+     * deadline at the latest. Returns empty if the queue is empty or the deadline has passed.
      */
     public Optional<Timers.Timer> join(long sinceNanos, long deadlineNanos, Runnable send) {
         if (waiting.isEmpty() || deadlineNanos - context.nanoTime() <= 0) {

@@ -12,9 +12,8 @@ public final class ServiceErrors {
     private ServiceErrors() {}
 
     /**
-     * The code of a failure. Counts as {@code unavailable}: a failure that is not an answer of the
-     * service, because nothing is known then, and an internal error, because the holder cannot rely
-     * on it.
+     * The code of a failure. An internal error, or a failure that is no response of the service,
+     * counts as {@code unavailable}, because the outcome is unknown.
      */
     static ErrorCode code(Throwable failure) {
         if (failure instanceof OperationFailure answer && answer.code() != ErrorCode.INTERNAL) {

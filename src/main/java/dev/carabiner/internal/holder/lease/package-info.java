@@ -4,7 +4,7 @@
  * <p>May use {@code dev.carabiner}, {@code values}, {@code base.timing}, {@code protocol},
  * {@code vertx}, {@code ports} and Vert.x.
  *
- * <p>Entry classes: an {@link Acquisition} asks over a {@link LockLink}, and ends with a
+ * <p>Entry classes: an {@link Acquisition} sends over a {@link LockLink}, and ends with a
  * {@link LinkedLease}. {@link HolderFlow} and {@link RetriedRelease} also serve the locks of
  * {@code getLock}.
  */

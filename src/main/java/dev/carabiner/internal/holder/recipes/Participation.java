@@ -23,16 +23,17 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /**
- * Keeps one participant in its group, and at its share. It works in rounds, one at a time: take a place
- * in the group, list the partitions that are held, try for free ones, confirm the place, start them.
+ * Keeps one participant in its group, and at its share of the partitions. It works in rounds, one
+ * at a time: take a place (a permit of the group's semaphore), list the held partitions, try to
+ * acquire free ones, confirm the place by a renewal, and start them.
  *
- * <p>Two counts never run at once, because of the order of those steps. A newcomer takes its place
- * and then lists the partitions. Who takes a partition confirms its place afterwards. Places of two
+ * <p>Two partition counts never run at once. A newcomer takes its place and then lists the
+ * partitions. A participant that takes a partition confirms its place afterwards. Places of two
  * counts exclude each other, so either the newcomer sees the partition, or the confirmation fails.
  */
 final class Participation {
     private static final System.Logger LOG = System.getLogger(Participation.class.getName());
-    /** How often a participant that has its share looks for partitions that run nowhere. */
+    /** How often a participant that has its share checks for partitions that run nowhere. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
     private static final Duration WAKE_DELAY = Duration.ofMillis(10);
@@ -61,7 +62,7 @@ final class Participation {
     private boolean warned;
     private Optional<LockException> end = Optional.empty();
 
-    /** What a participant asks of the service. The futures complete on any thread. */
+    /** The calls of a participant to the service. The futures complete on any thread. */
     interface Ports {
         Future<LinkedLease> takePlace();
 
@@ -69,7 +70,7 @@ final class Participation {
 
         Future<List<String>> heldNames();
 
-        /** Has the group read again. */
+        /** Reads the participants of the group again. */
         void readGroup();
     }
 
@@ -95,11 +96,11 @@ final class Participation {
 
     private void close(LockException why) {
         end = end.or(() -> Optional.of(why));
-        leave(); // The place goes first, so that the others take each partition as soon as it has stopped.
+        leave(); // Leave first, so that the others take each partition as soon as it has stopped.
         wake();
     }
 
-    /** Takes the participants, in the order of their tokens. */
+    /** Receives the participants, in the order of their tokens. */
     void regrouped(List<Participant> now) {
         group = now;
         adaptShare();
@@ -121,7 +122,7 @@ final class Participation {
                 .findFirst();
     }
 
-    /** Has a round begin soon. Changes that come together share it. */
+    /** Schedules a round soon. Changes that arrive together share that round. */
     void wake() {
         backoff.reset();
         // A refused participant changes the group with each attempt, and must not wake itself.
