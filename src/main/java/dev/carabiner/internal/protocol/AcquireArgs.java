@@ -23,12 +23,11 @@ import org.jspecify.annotations.Nullable;
  * @param maxWait {@code wait}: how long to stay in the queue; zero tries once without queueing
  * @param permits how many permits this lease takes; 1 in the other modes
  * @param limit how many permits may be in use at once; 1 in the other modes
- * @param leaseId chosen by the caller, so that a repeated request is recognised; empty: the
- *     member chooses
+ * @param leaseId chosen by the caller, so that a retry is recognised; empty: the member chooses
  * @param holder a name shown to people; may be empty
  * @param metadata at most {@value #MAX_METADATA_BYTES} bytes of encoded JSON
  * @param releaseOnClose whether the lease ends when its client closes its socket
- * @param holding the leases that the caller keeps while it waits; no part of the request
+ * @param holding the leases that the caller holds while it waits; no part of the request
  */
 public record AcquireArgs(
         LockName lock,
@@ -195,8 +194,7 @@ public record AcquireArgs(
 
     private static String encoded(JsonObject metadata) {
         String encoded = metadata.encode();
-        // Encode to bytes here, so that a lone surrogate, which has no UTF-8 form, is found now and
-        // not in a register.
+        // A lone surrogate has no UTF-8 form. Encoding finds it now, and not in a register.
         byte[] bytes = encoded.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > MAX_METADATA_BYTES) {
             throw BadRequests.because(

@@ -102,8 +102,7 @@ final class Arguments {
             throw BadRequests.because(field, text.length() + " characters", "at most " + maxLength);
         }
         if (!Ascii.isPrintable(text) && text.codePoints().anyMatch(c -> Character.getType(c) == Character.SURROGATE)) {
-            // A lone surrogate has no UTF-8 form: a register would return a different text from the
-            // one stored.
+            // A lone surrogate has no UTF-8 form, so a register would return another text.
             throw BadRequests.because(field, "an unpaired surrogate", "valid Unicode");
         }
         return text;
@@ -219,10 +218,7 @@ final class Arguments {
         throw BadRequests.of(field, value, expected);
     }
 
-    /**
-     * Parses with a value type. These types throw messages in the same form, so the message is
-     * passed on unchanged.
-     */
+    /** Parses with a value type, whose messages have the usual form and are passed on. */
     static <T> T checked(String field, Function<String, T> type, String text) {
         try {
             return type.apply(text);

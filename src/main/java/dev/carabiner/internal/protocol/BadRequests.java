@@ -11,10 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Clients up to 0.2.0 parse these messages, so the wording must not change.
  */
 public final class BadRequests {
-    /**
-     * How much of a value to show, in UTF-16 units: enough to recognise it, too little to
-     * flood a log.
-     */
+    /** How many UTF-16 units of a value to show: enough to recognise it, too few to flood a log. */
     private static final int SHOWN = 64;
 
     private BadRequests() {}
@@ -24,15 +21,11 @@ public final class BadRequests {
         return because(field, shown(value), expected);
     }
 
-    /** A {@code bad_request} about a missing field. */
     public static OperationFailure missing(String field, String expected) {
         return because(field, "missing", expected);
     }
 
-    /**
-     * A {@code bad_request} with a description instead of the value, for values that would
-     * explain little.
-     */
+    /** A {@code bad_request} with a description, for a value that would explain little. */
     public static OperationFailure because(String field, String what, String expected) {
         return about(printable(field), printable(field) + ": " + what + " (expected: " + expected + ")");
     }
@@ -62,14 +55,10 @@ public final class BadRequests {
         return new OperationFailure(ErrorCode.BAD_REQUEST, message, JsonObject.of(ErrorDetails.FIELD, field));
     }
 
-    /**
-     * The first 64 characters of a text. Characters that could disturb a terminal or a log
-     * are replaced.
-     */
+    /** The first 64 characters of a text, with those replaced that disturb a terminal or log. */
     public static String printable(String text) {
         boolean cut = text.length() > SHOWN;
-        // The cut may split a surrogate pair. The remaining half is replaced like any other
-        // unprintable character.
+        // If the cut splits a surrogate pair, the remaining half is replaced as unprintable.
         String kept = cut ? text.substring(0, SHOWN) : text;
         StringBuilder shown = new StringBuilder(kept.length() + 1);
         kept.codePoints().map(c -> prints(c) ? c : 0xFFFD).forEach(shown::appendCodePoint);

@@ -10,14 +10,14 @@ import java.util.Optional;
  * The result of {@code cluster.get}.
  *
  * @param cluster the name of the cluster
- * @param member the name of the answering member
+ * @param member the name of the responding member
  * @param members the number of members, in any state
  * @param version the version of the program
- * @param startedSeconds when the answering member started, wall clock, seconds since 1970,
- *     for people
+ * @param startedSeconds when the responding member started, wall clock, seconds since 1970, for
+ *     people
  * @param format in which all members write messages and registers now
- * @param unusableFiles the settings of the answering member whose file or address cannot be used at
- *     present, so that the previous contents stay in force
+ * @param unusableFiles the settings of the responding member whose file or address cannot be used
+ *     at present, so that the previous contents stay in force
  */
 public record ClusterDocument(
         String cluster,
@@ -46,13 +46,13 @@ public record ClusterDocument(
      * @param present how many voters are reachable
      * @param voters the names of these members
      * @param durable the names of those of them that have a data directory
-     * @param missing the addresses of those that do not answer; the name of a durable one that is not
-     *     connected
+     * @param missing the addresses of those that do not respond; the name of a durable one that is
+     *     not connected
      * @param required how many there are to be
      * @param survives how many of them may end at once without the loss of a lease
      * @param state one word and a sentence, for people
      * @param group the id of the registers; a new one each time they begin with nothing, or one
-     *     member goes on with them alone
+     *     member continues with them alone
      * @param generation how often the group has begun anew with other voters or a shorter log
      * @param begun when the group began
      * @param survivor the name of the voter to begin anew with, while the cluster waits for that

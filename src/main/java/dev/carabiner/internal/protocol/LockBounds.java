@@ -36,7 +36,7 @@ public record LockBounds(Duration ttlDefault, Duration ttlMin, Duration ttlMax, 
         return Arguments.millis("ttl", millis, ttlMin, ttlMax);
     }
 
-    /** Returns how long a lock stays taken after its release, or refuses that with {@code bad_request}. */
+    /** Returns the minimum hold of a release, or refuses it with {@code bad_request}. */
     public Duration after(long millis) {
         return Arguments.millis("after", millis, Duration.ZERO, ttlMax);
     }

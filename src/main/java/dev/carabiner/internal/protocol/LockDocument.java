@@ -48,7 +48,7 @@ public record LockDocument(
      *
      * @param leaseId empty if the reader may not see it
      * @param acquiredSeconds when it was granted, wall clock, seconds since 1970, for people
-     * @param kept whether its holder has released it, and it only keeps the lock taken
+     * @param kept whether the lease is released, and in its minimum hold
      */
     public record Holder(
             Optional<LeaseId> leaseId,
@@ -81,8 +81,7 @@ public record LockDocument(
             if (kept) {
                 json.put("kept", true);
             }
-            // A lease that has run out is shown until its expiry is committed; never show a
-            // negative time.
+            // An expired lease is shown until its expiry is committed, but with no negative time.
             long left = Math.max(0, remaining.toMillis());
             return json.put("holder", holder)
                     .put("token", token)
@@ -99,7 +98,7 @@ public record LockDocument(
      * A waiter in the queue.
      *
      * @param leaseId empty if the reader may not see it
-     * @param position 1 for the next in line
+     * @param position 1 for the head of the queue
      * @param waited the time since the wait was first queued
      */
     public record Waiter(Optional<LeaseId> leaseId, String holder, int position, LockMode mode, Duration waited) {

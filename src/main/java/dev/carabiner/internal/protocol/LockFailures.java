@@ -15,7 +15,7 @@ public final class LockFailures {
 
     private LockFailures() {}
 
-    /** The error for something that members of the release before would not understand. */
+    /** The error for a request that members of the previous release would not understand. */
     public static OperationFailure needsFormat(String what, int needed, int written) {
         return new OperationFailure(
                 ErrorCode.UNAVAILABLE,
@@ -24,7 +24,9 @@ public final class LockFailures {
                 JsonObject.of(FORMAT, written));
     }
 
-    /** Whether an error is one of {@link #needsFormat}: the member is well, and has done nothing. */
+    /**
+     * Whether an error is one of {@link #needsFormat}: the member is healthy, and has done nothing.
+     */
     public static boolean isOfFormat(OperationFailure failure) {
         return failure.details().containsKey(FORMAT);
     }
@@ -34,7 +36,7 @@ public final class LockFailures {
         return new OperationFailure(ErrorCode.TOO_MANY, why, JsonObject.of(RETRY_AFTER, 1));
     }
 
-    /** Returns when to repeat a request that was refused for load; empty for any other failure. */
+    /** Returns when to retry a request that was refused for load; empty for any other failure. */
     public static Optional<Duration> retryAfter(Throwable failure) {
         return failure instanceof OperationFailure refused
                         && refused.code() == ErrorCode.TOO_MANY

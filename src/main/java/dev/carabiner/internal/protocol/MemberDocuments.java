@@ -19,10 +19,7 @@ public final class MemberDocuments {
                                 members.stream().map(MemberDocuments::member).toList()));
     }
 
-    /**
-     * The result of {@code members.list} with the ring version that it was read from, for clients
-     * that go on to watch.
-     */
+    /** The result of {@code members.list} with its ring version, for clients that watch. */
     public static JsonObject listAt(long version, List<Member> members) {
         return list(members).put("version", version);
     }

@@ -3,9 +3,7 @@ package dev.carabiner.internal.protocol;
 import dev.carabiner.OperationFailure;
 import io.vertx.core.json.JsonObject;
 
-/**
- * The arguments of {@code ring.get}, {@code members.list} and {@code cluster.get}, which take none.
- */
+/** The empty arguments of {@code ring.get}, {@code members.list} and {@code cluster.get}. */
 public record NoArgs() {
     /**
      * Accepts only an empty object.

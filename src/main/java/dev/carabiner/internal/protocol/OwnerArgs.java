@@ -10,7 +10,7 @@ import io.vertx.core.json.JsonObject;
  * @param replicas how many distinct members to name, 1 to {@value #MAX_REPLICAS}
  */
 public record OwnerArgs(String key, int replicas) {
-    /** More members than a cluster has, but few enough to keep the answer small. */
+    /** More members than a cluster has, but few enough to keep the response small. */
     public static final int MAX_REPLICAS = 1000;
 
     /**

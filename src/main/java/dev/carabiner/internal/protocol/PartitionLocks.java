@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Names the locks of one group of partitions. Clients in all languages use the same names.
  *
- * <p>The group is a semaphore, whose limit tells the count. So the lock rules refuse a caller with
- * another count. The count is also in the name of each partition's lock, for that may outlast the group.
+ * <p>The group is a semaphore, whose limit encodes the count. So the lock rules refuse a caller
+ * with another count. Each partition's lock has the count in its name: it may outlast the group.
  */
 public record PartitionLocks(String name, int count) {
     public static final String PREFIX = "carabiner.partitions/";

@@ -7,7 +7,7 @@ import java.time.Duration;
 /**
  * The arguments of {@code lock.release}.
  *
- * @param after how much longer the lock stays taken; zero frees it at once
+ * @param after the minimum hold; zero frees the lock at once
  */
 public record ReleaseArgs(LeaseArgs lease, Duration after) {
     /**

@@ -17,10 +17,10 @@ import java.util.Optional;
  * @param outcomes for each lease its time to live in milliseconds, or why it was not renewed
  */
 public record RenewedAll(List<Outcome> outcomes) {
-    /** What came of the renewal of one lease. */
+    /** The outcome for one lease. */
     public sealed interface Outcome {}
 
-    /** The lease lives for so long. */
+    /** The lease was renewed, with this time to live. */
     public record Kept(long ttlMillis) implements Outcome {}
 
     /** The lease was not renewed, or that is not known. */
@@ -34,7 +34,7 @@ public record RenewedAll(List<Outcome> outcomes) {
      * Returns the response to these arguments.
      *
      * @throws OperationFailure {@code unavailable} if that is the outcome for each lease. A client
-     *     then knows that it may be better off at another member
+     *     may then try another member
      */
     public JsonObject toJson(RenewAllArgs asked) {
         if (outcomes.stream()
@@ -71,7 +71,7 @@ public record RenewedAll(List<Outcome> outcomes) {
                 lease.leaseId().value());
     }
 
-    /** Reads the response to a request for so many leases. */
+    /** Reads the response to a request for {@code count} leases. */
     public static RenewedAll parse(JsonObject json, int count) {
         List<Outcome> outcomes = new ArrayList<>(Collections.nCopies(count, new Kept(json.getLong("ttl", 0L))));
         for (Object item : json.getJsonArray("otherTtl")) {

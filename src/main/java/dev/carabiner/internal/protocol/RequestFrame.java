@@ -11,8 +11,8 @@ import java.util.Set;
 /**
  * A request over a WebSocket: {@code {"id", "op", "args"}}.
  *
- * @param id a string or a number of at most {@value #MAX_ID} characters, returned with the answer;
- *     only {@code auth} may omit it
+ * @param id a string or a number of at most {@value #MAX_ID} characters, returned with the
+ *     response; only {@code auth} may omit it
  */
 public record RequestFrame(Optional<Object> id, String op, JsonObject args) {
     public static final String AUTH = "auth";
@@ -21,10 +21,7 @@ public record RequestFrame(Optional<Object> id, String op, JsonObject args) {
     private static final int MAX_ID = 64;
     private static final Set<String> FIELDS = Set.of("id", "op", "args");
 
-    /**
-     * The id for an answer to this frame, even if the frame is invalid; empty if it has no
-     * usable id.
-     */
+    /** The id for the response to this frame, even an invalid one; empty if none is usable. */
     public static Optional<Object> idOf(JsonObject frame) {
         Object id = frame.getValue("id");
         return isUsable(id) ? Optional.of(id) : Optional.empty();
@@ -61,10 +58,9 @@ public record RequestFrame(Optional<Object> id, String op, JsonObject args) {
             return text.length() <= MAX_ID;
         }
         if (id instanceof Double number && (number.isNaN() || number.isInfinite())) {
-            return false; // 1e999 is read as infinity, which has no JSON form for the answer.
+            return false; // 1e999 is read as infinity, which has no JSON form for the response.
         }
-        // Check the bit length of large numbers first, to avoid writing out a number of a
-        // thousand digits.
+        // Check the bit length first, to avoid writing out a number of a thousand digits.
         if (id instanceof BigInteger big && big.bitLength() > 4 * MAX_ID) {
             return false;
         }

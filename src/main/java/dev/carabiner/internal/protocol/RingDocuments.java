@@ -43,10 +43,7 @@ public final class RingDocuments {
                                 .put("minToMean", balance.expected().min()));
     }
 
-    /**
-     * The result of {@code ring.owner}: the first of {@code replicas} is the owner; an empty ring
-     * has none.
-     */
+    /** The result of {@code ring.owner}. The first replica is the owner; an empty ring has none. */
     public static JsonObject owner(OwnerArgs args, long version, HashRing ring) {
         if (ring.isEmpty()) {
             throw new OperationFailure(ErrorCode.UNAVAILABLE, "no member owns anything yet");

@@ -7,7 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Recognises the requests that keep or end a lease, and so never wait behind new acquires. */
+/**
+ * Recognises renewals, releases, cancels and downgrades, which may pass acquires under the ordering
+ * rule (see the page Architecture).
+ */
 public final class Upkeep {
     private static final Set<String> OPS = Set.of(
             Op.LOCK_RENEW.label(),
@@ -20,12 +23,10 @@ public final class Upkeep {
 
     private Upkeep() {}
 
-    /** Returns whether this operation keeps or ends a lease. */
     public static boolean includes(String op) {
         return OPS.contains(op);
     }
 
-    /** Returns whether this operation renews one lease or many. */
     public static boolean renews(String op) {
         return op.equals(Op.LOCK_RENEW.label()) || op.equals(Op.LOCK_RENEW_ALL.label());
     }

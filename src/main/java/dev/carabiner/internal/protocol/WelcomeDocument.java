@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a member tells a WebSocket client before its first request: the data of the event
- * {@code welcome}.
+ * The data of the event {@code welcome}, which a member sends to a new WebSocket client.
  *
  * @param cluster the name of the cluster
  * @param member the name of this member
@@ -20,7 +19,7 @@ public record WelcomeDocument(
     /** The field that names the member that owns all locks, and its feature. It is absent while they are spread. */
     public static final String OWNER = "owner";
 
-    /** What this release serves and older ones do not. A client uses it only where it is announced. */
+    /** The features that older releases lack. A client uses one only if it is announced. */
     public static final List<String> FEATURES =
             List.of(Op.LOCK_RENEW_ALL.label(), Op.LOCK_NAMES.label(), AcquireArgs.HOLDING, OWNER);
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * and send 5000 as {@code 5000.0} or {@code 5e3}.
  */
 public final class WholeNumber {
-    /** From here on, a double may stand for a neighbour of the number that the client wrote. */
+    /** From this magnitude on, a double may differ from the integer that the client wrote. */
     private static final double INEXACT = 0x1p53;
 
     private WholeNumber() {}
