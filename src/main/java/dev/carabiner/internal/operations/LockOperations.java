@@ -5,9 +5,9 @@ import dev.carabiner.Member;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.holder.lease.LockLink;
 import dev.carabiner.internal.lock.Shards;
-import dev.carabiner.internal.lock.coordinator.Errand;
+import dev.carabiner.internal.lock.coordinator.Call;
+import dev.carabiner.internal.lock.coordinator.CallTarget;
 import dev.carabiner.internal.lock.coordinator.LockCoordinator;
-import dev.carabiner.internal.lock.coordinator.LockRouter;
 import dev.carabiner.internal.lock.documents.LockDocuments;
 import dev.carabiner.internal.lock.documents.RefusalErrors;
 import dev.carabiner.internal.lock.rules.AttemptId;
@@ -78,7 +78,7 @@ public final class LockOperations {
                         new LeaseArgs(args.lock(), args.leaseId(), args.token()),
                         principal,
                         limit -> call(
-                                Errand.keeping(locks.shardOf(key), List.of(key)),
+                                CallTarget.renewal(locks.shardOf(key), List.of(key)),
                                 limit,
                                 origin -> new LockCommand.Renew(origin, key, args.token(), ttl, principal),
                                 isOpen)),
@@ -100,7 +100,8 @@ public final class LockOperations {
     Future<List<LockReply>> renewAll(int shard, List<GrantId> grants, Principal principal, BooleanSupplier isOpen) {
         return ask(
                 call(
-                        Errand.keeping(shard, grants.stream().map(GrantId::key).toList()),
+                        CallTarget.renewal(
+                                shard, grants.stream().map(GrantId::key).toList()),
                         LockCoordinator.ANSWER_TIMEOUT,
                         origin -> new LockCommand.RenewAll(origin, grants, principal),
                         isOpen),
@@ -133,8 +134,8 @@ public final class LockOperations {
      * may have committed the release and died, and its successor has no tombstone. The mark keeps
      * the holder from treating the refusal as a lost lease.
      */
-    private static LockRouter.Answered unlessInDoubt(LeaseKey key, LockRouter.Answered answered) {
-        if (answered.repeated()
+    private static Call.Result unlessInDoubt(LeaseKey key, Call.Result answered) {
+        if (answered.retried()
                 && answered.reply() instanceof LockReply.Refused refused
                 && refused.knowsNothingOf(key)) {
             throw new OperationFailure(ErrorCode.LOST, refused.message(), JsonObject.of(LockLink.REPEATED, true));
@@ -159,7 +160,7 @@ public final class LockOperations {
         long lastAttempt = locks.lastAttempt();
         return ask(
                 call(
-                        Errand.about(locks.shardOf(key), key),
+                        CallTarget.release(locks.shardOf(key), key),
                         LockCoordinator.ANSWER_TIMEOUT,
                         origin -> new LockCommand.Close(origin, key, token, lastAttempt),
                         () -> true),
@@ -284,11 +285,11 @@ public final class LockOperations {
             Function<AttemptId, LockCommand> command,
             Class<T> expected,
             Function<T, R> result) {
-        return ask(call(Errand.of(shard), limit, command, () -> true), expected, result);
+        return ask(call(CallTarget.of(shard), limit, command, () -> true), expected, result);
     }
 
     private static <T extends LockReply, R> Future<R> ask(
-            Future<LockRouter.Answered> call, Class<T> expected, Function<T, R> result) {
+            Future<Call.Result> call, Class<T> expected, Function<T, R> result) {
         return call.map(answered -> {
             if (answered.reply() instanceof LockReply.Refused refused) {
                 // These errors do not show the lock's state, so the reader does not matter.
@@ -299,11 +300,12 @@ public final class LockOperations {
     }
 
     /** Sends a command that concerns one lease, with the priority of a release. */
-    private Future<LockRouter.Answered> about(
-            LeaseArgs lease, Principal principal, Function<AttemptId, LockCommand> command) {
+    private Future<Call.Result> about(LeaseArgs lease, Principal principal, Function<AttemptId, LockCommand> command) {
         LeaseKey key = new LeaseKey(lease.lock(), lease.leaseId());
         return inOrder(
-                lease, principal, limit -> call(Errand.about(locks.shardOf(key), key), limit, command, () -> true));
+                lease,
+                principal,
+                limit -> call(CallTarget.release(locks.shardOf(key), key), limit, command, () -> true));
     }
 
     /**
@@ -323,15 +325,15 @@ public final class LockOperations {
                         LockCoordinator.ANSWER_TIMEOUT.minusNanos(locks.ticker().nanoTime() - sinceNanos)));
     }
 
-    private Future<LockRouter.Answered> call(
-            Errand errand, Duration limit, Function<AttemptId, LockCommand> command, BooleanSupplier isWanted) {
-        if (locks.isBusy(errand)) {
+    private Future<Call.Result> call(
+            CallTarget target, Duration limit, Function<AttemptId, LockCommand> command, BooleanSupplier isWanted) {
+        if (locks.isBusy(target)) {
             return Future.failedFuture(locks.coordinator()
                     .capacity()
                     .refuse("requests in flight at this member: " + LockMember.CALL_LIMIT + " (expected: below "
                             + LockMember.CALL_LIMIT + ")"));
         }
-        return locks.call(errand, limit, command, isWanted)
+        return locks.call(target, limit, command, isWanted)
                 .future()
                 .recover(unanswered -> Future.failedFuture(
                         LockFailures.unavailable("the owner of the lock did not respond; the outcome is unknown")));

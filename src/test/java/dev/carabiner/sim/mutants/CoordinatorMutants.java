@@ -8,7 +8,7 @@ import java.util.List;
 /** Mutants of the coordinator, the member that a client is connected to. */
 final class CoordinatorMutants {
     private static final String COORDINATOR = "LockCoordinator";
-    private static final String ROUTER = "LockRouter";
+    private static final String CALL = "Call";
 
     private static final String EARLY = "EarlyConfirmationTest#";
 
@@ -39,10 +39,9 @@ final class CoordinatorMutants {
                     "count from the last attempt",
                     "Each attempt has its own sending time, and the answered one counts.",
                     edit(
-                            ROUTER,
-                            "abandon(); promise.complete(new Answered(reply, sent, sends > 1));",
-                            "long latest = lastSentNanos;"
-                                    + " abandon(); promise.complete(new Answered(reply, Math.max(sent, latest), sends > 1));")),
+                            CALL,
+                            "new Result(reply, sentNanos, sends > 1)",
+                            "new Result(reply, Math.max(sentNanos, lastSentNanos), sends > 1)")),
             Mutant.of(
                     "a repeat takes the answer to an earlier request",
                     "An answer belongs to a message that was sent after its caller arrived.",
@@ -113,14 +112,14 @@ final class CoordinatorMutants {
                     "attempts are not repeated",
                     "A lost message costs a moment: each request is sent again until its deadline.",
                     edit(
-                            ROUTER,
-                            "sendTo(owner.get(), now); after(ATTEMPT_TIMEOUT, this::timedOut);",
-                            "sendTo(owner.get(), now);")),
+                            CALL,
+                            "sendTo(lastOwner.get(), now); schedule(ATTEMPT_TIMEOUT, this::onTimeout);",
+                            "sendTo(lastOwner.get(), now);")),
             Mutant.of(
                     "a closed router goes on asking",
                     "A request that comes after the end of its member is answered all the same.",
                     failing("LockRouterTest#close_endsCallsUnansweredAndThoseThatComeLater"),
-                    edit(ROUTER, "closed || now - deadlineNanos", "now - deadlineNanos")),
+                    edit(CALL, "route.closed || isOver(now)", "isOver(now)")),
             Mutant.of(
                     "no coordinator hears that a connection has closed",
                     "A request that was lost with its connection is sent again at once.",

@@ -32,7 +32,7 @@ final class LoadMutants {
                     "every overdue call is repeated",
                     "No timer multiplies requests while an owner is slow.",
                     failing("LockRouterTest#calls_toASlowOwner_areNotRepeatedButForOneProbeASecond"),
-                    edit("LossProbe", "if (isLost(call))", "if (true)")),
+                    edit("LossProbe", "if (attempt < newestReplied)", "if (true)")),
             Mutant.of(
                     "a bulk renewal confirms what its batch ends",
                     "Each renewed lease stands in what was committed.",

@@ -27,7 +27,7 @@ final class RestartMutants {
                     "a repeated release does not say so",
                     "Sound work is never reported lost.",
                     failing("OwnerCrashTest#release_committedByTheDeadOwner_saysThatItWasRepeated"),
-                    edit("LockRouter", "sends > 1", "false")),
+                    edit("Call", "sends > 1", "false")),
             Mutant.of(
                     "a cancel tells no coordinator",
                     "A wait ends with its cancel.",

@@ -266,7 +266,7 @@ public final class LockCoordinator {
     private void missedItsTurn(PendingAcquire entry) {
         giveUp(
                 entry,
-                router.isSilent(entry.shard, LockRouter.ATTEMPT_TIMEOUT)
+                router.isSilent(entry.shard, Call.ATTEMPT_TIMEOUT)
                         ? LockFailures.unavailable("the owner of the lock did not respond to earlier requests")
                         : capacity.refuse("acquires waiting for their turn at this member: " + backlog.size()
                                 + " (expected: fewer, or a longer wait)"));
@@ -374,11 +374,11 @@ public final class LockCoordinator {
                 entry.waitedMillis(ticker.nanoTime()));
     }
 
-    private Future<LockRouter.Answered> send(
+    private Future<Call.Result> send(
             PendingAcquire entry, long deadlineNanos, Function<AttemptId, LockCommand> command) {
-        entry.call.ifPresent(LockRouter.Call::abandon);
-        LockRouter.Call call =
-                entry.cause.resume(() -> router.call(entry.errand(), command, deadlineNanos, () -> true));
+        entry.call.ifPresent(Call::abandon);
+        Call call = entry.cause.resume(
+                () -> router.call(new Call.Plan(entry.target(), command, deadlineNanos, () -> true)));
         entry.call = Optional.of(call);
         return call.future();
     }
@@ -396,7 +396,7 @@ public final class LockCoordinator {
         });
     }
 
-    private void answered(PendingAcquire entry, LockRouter.Answered answered) {
+    private void answered(PendingAcquire entry, Call.Result answered) {
         LockReply reply = answered.reply();
         if (reply instanceof LockReply.Granted granted) {
             deliver(entry, granted.token(), granted.ttlMillis(), answered.sentNanos());

@@ -1,494 +1,186 @@
 package dev.carabiner.internal.lock.coordinator;
 
-import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.Shards;
 import dev.carabiner.internal.lock.messages.MemberMessage;
-import dev.carabiner.internal.lock.messages.MemberMessage.Ask;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockCommand;
-import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
-import dev.carabiner.internal.ports.Ticker;
-import dev.carabiner.internal.ports.Timers;
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
+import java.util.function.IntSupplier;
 
 /**
- * Sends commands to the owners of their shards, and repeats each one until an answer comes or the
- * caller's deadline has passed. Members do not forward commands. A member that does not own the
- * shard answers {@code moved}; the router then reads the ring again and sends the command to the
- * owner that it names. Each repeat has a new number. The reply tells which attempt it answers, and
- * so from when a lease counts.
- *
- * <p>Only a {@link Window} of calls is in flight. The rest waits here, where renewals pass it.
+ * Decides when each {@link Call} of this member may start, and when it must end. Only a
+ * {@link Window} of calls is in flight; the others wait in the {@link UnsentCalls} of their shard.
  */
 public final class LockRouter {
-    /**
-     * How long a call waits for an answer before its next attempt. A lost message costs this much,
-     * unless it was lost with its connection.
-     */
-    static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(1);
-    /**
-     * Pause before the next attempt while the ring names no newer owner, or while the connection to
-     * the owner closes again and again.
-     */
-    private static final Duration RETRY_DELAY = Duration.ofMillis(25);
-    /**
-     * How many attempts of one call stay open. With fewer, a slow owner would never answer
-     * one in time.
-     */
-    private static final int OPEN_ATTEMPTS = 4;
-
-    /** After so many answers {@code moved}, the ring is slow to arrive, and the pause is so many times as long. */
-    private static final int QUICK_MOVES = 10;
-
-    /** The window of all calls is so many times that of new acquires, which leaves room for renewals and releases. */
+    /** The window is larger than that of new acquires, to leave room for renewals and releases. */
     static final int WINDOW_FACTOR = 2;
 
-    private final String memberId;
-    private final Ticker ticker;
-    private final Timers timers;
-    private final SharedRing ring;
-    private final BiConsumer<String, MemberMessage> send;
+    /** The number of pending calls, or of acquires in the backlog, that counts as a flood. */
+    private static final int FLOOD_THRESHOLD = 500;
+
+    private static final Duration FLOOD_TIMEOUT = Duration.ofSeconds(10);
+
+    private final LockPorts ports;
+    private final IntSupplier backlogSize;
+    private final CommandOutbox outbox;
+    private final CurrentRequest current = new CurrentRequest();
+    private final List<ShardRoute> routes = new ArrayList<>();
 
     // Owned by the coordination context.
-    /** By their numbers, which rise: the first is the lowest. */
-    private final Map<Long, Attempt> open = new LinkedHashMap<>();
-
-    /** The numbers under which commands without an answer are still to come, the lowest first. */
-    private final Set<Long> telling = new LinkedHashSet<>();
-
-    private final Set<Call> calls = new LinkedHashSet<>();
     private final Window window;
-    private final List<Line> lines;
+    private final Set<Call> inFlight = new LinkedHashSet<>();
+    private final List<UnsentCalls> unsent = new ArrayList<>();
+    /** The shards that may have a call to start or to retry at the next flush. */
+    private final Set<Integer> ready = new LinkedHashSet<>();
 
-    /** The lines that may have something to send. */
-    private final Set<Line> stirred = new LinkedHashSet<>();
+    private int pendingRenewals;
+    private int pendingOthers;
 
-    private int urgentRequests;
-    private int otherRequests;
-    private final Map<String, List<Ask.Asked>> outbox = new LinkedHashMap<>();
-    private final CurrentRequest current = new CurrentRequest();
-    private final Map<Integer, Optional<String>> owners = new HashMap<>();
-    private @Nullable RingView ownersView;
-    private boolean flushing;
-    private boolean closed;
-    private long lastNumber;
-
-    public LockRouter(LockPorts ports, SharedRing ring, LockSettings settings, BiConsumer<String, MemberMessage> send) {
+    /** @param backlogSize returns how many acquires wait in the {@link AcquireBacklog} */
+    public LockRouter(
+            LockPorts ports,
+            SharedRing ring,
+            LockSettings settings,
+            BiConsumer<String, MemberMessage> send,
+            IntSupplier backlogSize) {
+        this.ports = ports;
+        this.backlogSize = backlogSize;
+        this.outbox = new CommandOutbox(ports, ring, send, this::startReadyCalls);
         this.window = new Window(WINDOW_FACTOR * settings.limits().window(), settings.shards());
-        this.lines = IntStream.range(0, settings.shards()).mapToObj(Line::new).toList();
-        this.memberId = ports.memberId();
-        this.ticker = ports.ticker();
-        this.timers = ports.timers();
-        this.ring = ring;
-        this.send = send;
-    }
-
-    /**
-     * The outcome of a call: the reply, and when the attempt that it answers was sent.
-     *
-     * @param repeated whether another attempt was sent too, and may have been carried out
-     */
-    public record Answered(LockReply reply, long sentNanos, boolean repeated) {}
-
-    /**
-     * Reports that no answer came before the deadline. Whether the command took effect is
-     * not known.
-     */
-    static final class Unanswered extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        Unanswered() {
-            super("the owner did not respond in time", null, false, false);
-        }
-    }
-
-    private record Attempt(Call call, long sentNanos) {}
-
-    /** The way to the owner of one shard. */
-    private static final class Line {
-        final int shard;
-        final UnsentCalls unsent = new UnsentCalls();
-        final LossProbe upkeep = new LossProbe();
-        final LossProbe others = new LossProbe();
-
-        /** When the first call began that was made after the last answer. */
-        OptionalLong silentNanos = OptionalLong.empty();
-
-        Line(int shard) {
-            this.shard = shard;
-        }
-    }
-
-    /** One command on its way to its owner, with all its attempts. */
-    public final class Call {
-        final Errand errand;
-        long newestAttempt;
-        private final int shard;
-        private final Line line;
-        private LossProbe probe;
-        private int moves;
-        private int sends;
-        private boolean ended;
-        private final Function<AttemptId, LockCommand> command;
-        private final long deadlineNanos;
-        private final BooleanSupplier isWanted;
-        private final Optional<RequestId> request = current.id();
-        private final Promise<Answered> promise = Promise.promise();
-        private final List<Long> attempts = new ArrayList<>(1);
-        private Optional<String> owner = Optional.empty();
-        private long lastSentNanos;
-        private Optional<Timers.Timer> timer = Optional.empty();
-
-        private Call(
-                Errand errand, Function<AttemptId, LockCommand> command, long deadlineNanos, BooleanSupplier isWanted) {
-            this.errand = errand;
-            this.shard = errand.shard();
-            this.line = lines.get(shard);
-            this.probe = line.others;
-            this.command = command;
-            this.deadlineNanos = deadlineNanos;
-            this.isWanted = isWanted;
-        }
-
-        /**
-         * Returns the answer, or fails with {@link Unanswered}. Never completes after
-         * {@link #abandon}.
-         */
-        public Future<Answered> future() {
-            return promise.future();
-        }
-
-        /**
-         * Stops repeating the command, and ignores its answers from now on. What was already sent
-         * may still take effect.
-         */
-        void abandon() {
-            if (ended) {
-                return;
-            }
-            ended = true;
-            count(errand, -1);
-            timer.ifPresent(Timers.Timer::cancel);
-            timer = Optional.empty();
-            attempts.forEach(open::remove);
-            attempts.clear();
-            probe.forget(this);
-            if (calls.remove(this)) {
-                window.leave(shard, errand.places());
-                stir(line);
-            } else {
-                line.unsent.remove(this);
-            }
-        }
-
-        private void begin() {
-            calls.add(this);
-            window.enter(shard, errand.places());
-            attempt();
-        }
-
-        private void fail() {
-            abandon();
-            promise.tryFail(new Unanswered());
-        }
-
-        private void timedOut() {
-            long now = ticker.nanoTime();
-            if (now - deadlineNanos >= 0 || !isWanted.getAsBoolean() || probe.repeats(this, now)) {
-                attempt();
-            } else {
-                after(ATTEMPT_TIMEOUT, this::timedOut);
-            }
-        }
-
-        private void attempt() {
-            timer.ifPresent(Timers.Timer::cancel);
-            long now = ticker.nanoTime();
-            if (closed || now - deadlineNanos >= 0 || !isWanted.getAsBoolean()) {
-                fail();
-                return;
-            }
-            probe.forget(this);
-            if (line.silentNanos.isEmpty()) {
-                line.silentNanos = OptionalLong.of(now);
-            }
-            owner = ownerOf(shard);
-            if (owner.isPresent()) {
-                sendTo(owner.get(), now);
-                after(ATTEMPT_TIMEOUT, this::timedOut);
-            } else {
-                again(RETRY_DELAY);
-            }
-        }
-
-        private void sendTo(String to, long now) {
-            long number = ++lastNumber;
-            while (attempts.size() >= OPEN_ATTEMPTS) {
-                open.remove(attempts.remove(0));
-            }
-            attempts.add(number);
-            lastSentNanos = now;
-            open.put(number, new Attempt(this, now));
-            newestAttempt = number;
-            sends++;
-            LockCommand made = command.apply(new AttemptId(memberId, number));
-            probe = made instanceof LockCommand.Upkeep ? line.upkeep : line.others;
-            post(to, new Ask.Asked(shard, made, request));
-        }
-
-        private void again(Duration pause) {
-            probe.forget(this);
-            after(pause, this::attempt);
-        }
-
-        private void after(Duration pause, Runnable step) {
-            timer.ifPresent(Timers.Timer::cancel);
-            long leftNanos = Math.max(0, deadlineNanos - ticker.nanoTime());
-            Duration left = Duration.ofMillis(leftNanos / 1_000_000 + 1);
-            timer = Optional.of(timers.after(pause.compareTo(left) < 0 ? pause : left, step));
-        }
-
-        private void answered(Long number, long sent, LockReply reply) {
-            attempts.remove(number);
-            if (reply instanceof LockReply.Moved moved) {
-                moved(moved.ringVersion());
-            } else {
-                probe.answered(number);
-                line.silentNanos = OptionalLong.empty();
-                abandon();
-                promise.complete(new Answered(reply, sent, sends > 1));
-            }
-        }
-
-        private void connectionClosed() {
-            Duration sinceLast = Duration.ofNanos(ticker.nanoTime() - lastSentNanos);
-            if (sinceLast.compareTo(RETRY_DELAY) >= 0) {
-                attempt();
-            } else {
-                again(RETRY_DELAY.minus(sinceLast));
-            }
-        }
-
-        private void moved(long version) {
-            // A newer ring redirects every call that it concerns, at once. Until it arrives, or if
-            // the owner knows an older ring than this member, the call can only ask again.
-            ring.hint(version);
-            again(RETRY_DELAY.multipliedBy(++moves > QUICK_MOVES ? QUICK_MOVES : 1));
+        for (int shard = 0; shard < settings.shards(); shard++) {
+            routes.add(new ShardRoute(shard, ports, ring, outbox));
+            unsent.add(new UnsentCalls());
         }
     }
 
     /**
-     * Starts a call. {@code command} makes the command of each attempt from the attempt's origin.
-     */
-    public Call call(int shard, Function<AttemptId, LockCommand> command, long deadlineNanos) {
-        return call(Errand.of(shard), command, deadlineNanos, () -> true);
-    }
-
-    /**
-     * Starts a call that ends as unanswered, instead of being repeated, once
-     * {@code isWanted} says no.
+     * Starts a call that fails after {@code limit}, or once {@code isWanted} is false. In a flood, a
+     * release gets more time, because giving it up would leave its lock taken for a time to live.
      */
     public Call call(
-            Errand errand, Function<AttemptId, LockCommand> command, long deadlineNanos, BooleanSupplier isWanted) {
-        assert timers.isCurrent() : "not on the coordination context";
-        Call call = new Call(errand, command, deadlineNanos, isWanted);
-        count(errand, 1);
-        if (closed || (call.line.unsent.isEmpty() && window.hasRoom(call.shard))) {
-            call.begin();
+            CallTarget target, Duration limit, Function<AttemptId, LockCommand> command, BooleanSupplier isWanted) {
+        long start = ports.ticker().nanoTime();
+        boolean isRelease = target.priority() == CallPriority.RELEASE;
+        // A flood of acquires can stall an owner for seconds.
+        Duration timeout = isRelease && backlogSize.getAsInt() >= FLOOD_THRESHOLD ? limit.multipliedBy(2) : limit;
+        if (!isRelease || pendingLike(target) < FLOOD_THRESHOLD) {
+            return call(new Call.Plan(target, command, start + timeout.toNanos(), isWanted));
+        }
+        // While the owner replies to other calls, the release keeps its place in the queue. If it
+        // failed, the holder would only retry it at the end of the queue.
+        BooleanSupplier isWorthWaiting = () -> isWanted.getAsBoolean()
+                && (ports.ticker().nanoTime() - start < timeout.toNanos() || !isSilent(target.shard(), timeout));
+        return call(new Call.Plan(target, command, start + FLOOD_TIMEOUT.toNanos(), isWorthWaiting));
+    }
+
+    Call call(Call.Plan plan) {
+        assert ports.timers().isCurrent() : "not on the coordination context";
+        int shard = plan.target().shard();
+        Call call = new Call(routes.get(shard), plan, current.id(), this::onEnd);
+        count(plan.target(), 1);
+        if (routes.get(shard).closed || (unsent.get(shard).isEmpty() && window.hasRoom(shard))) {
+            start(call);
         } else {
-            call.line.unsent.add(call);
-            call.timer = Optional.of(timers.after(Duration.ofNanos(deadlineNanos - ticker.nanoTime()), call::fail));
+            unsent.get(shard).add(call);
+            call.awaitAdmission();
         }
         return call;
     }
 
-    private void count(Errand errand, int sign) {
-        if (errand.urgent()) {
-            urgentRequests += sign * errand.size();
-        } else {
-            otherRequests += sign * errand.size();
-        }
+    /** Returns how many renewals are pending, sent or not; or, for another target, other requests. */
+    public int pendingLike(CallTarget target) {
+        return target.isRenewal() ? pendingRenewals : pendingOthers;
     }
 
-    /** Sends in a later task: the caller may be in the middle of a change. */
-    private void stir(Line line) {
-        if (!line.unsent.isEmpty() || line.upkeep.hasOverdue() || line.others.hasOverdue()) {
-            stirred.add(line);
-            flushSoon();
-        }
-    }
-
-    private void sendWaiting(Line line) {
-        List<Call> lost = new ArrayList<>(line.upkeep.lost());
-        lost.addAll(line.others.lost());
-        lost.sort(Comparator.comparingLong(call -> call.newestAttempt));
-        for (Call call : lost) {
-            if (!call.ended) {
-                call.attempt();
-            }
-        }
-        while (!line.unsent.isEmpty() && window.hasRoom(line.shard)) {
-            line.unsent.take().begin();
-        }
-    }
-
-    /** Whether the shard has no owner, or that has answered nothing for so long although it was asked. */
-    public boolean isSilent(int shard, Duration time) {
-        OptionalLong since = lines.get(shard).silentNanos;
-        return ownerOf(shard).isEmpty()
-                || (since.isPresent() && ticker.nanoTime() - since.getAsLong() >= time.toNanos());
-    }
-
-    /**
-     * Ends all calls as unanswered, and every later one too: what would repeat or end them stops
-     * with this member.
-     */
-    public void close() {
-        closed = true;
-        for (Line line : lines) {
-            while (!line.unsent.isEmpty()) {
-                line.unsent.take().fail();
-            }
-        }
-        new ArrayList<>(calls).forEach(Call::fail);
-    }
-
-    /**
-     * Returns the tracker of the request that is being carried out. Each call belongs to the
-     * request that it was started for.
-     */
+    /** Returns the tracker of the request being served. A call is logged under its request's id. */
     public CurrentRequest current() {
         return current;
     }
 
-    /** Returns how many requests are under way that are as urgent as this one, sent or not. */
-    public int underWay(Errand like) {
-        return like.urgent() ? urgentRequests : otherRequests;
+    public CommandOutbox outbox() {
+        return outbox;
     }
 
-    public long lastAttempt() {
-        return lastNumber;
-    }
-
-    /** Returns the origin of the next attempt, for commands that have no answer. It is open until {@link #told}. */
-    AttemptId nextOrigin() {
-        telling.add(++lastNumber);
-        return new AttemptId(memberId, lastNumber);
-    }
-
-    /** Notes that no further command of this origin follows. */
-    void told(AttemptId origin) {
-        telling.remove(origin.number());
-    }
-
-    /** Sends a command that has no answer, once. */
-    void tell(String to, int shard, LockCommand command) {
-        post(to, new Ask.Asked(shard, command));
-    }
-
-    /** Takes replies to attempts. Replies to closed attempts come too late, and are ignored. */
-    public void answered(List<MemberMessage.Answer.Answered> replies) {
-        for (MemberMessage.Answer.Answered reply : replies) {
-            Attempt attempt = open.remove(reply.number());
-            if (attempt != null) {
-                attempt.call().answered(reply.number(), attempt.sentNanos(), reply.reply());
-            }
-        }
-    }
-
-    /**
-     * Repeats at once every call whose last attempt went to a member that is no longer the owner.
-     */
+    /** Redirects the calls whose shard has a new owner. */
     public void ringChanged(RingView view) {
-        for (Call call : new ArrayList<>(calls)) {
-            Optional<String> now = Shards.owner(view, call.shard).map(member -> member.id());
-            if (now.isPresent() && !now.equals(call.owner) && calls.contains(call)) {
-                call.attempt();
-            }
+        for (Call call : new ArrayList<>(inFlight)) {
+            Shards.owner(view, call.target().shard()).ifPresent(owner -> call.onOwner(owner.id()));
         }
     }
 
-    /**
-     * Repeats every call whose last attempt went to that member: the attempt or its answer may be
-     * lost with the connection. The attempt stays open, because the member may have carried it out.
-     */
+    /** Retries the calls whose attempt or reply may have been lost with the connection. */
     public void connectionClosed(String member) {
-        for (Call call : new ArrayList<>(calls)) {
-            if (call.owner.filter(member::equals).isPresent() && calls.contains(call)) {
-                call.connectionClosed();
-            }
-        }
+        new ArrayList<>(inFlight).forEach(call -> call.onConnectionClosed(member));
     }
 
-    /** Returns the member that owns the shard according to the ring. */
-    @SuppressWarnings("ReferenceEquality") // A view is immutable, and comparing two costs more than a lookup.
+    /** Fails all calls, and every later one too, because the timers of this member are stopping. */
+    public void close() {
+        routes.forEach(route -> route.closed = true);
+        for (UnsentCalls calls : unsent) {
+            while (!calls.isEmpty()) {
+                calls.take().fail();
+            }
+        }
+        new ArrayList<>(inFlight).forEach(Call::fail);
+    }
+
     Optional<String> ownerOf(int shard) {
-        RingView view = ring.view();
-        if (view != ownersView) {
-            ownersView = view;
-            owners.clear();
-        }
-        return owners.computeIfAbsent(shard, absent -> Shards.owner(view, shard).map(member -> member.id()));
+        return routes.get(shard).owner();
     }
 
-    /**
-     * Queues a command. All commands to one member in one turn of the event loop travel in
-     * one message.
-     */
-    private void post(String to, Ask.Asked asked) {
-        outbox.computeIfAbsent(to, member -> new ArrayList<>()).add(asked);
-        flushSoon();
+    boolean isSilent(int shard, Duration time) {
+        return routes.get(shard).isSilentFor(time);
     }
 
-    private void flushSoon() {
-        if (!flushing) {
-            flushing = true;
-            Timers.Timer unused = timers.after(Duration.ZERO, this::flush);
+    private void start(Call call) {
+        inFlight.add(call);
+        window.enter(call.target().shard(), call.target().weight());
+        call.attempt();
+    }
+
+    private void onEnd(Call call) {
+        int shard = call.target().shard();
+        count(call.target(), -1);
+        if (!inFlight.remove(call)) {
+            unsent.get(shard).remove(call);
+            return;
+        }
+        window.leave(shard, call.target().weight());
+        // The next call starts at the flush, because the caller may be in the middle of a change.
+        if (!unsent.get(shard).isEmpty() || routes.get(shard).hasOverdueAttempts()) {
+            ready.add(shard);
+            outbox.flushSoon();
         }
     }
 
-    private void flush() {
-        while (!stirred.isEmpty()) {
-            Line line = stirred.iterator().next();
-            stirred.remove(line);
-            sendWaiting(line);
-        }
-        flushing = false;
-        Map<String, List<Ask.Asked>> ready = new LinkedHashMap<>(outbox);
-        outbox.clear();
-        long ackedBelow =
-                open.isEmpty() ? lastNumber + 1 : open.keySet().iterator().next();
-        if (!telling.isEmpty()) {
-            ackedBelow = Math.min(ackedBelow, telling.iterator().next());
-        }
-        for (List<Ask.Asked> asked : ready.values()) {
-            // A command that expects no reply counts as open, like any other, until it is sent.
-            for (Ask.Asked item : asked) {
-                ackedBelow = Math.min(ackedBelow, item.command().origin().number());
+    private void startReadyCalls() {
+        while (!ready.isEmpty()) {
+            int shard = ready.iterator().next();
+            ready.remove(shard);
+            routes.get(shard).retryLostAttempts();
+            while (!unsent.get(shard).isEmpty() && window.hasRoom(shard)) {
+                start(unsent.get(shard).take());
             }
         }
-        long lowest = ackedBelow;
-        ready.forEach((to, asked) -> send.accept(to, new Ask(ring.view().version(), memberId, lowest, asked)));
+    }
+
+    private void count(CallTarget target, int sign) {
+        if (target.isRenewal()) {
+            pendingRenewals += sign * target.requests();
+        } else {
+            pendingOthers += sign * target.requests();
+        }
     }
 }

@@ -1,57 +1,56 @@
 package dev.carabiner.internal.lock.coordinator;
 
-import java.util.LinkedHashSet;
-import java.util.List;
+import java.time.Duration;
+import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
+import java.util.TreeMap;
 
 /**
- * Tells a lost command from a slow owner, as TCP's tail loss probe does (RFC 8985). An owner answers
- * the commands of one shard and kind in order. So an overdue one is lost if a later one was answered.
- * Without such evidence, only one of the overdue calls is repeated in each interval, to get it.
+ * Distinguishes a lost command from a slow owner, as TCP's tail loss probe does (RFC 8985). An owner
+ * replies to the commands of one shard and kind in order, so an overdue attempt is lost if a later
+ * one has its reply. Without that evidence, only one overdue call in each interval is retried, as a
+ * probe. So retries add no load to an owner that is merely slow.
  */
 final class LossProbe {
+    /** A little less than the time-out of an attempt, whose timer may fire early by rounding. */
+    private static final Duration PROBE_INTERVAL = Duration.ofMillis(900);
+
     // Owned by the coordination context.
-    private final Set<LockRouter.Call> overdue = new LinkedHashSet<>();
-    private long newestAnswered;
+    private final TreeMap<Long, Runnable> retriesByAttempt = new TreeMap<>();
+    private long newestReplied;
     private OptionalLong probedNanos = OptionalLong.empty();
 
-    /** Whether to repeat an overdue call now. If not, {@link #lost} may return it later. */
-    boolean repeats(LockRouter.Call call, long nowNanos) {
-        if (isLost(call)) {
+    /** Whether to retry an overdue attempt now. If not, {@link #lost} may return the retry later. */
+    boolean mayRetry(long attempt, long nowNanos, Runnable retry) {
+        if (attempt < newestReplied) {
             return true;
         }
-        // A little less than the time-out, whose timer may round.
-        if (probedNanos.isEmpty()
-                || nowNanos - probedNanos.getAsLong() >= LockRouter.ATTEMPT_TIMEOUT.toNanos() / 10 * 9) {
+        if (probedNanos.isEmpty() || nowNanos - probedNanos.getAsLong() >= PROBE_INTERVAL.toNanos()) {
             probedNanos = OptionalLong.of(nowNanos);
             return true;
         }
-        overdue.add(call);
+        retriesByAttempt.put(attempt, retry);
         return false;
     }
 
-    void answered(long attempt) {
-        newestAnswered = Math.max(newestAnswered, attempt);
+    void onReply(long attempt) {
+        newestReplied = Math.max(newestReplied, attempt);
         probedNanos = OptionalLong.empty();
     }
 
     boolean hasOverdue() {
-        return !overdue.isEmpty();
+        return !retriesByAttempt.isEmpty();
     }
 
-    List<LockRouter.Call> lost() {
-        return overdue.stream().filter(this::isLost).toList();
+    /** Returns the retries of the overdue attempts that are now known to be lost. */
+    Map<Long, Runnable> lost() {
+        return retriesByAttempt.headMap(newestReplied);
     }
 
-    /** Forgets a call that was repeated or has ended. */
-    void forget(LockRouter.Call call) {
+    /** Forgets an attempt whose call was retried or has ended. */
+    void forget(long attempt) {
         if (hasOverdue()) {
-            overdue.remove(call);
+            retriesByAttempt.remove(attempt);
         }
-    }
-
-    private boolean isLost(LockRouter.Call call) {
-        return call.newestAttempt < newestAnswered;
     }
 }

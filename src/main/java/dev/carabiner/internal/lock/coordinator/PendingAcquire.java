@@ -94,7 +94,7 @@ final class PendingAcquire {
     Optional<Next> next = Optional.empty();
 
     Optional<Promise<Grant>> caller;
-    Optional<LockRouter.Call> call = Optional.empty();
+    Optional<Call> call = Optional.empty();
     Optional<Timers.Timer> timer = Optional.empty();
 
     PendingAcquire(
@@ -155,12 +155,12 @@ final class PendingAcquire {
     }
 
     /** Describes the call of this phase. An early confirmation must stay behind the release that it follows. */
-    Errand errand() {
+    CallTarget target() {
         return switch (phase) {
             case BACKLOG, ASKING ->
-                renews ? Errand.keeping(shard, List.of(request.key())) : Errand.asking(shard, request.key());
-            case CONFIRMING -> Errand.keeping(shard, List.of(request.key()));
-            case QUEUED, WITHDRAWING -> Errand.about(shard, request.key());
+                renews ? CallTarget.renewal(shard, List.of(request.key())) : CallTarget.acquire(shard, request.key());
+            case CONFIRMING -> CallTarget.renewal(shard, List.of(request.key()));
+            case QUEUED, WITHDRAWING -> CallTarget.release(shard, request.key());
         };
     }
 
@@ -174,7 +174,7 @@ final class PendingAcquire {
     }
 
     void stop() {
-        call.ifPresent(LockRouter.Call::abandon);
+        call.ifPresent(Call::abandon);
         call = Optional.empty();
         timer.ifPresent(Timers.Timer::cancel);
         timer = Optional.empty();

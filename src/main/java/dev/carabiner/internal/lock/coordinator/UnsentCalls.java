@@ -8,45 +8,48 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The calls for one shard that wait for room in the window. Renewals go first. Of the rest, every
- * fourth call is one that asks, so that a flood of releases starves nobody.
+ * The calls for one shard that wait for room in the window, in one queue for each
+ * {@link CallPriority}. It follows the ordering rule (see the page Architecture): a call that must
+ * not pass an earlier one joins the queue of that one.
  *
- * <p>A renewal never passes a call for its lease, and no other call passes one for its lock: a try
- * behind a release must find the lock free. Such a call joins the line of the earlier one.
+ * <p>Only a renewal may pass a call for the same lock, because a try behind a release must find the
+ * lock free.
  */
 final class UnsentCalls {
-    private static final int ASKING_TURN = 4;
+    /** Beside releases, every fourth call is an acquire, so that a flood of them starves nobody. */
+    private static final int ACQUIRE_SHARE = 4;
 
     // Owned by the coordination context.
-    private final Set<LockRouter.Call> keeping = new LinkedHashSet<>();
-    private final Line ending = new Line();
-    private final Line asking = new Line();
-    private int turn;
+    private final Set<Call> renewals = new LinkedHashSet<>();
+    private final IndexedQueue releases = new IndexedQueue();
+    private final IndexedQueue acquires = new IndexedQueue();
+    private int position;
 
-    private static final class Line {
-        final Set<LockRouter.Call> calls = new LinkedHashSet<>();
+    private static final class IndexedQueue {
+        final Set<Call> calls = new LinkedHashSet<>();
         final Map<LeaseKey, Integer> byLease = new HashMap<>();
         final Map<LockName, Integer> byLock = new HashMap<>();
 
-        boolean precedes(Errand later) {
+        boolean mustPrecede(CallTarget later) {
             return later.leases().stream()
-                    .anyMatch(key -> later.urgent() ? byLease.containsKey(key) : byLock.containsKey(key.lock()));
+                    .anyMatch(key -> later.isRenewal() ? byLease.containsKey(key) : byLock.containsKey(key.lock()));
         }
 
-        void add(LockRouter.Call call) {
+        void add(Call call) {
             calls.add(call);
-            count(call.errand, 1);
+            count(call.target(), 1);
         }
 
-        void remove(LockRouter.Call call) {
+        void remove(Call call) {
             if (calls.remove(call)) {
-                count(call.errand, -1);
+                count(call.target(), -1);
             }
         }
 
-        private void count(Errand errand, int sign) {
-            for (LeaseKey key : errand.leases()) {
-                if (!errand.urgent()) { // Or a renewal that waits here would draw all its repeats after it.
+        private void count(CallTarget target, int sign) {
+            for (LeaseKey key : target.leases()) {
+                // A renewal that waits here must not hold up later renewals of its leases.
+                if (!target.isRenewal()) {
                     byLease.merge(key, sign, (count, more) -> count + more == 0 ? null : count + more);
                 }
                 byLock.merge(key.lock(), sign, (count, more) -> count + more == 0 ? null : count + more);
@@ -54,37 +57,38 @@ final class UnsentCalls {
         }
     }
 
-    void add(LockRouter.Call call) {
-        Errand errand = call.errand;
-        if (asking.precedes(errand)) {
-            asking.add(call);
-        } else if (ending.precedes(errand) || errand.kind() == Errand.Kind.ENDING) {
-            ending.add(call);
-        } else if (errand.urgent()) {
-            keeping.add(call);
+    void add(Call call) {
+        CallTarget target = call.target();
+        if (acquires.mustPrecede(target)) {
+            acquires.add(call);
+        } else if (releases.mustPrecede(target) || target.priority() == CallPriority.RELEASE) {
+            releases.add(call);
+        } else if (target.isRenewal()) {
+            renewals.add(call);
         } else {
-            asking.add(call);
+            acquires.add(call);
         }
     }
 
-    void remove(LockRouter.Call call) {
-        keeping.remove(call);
-        ending.remove(call);
-        asking.remove(call);
+    void remove(Call call) {
+        renewals.remove(call);
+        releases.remove(call);
+        acquires.remove(call);
     }
 
     boolean isEmpty() {
-        return keeping.isEmpty() && ending.calls.isEmpty() && asking.calls.isEmpty();
+        return renewals.isEmpty() && releases.calls.isEmpty() && acquires.calls.isEmpty();
     }
 
     /** Removes the next call; there must be one. */
-    LockRouter.Call take() {
-        Set<LockRouter.Call> from = keeping;
+    Call take() {
+        Set<Call> from = renewals;
         if (from.isEmpty()) {
-            turn = (turn + 1) % ASKING_TURN;
-            from = ending.calls.isEmpty() || (turn == 0 && !asking.calls.isEmpty()) ? asking.calls : ending.calls;
+            position = (position + 1) % ACQUIRE_SHARE;
+            boolean takesAcquire = releases.calls.isEmpty() || (position == 0 && !acquires.calls.isEmpty());
+            from = takesAcquire ? acquires.calls : releases.calls;
         }
-        LockRouter.Call next = from.iterator().next();
+        Call next = from.iterator().next();
         remove(next);
         return next;
     }

@@ -127,7 +127,7 @@ public final class WaitReclaimer {
          * The origin that all messages of the round share. With an origin of its own, a later
          * message could close an earlier one that it overtakes on the way.
          */
-        private final AttemptId origin = router.nextOrigin();
+        private final AttemptId origin = router.outbox().openOneWay();
 
         private final ArrayDeque<Message> left = new ArrayDeque<>();
         private int pieces;
@@ -160,7 +160,7 @@ public final class WaitReclaimer {
             if (!left.isEmpty() && !closed) {
                 Timers.Timer unused = timers.after(Timers.afterPiece(++pieces), this::send);
             } else {
-                router.told(origin);
+                router.outbox().closeOneWay(origin);
             }
         }
 
@@ -171,9 +171,8 @@ public final class WaitReclaimer {
                     .map(WaitReclaimer.this::toWait)
                     .toList();
             LockCommand reclaim = new LockCommand.Reclaim(origin, message.part(), waits);
-            message.owner()
-                    .or(() -> router.ownerOf(message.shard()))
-                    .ifPresent(owner -> router.tell(owner, message.shard(), reclaim));
+            message.owner().or(() -> router.ownerOf(message.shard())).ifPresent(owner -> router.outbox()
+                    .sendOneWay(owner, message.shard(), reclaim));
         }
     }
 }

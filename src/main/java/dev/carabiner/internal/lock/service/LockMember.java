@@ -6,9 +6,10 @@ import dev.carabiner.internal.hotkeys.HotLocks;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.Shards;
+import dev.carabiner.internal.lock.coordinator.Call;
+import dev.carabiner.internal.lock.coordinator.CallTarget;
 import dev.carabiner.internal.lock.coordinator.ClosedConnections;
 import dev.carabiner.internal.lock.coordinator.CurrentRequest;
-import dev.carabiner.internal.lock.coordinator.Errand;
 import dev.carabiner.internal.lock.coordinator.LockCoordinator;
 import dev.carabiner.internal.lock.coordinator.LockRouter;
 import dev.carabiner.internal.lock.coordinator.LossSubscriptions;
@@ -62,11 +63,6 @@ public final class LockMember {
      */
     public static final int CALL_LIMIT = 100_000;
 
-    /** With so many calls under way, a release has {@link #FLOOD_TIMEOUT}; with so many acquires in the backlog, twice its time. */
-    private static final int FLOOD_CALLS = 500;
-
-    private static final Duration FLOOD_TIMEOUT = Duration.ofSeconds(10);
-
     private static final Logger LOG = System.getLogger(LockMember.class.getName());
 
     private final LockPorts ports;
@@ -110,7 +106,8 @@ public final class LockMember {
         for (int shard = 0; shard < settings.shards(); shard++) {
             lanes.add(new ShardLane(context, shard, ports.registers().apply(shard)));
         }
-        this.router = new LockRouter(ports, ring, settings, this::send);
+        this.router = new LockRouter(
+                ports, ring, settings, this::send, () -> coordinator().backlog());
         this.coordinator = new LockCoordinator(ports, router, shards, settings, context.waits());
         this.closedConnections = new ClosedConnections(ports, router, coordinator.reclaims(), watches);
         this.diagnosis = Diagnosis.of(ports, new Surveys(ports, ring, this::send), settings.historyBytes(), this::read);
@@ -247,41 +244,27 @@ public final class LockMember {
     }
 
     /** Returns whether as many calls of this kind are under way as one member allows. Renewals count apart. */
-    public boolean isBusy(Errand errand) {
-        return router.underWay(errand) >= CALL_LIMIT;
+    public boolean isBusy(CallTarget target) {
+        return router.pendingLike(target) >= CALL_LIMIT;
     }
 
     /** Returns the number of the last attempt that this member has sent to any owner. */
     public long lastAttempt() {
-        return router.lastAttempt();
+        return router.outbox().lastAttempt();
     }
 
     /** Asks the owner of {@code shard} to carry out one command, within {@code limit}. */
-    public LockRouter.Call call(int shard, Duration limit, Function<AttemptId, LockCommand> command) {
-        return router.call(shard, command, ports.ticker().nanoTime() + limit.toNanos());
+    public Call call(int shard, Duration limit, Function<AttemptId, LockCommand> command) {
+        return call(CallTarget.of(shard), limit, command, () -> true);
     }
 
     /**
      * Asks the owner of a shard to carry out one command, within {@code limit} and for as
      * long as {@code isWanted} says yes.
      */
-    public LockRouter.Call call(
-            Errand errand, Duration limit, Function<AttemptId, LockCommand> command, BooleanSupplier isWanted) {
-        long now = ports.ticker().nanoTime();
-        boolean ends = errand.kind() == Errand.Kind.ENDING;
-        // A crowd can stall its owner for seconds, and a release that is given up leaves its lock taken for a ttl.
-        Duration patience = ends && coordinator.backlog() >= FLOOD_CALLS ? limit.multipliedBy(2) : limit;
-        if (!ends || router.underWay(errand) < FLOOD_CALLS) {
-            return router.call(errand, command, now + patience.toNanos(), isWanted);
-        }
-        // While its owner works, a release keeps its place: a failure would only come back as a retry.
-        return router.call(
-                errand,
-                command,
-                now + FLOOD_TIMEOUT.toNanos(),
-                () -> isWanted.getAsBoolean()
-                        && (ports.ticker().nanoTime() - now < patience.toNanos()
-                                || !router.isSilent(errand.shard(), patience)));
+    public Call call(
+            CallTarget target, Duration limit, Function<AttemptId, LockCommand> command, BooleanSupplier isWanted) {
+        return router.call(target, limit, command, isWanted);
     }
 
     /** Handles the end of the connection to a member, or that it could not be made. */
@@ -374,7 +357,7 @@ public final class LockMember {
 
         @Override
         public Boolean answer(MemberMessage.Answer message) {
-            router.answered(message.items());
+            router.outbox().onReplies(message.items());
             return true;
         }
 

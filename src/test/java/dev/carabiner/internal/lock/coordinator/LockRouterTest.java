@@ -40,16 +40,20 @@ final class LockRouterTest {
             new LockPorts("me", time, time, new ScriptedBus(), shard -> new ScriptedRegister(time)),
             ring,
             new LockSettings(2, true, false, Duration.ZERO, LockLimits.DEFAULT, 1, 1),
-            this::sent);
+            this::sent,
+            () -> 0);
 
     private void sent(String to, MemberMessage message) {
         receivers.add(to);
         asks.add((Ask) message);
     }
 
-    private LockRouter.Call call(long millis) {
-        LockRouter.Call call = router.call(
-                0, from -> new LockCommand.Get(from, LockTestCluster.LOCK), time.nanoTime() + millis * 1_000_000);
+    private Call call(long millis) {
+        Call call = router.call(
+                CallTarget.of(0),
+                Duration.ofMillis(millis),
+                from -> new LockCommand.Get(from, LockTestCluster.LOCK),
+                () -> true);
         time.settle();
         return call;
     }
@@ -59,7 +63,7 @@ final class LockRouterTest {
     }
 
     private void answer(long number, LockReply reply) {
-        router.answered(List.of(new Answer.Answered(number, reply)));
+        router.outbox().onReplies(List.of(new Answer.Answered(number, reply)));
     }
 
     private void close(String member) {
@@ -76,25 +80,26 @@ final class LockRouterTest {
     @Test
     void answers_ofOneMessage_reachAllCallersThoughOneThrows() {
         owner(1, "m1");
-        LockRouter.Call first = call(5_000);
-        LockRouter.Call second = call(5_000);
+        Call first = call(5_000);
+        Call second = call(5_000);
         first.future().onComplete(answered -> {
             throw new IllegalStateException("a bug in the first caller");
         });
-        router.answered(List.of(new Answer.Answered(number(0), REPLY), new Answer.Answered(number(1), REPLY)));
+        router.outbox()
+                .onReplies(List.of(new Answer.Answered(number(0), REPLY), new Answer.Answered(number(1), REPLY)));
         assertThat(second.future().succeeded()).isTrue();
     }
 
     @Test
     void call_answered_endsWithTheSendingTimeOfThatAttempt() {
         owner(1, "m1");
-        LockRouter.Call call = call(5_000);
+        Call call = call(5_000);
         long first = time.nanoTime();
         time.passMillis(1_500);
         assertThat(asks).hasSize(2);
         answer(number(0), REPLY);
-        assertThat(call.future().result()).isEqualTo(new LockRouter.Answered(REPLY, first, true));
-        assertThat(router.underWay(Errand.of(0))).isZero();
+        assertThat(call.future().result()).isEqualTo(new Call.Result(REPLY, first, true));
+        assertThat(router.pendingLike(CallTarget.of(0))).isZero();
         answer(number(1), REPLY);
         time.passMillis(5_000);
         assertThat(asks).hasSize(2);
@@ -103,32 +108,32 @@ final class LockRouterTest {
     @Test
     void call_noAnswer_isUnansweredAtItsDeadline() {
         owner(1, "m1");
-        LockRouter.Call call = call(2_500);
+        Call call = call(2_500);
         time.passMillis(2_499);
         assertThat(call.future().isComplete()).isFalse();
         time.passMillis(2);
-        assertThat(call.future().cause()).isInstanceOf(LockRouter.Unanswered.class);
+        assertThat(call.future().cause()).isInstanceOf(Call.NoReply.class);
         assertThat(asks).hasSize(3);
     }
 
     @Test
     void close_endsCallsUnansweredAndThoseThatComeLater() {
         owner(1, "m1");
-        List<Future<LockRouter.Answered>> calls =
+        List<Future<Call.Result>> calls =
                 List.of(call(5_000).future(), call(5_000).future());
         router.close();
-        Future<LockRouter.Answered> later = call(5_000).future();
+        Future<Call.Result> later = call(5_000).future();
 
-        assertThat(calls).allSatisfy(call -> assertThat(call.cause()).isInstanceOf(LockRouter.Unanswered.class));
-        assertThat(later.cause()).isInstanceOf(LockRouter.Unanswered.class);
-        assertThat(router.underWay(Errand.of(0))).isZero();
+        assertThat(calls).allSatisfy(call -> assertThat(call.cause()).isInstanceOf(Call.NoReply.class));
+        assertThat(later.cause()).isInstanceOf(Call.NoReply.class);
+        assertThat(router.pendingLike(CallTarget.of(0))).isZero();
         time.passMillis(5_000);
         assertThat(asks).as("no more than one of each").hasSize(2);
     }
 
     @Test
     void call_shardWithoutAnOwner_isSentOnceThereIsOne() {
-        LockRouter.Call call = call(5_000);
+        Call call = call(5_000);
         time.passMillis(500);
         assertThat(asks).isEmpty();
         owner(1, "m1");
@@ -140,7 +145,7 @@ final class LockRouterTest {
     @Test
     void call_moved_isAskedAgainAfterAPause() {
         owner(1, "m1");
-        LockRouter.Call call = call(5_000);
+        Call call = call(5_000);
         answer(number(0), new LockReply.Moved(1));
         time.passMillis(24);
         assertThat(asks).hasSize(1);
@@ -153,7 +158,7 @@ final class LockRouterTest {
     @Test
     void ringChanged_ownerMoved_isSentThereAtOnce() {
         owner(1, "m1");
-        LockRouter.Call call = call(5_000);
+        Call call = call(5_000);
         owner(2, "m2");
         assertThat(receivers).containsExactly("m1", "m2");
         // The old owner may still have accepted the attempt, so its answer counts as long as the
@@ -165,7 +170,7 @@ final class LockRouterTest {
     @Test
     void connectionClosed_callIsAskedAgainAtOnceAndTheLostAttemptStaysOpen() {
         owner(1, "m1");
-        LockRouter.Call call = call(5_000);
+        Call call = call(5_000);
         long first = time.nanoTime();
         time.passMillis(100);
         close("m1");
@@ -174,7 +179,7 @@ final class LockRouterTest {
         // The owner had carried the first attempt out, and its answer comes over the
         // new connection.
         answer(number(0), REPLY);
-        assertThat(call.future().result()).isEqualTo(new LockRouter.Answered(REPLY, first, true));
+        assertThat(call.future().result()).isEqualTo(new Call.Result(REPLY, first, true));
     }
 
     @Test
@@ -212,13 +217,13 @@ final class LockRouterTest {
     @Test
     void connectionClosed_afterTheDeadline_endsTheCallUnanswered() {
         owner(1, "m1");
-        LockRouter.Call call = call(500);
+        Call call = call(500);
         time.passMillis(490);
         close("m1");
         assertThat(asks).hasSize(2);
         close("m1");
         time.passMillis(11);
-        assertThat(call.future().cause()).isInstanceOf(LockRouter.Unanswered.class);
+        assertThat(call.future().cause()).isInstanceOf(Call.NoReply.class);
         close("m1");
         assertThat(asks).hasSize(2);
     }
@@ -226,24 +231,24 @@ final class LockRouterTest {
     @Test
     void connectionClosed_oneCallsEndAbandonsAnother_whichIsNotAskedAgain() {
         owner(1, "m1");
-        LockRouter.Call unwanted = router.call(
-                Errand.of(0),
+        Call unwanted = router.call(
+                CallTarget.of(0),
+                Duration.ofSeconds(5),
                 from -> new LockCommand.Get(from, LockTestCluster.LOCK),
-                time.nanoTime() + 5_000_000_000L,
                 asks::isEmpty);
-        LockRouter.Call other = call(5_000);
+        Call other = call(5_000);
         unwanted.future().onComplete(unanswered -> other.abandon());
         time.passMillis(50);
         close("m1");
         assertThat(unwanted.future().failed()).isTrue();
         assertThat(asks).hasSize(1);
-        assertThat(router.underWay(Errand.of(0))).isZero();
+        assertThat(router.pendingLike(CallTarget.of(0))).isZero();
     }
 
     @Test
     void ackedBelow_risesOnlyOverCallsThatAreOver() {
         owner(1, "m1");
-        LockRouter.Call first = call(60_000);
+        Call first = call(60_000);
         call(60_000).abandon();
         assertThat(asks.get(1).ackedBelow()).isEqualTo(number(0));
         first.abandon();
@@ -254,7 +259,7 @@ final class LockRouterTest {
     @Test
     void ackedBelow_manyAttemptsOfOneCall_closesTheOldest() {
         owner(1, "m1");
-        LockRouter.Call call = call(60_000);
+        Call call = call(60_000);
         time.passMillis(6_000);
         assertThat(asks).hasSize(7);
         assertThat(asks.get(6).ackedBelow()).isEqualTo(number(3));
@@ -268,8 +273,11 @@ final class LockRouterTest {
     void call_ofOneTurn_ridesInOneMessage() {
         owner(1, "m1");
         for (int i = 0; i < 10; i++) {
-            LockRouter.Call unused = router.call(
-                    0, from -> new LockCommand.Get(from, LockTestCluster.LOCK), time.nanoTime() + 1_000_000_000);
+            Call unused = router.call(
+                    CallTarget.of(0),
+                    Duration.ofSeconds(1),
+                    from -> new LockCommand.Get(from, LockTestCluster.LOCK),
+                    () -> true);
         }
         time.settle();
         assertThat(asks).hasSize(1);
@@ -283,19 +291,19 @@ final class LockRouterTest {
                 .toList();
     }
 
-    private void call(Errand errand, String name) {
-        var unused = router.call(
-                errand,
+    private void call(CallTarget target, String name) {
+        var unused = router.call(new Call.Plan(
+                target,
                 from -> new LockCommand.Get(from, new LockName(name)),
                 time.nanoTime() + 60_000_000_000L,
-                () -> true);
+                () -> true));
         time.settle();
     }
 
     @Test
     void calls_toASlowOwner_areNotRepeatedButForOneProbeASecond() {
         owner(1, "m1");
-        IntStream.range(0, 100).forEach(i -> call(Errand.of(0), "a"));
+        IntStream.range(0, 100).forEach(i -> call(CallTarget.of(0), "a"));
         time.passMillis(3_000);
         assertThat(commands()).hasSize(103);
 
@@ -307,7 +315,7 @@ final class LockRouterTest {
     @Test
     void calls_thatWereLost_areRepeatedWhenTheProbeIsAnswered() {
         owner(1, "m1");
-        IntStream.range(0, 100).forEach(i -> call(Errand.of(0), "a"));
+        IntStream.range(0, 100).forEach(i -> call(CallTarget.of(0), "a"));
         time.passMillis(1_000);
 
         answer(101, REPLY);
@@ -320,12 +328,12 @@ final class LockRouterTest {
     void calls_beyondTheWindow_waitAndLetRenewalsOfOtherLeasesPass() {
         owner(1, "m1");
         IntStream.range(0, LockRouter.WINDOW_FACTOR * LockLimits.DEFAULT.window())
-                .forEach(i -> call(Errand.of(0), "a"));
+                .forEach(i -> call(CallTarget.of(0), "a"));
         asks.clear();
-        call(Errand.about(0, LockTestCluster.key("x")), "release x");
-        call(Errand.keeping(0, List.of(LockTestCluster.key("x"))), "renew x");
-        call(Errand.keeping(0, List.of(LockTestCluster.key("y"))), "renew y");
-        call(Errand.of(1), "another shard");
+        call(CallTarget.release(0, LockTestCluster.key("x")), "release x");
+        call(CallTarget.renewal(0, List.of(LockTestCluster.key("x"))), "renew x");
+        call(CallTarget.renewal(0, List.of(LockTestCluster.key("y"))), "renew y");
+        call(CallTarget.of(1), "another shard");
 
         LongStream.rangeClosed(1, 4).forEach(number -> answer(number, REPLY));
         time.settle();
@@ -338,10 +346,10 @@ final class LockRouterTest {
     @Test
     void acquire_behindManyReleases_passesAllButThoseOfItsLock() {
         owner(1, "m1");
-        IntStream.range(0, 588).forEach(i -> call(Errand.about(0, LockTestCluster.key("r" + i)), "release"));
+        IntStream.range(0, 588).forEach(i -> call(CallTarget.release(0, LockTestCluster.key("r" + i)), "release"));
         asks.clear();
-        call(Errand.asking(0, LockTestCluster.key("a")), "same lock");
-        call(Errand.asking(0, new LeaseKey(new LockName("other"), new LeaseId("a"))), "other lock");
+        call(CallTarget.acquire(0, LockTestCluster.key("a")), "same lock");
+        call(CallTarget.acquire(0, new LeaseKey(new LockName("other"), new LeaseId("a"))), "other lock");
 
         LongStream.rangeClosed(1, 100).forEach(number -> answer(number, REPLY));
         time.settle();
@@ -355,9 +363,9 @@ final class LockRouterTest {
     @Test
     void ackedBelow_betweenThePartsOfAReclaim_leavesItOpen() {
         owner(1, "m1");
-        AttemptId reclaim = router.nextOrigin();
+        AttemptId reclaim = router.outbox().openOneWay();
         call(60_000).abandon();
-        router.told(reclaim);
+        router.outbox().closeOneWay(reclaim);
         call(60_000).abandon();
 
         assertThat(asks).extracting(Ask::ackedBelow).containsExactly(reclaim.number(), number(1));

@@ -7,7 +7,7 @@ import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
-import dev.carabiner.internal.lock.coordinator.LockRouter;
+import dev.carabiner.internal.lock.coordinator.Call;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessageCodec;
 import dev.carabiner.internal.lock.rules.HeldLease;
@@ -229,7 +229,7 @@ public final class LockTestCluster {
     public Future<LockReply> call(
             String member,
             java.util.function.Function<dev.carabiner.internal.lock.rules.AttemptId, LockCommand> command) {
-        return member(member).call(0, Duration.ofSeconds(2), command).future().map(LockRouter.Answered::reply);
+        return member(member).call(0, Duration.ofSeconds(2), command).future().map(Call.Result::reply);
     }
 
     /** Returns the answer, which must come within a hundred milliseconds of simulated time. */

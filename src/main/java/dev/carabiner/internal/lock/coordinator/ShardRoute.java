@@ -1,0 +1,69 @@
+package dev.carabiner.internal.lock.coordinator;
+
+import dev.carabiner.internal.lock.LockPorts;
+import dev.carabiner.internal.lock.Shards;
+import dev.carabiner.internal.ports.RingView;
+import dev.carabiner.internal.ports.SharedRing;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** What the calls for one shard share: who owns the shard, and whether that owner replies. */
+final class ShardRoute {
+    final LockPorts ports;
+    final SharedRing ring;
+    final CommandOutbox outbox;
+
+    // An owner lets renewals and releases pass other commands, so each kind has its own order.
+    final LossProbe leaseCommands = new LossProbe();
+    final LossProbe otherCommands = new LossProbe();
+
+    private final int shard;
+
+    // Owned by the coordination context.
+    /** When the first attempt after the last reply was made. Empty if there was none. */
+    OptionalLong silentSinceNanos = OptionalLong.empty();
+
+    boolean closed;
+    private Optional<String> owner = Optional.empty();
+    private @Nullable RingView viewOfOwner;
+
+    ShardRoute(int shard, LockPorts ports, SharedRing ring, CommandOutbox outbox) {
+        this.shard = shard;
+        this.ports = ports;
+        this.ring = ring;
+        this.outbox = outbox;
+    }
+
+    /** Returns the id of the member that owns the shard according to the ring. */
+    @SuppressWarnings("ReferenceEquality") // A view is immutable, and comparing two costs more than a lookup.
+    Optional<String> owner() {
+        RingView view = ring.view();
+        if (view != viewOfOwner) {
+            viewOfOwner = view;
+            owner = Shards.owner(view, shard).map(member -> member.id());
+        }
+        return owner;
+    }
+
+    /** Whether the shard has no owner, or its owner has replied to no attempt for {@code time}. */
+    boolean isSilentFor(Duration time) {
+        return owner().isEmpty()
+                || (silentSinceNanos.isPresent()
+                        && ports.ticker().nanoTime() - silentSinceNanos.getAsLong() >= time.toNanos());
+    }
+
+    boolean hasOverdueAttempts() {
+        return leaseCommands.hasOverdue() || otherCommands.hasOverdue();
+    }
+
+    /** Retries the attempts that are known to be lost, in the order in which they were sent. */
+    void retryLostAttempts() {
+        Map<Long, Runnable> lost = new TreeMap<>(leaseCommands.lost());
+        lost.putAll(otherCommands.lost());
+        lost.values().forEach(Runnable::run);
+    }
+}
