@@ -12,7 +12,7 @@ import java.util.logging.Logger;
  * Records everything that some loggers of Carabiner log while this is open, debug messages too, and
  * keeps it out of all other logs.
  */
-final class LogLines implements AutoCloseable {
+public final class LogLines implements AutoCloseable {
     private final Logger logger;
     private final List<String> lines = new CopyOnWriteArrayList<>();
     private final Handler handler = new Handler() {
@@ -37,12 +37,12 @@ final class LogLines implements AutoCloseable {
     }
 
     /** Records this logger from now on, until the recorder is closed. */
-    static LogLines of(String name) {
+    public static LogLines of(String name) {
         return new LogLines(name);
     }
 
     /** The recorded lines that contain this text. */
-    List<String> with(String text) {
+    public List<String> with(String text) {
         return lines.stream().filter(line -> line.contains(text)).toList();
     }
 

@@ -33,8 +33,8 @@ final class CoordinatorMutants {
                     "The holder counts from the sending of the attempt that was answered.",
                     edit(
                             COORDINATOR,
-                            "Math.max(0, (sentNanos - entry.callerNanos) / 1_000_000)",
-                            "Math.max(0, (ticker.nanoTime() - entry.callerNanos) / 1_000_000)")),
+                            "Math.max(0, (sentNanos - entry.callerArrivedNanos) / 1_000_000)",
+                            "Math.max(0, (ticker.nanoTime() - entry.callerArrivedNanos) / 1_000_000)")),
             Mutant.of(
                     "count from the last attempt",
                     "Each attempt has its own sending time, and the answered one counts.",
@@ -47,8 +47,8 @@ final class CoordinatorMutants {
                     "An answer belongs to a message that was sent after its caller arrived.",
                     edit(
                             COORDINATOR,
-                            "if (entry.phase == PendingAcquire.Phase.ASKING) { ask(entry); } else if"
-                                    + " (entry.phase == PendingAcquire.Phase.CONFIRMING)"
+                            "if (entry.isIn(AcquirePhase.REQUESTING) || entry.isIn(AcquirePhase.CANCELLING))"
+                                    + " { resend(entry); } else if (entry.isIn(AcquirePhase.CONFIRMING))"
                                     + " { entry.granted.ifPresent(token -> confirm(entry, token)); } else",
                             "")),
             Mutant.of(
@@ -57,9 +57,8 @@ final class CoordinatorMutants {
                     failing("LockCoordinatorTest#acquire_withAnotherModeWhileTheLastRequestIsUndone_holdsWhatItIsTold"),
                     edit(
                             COORDINATOR,
-                            "askNext(entry, request, waitMillis, now, caller);",
-                            "entry.stop(); begin(newEntry(request, now, caller, router.current().take()),"
-                                    + " waitMillis, connection);"),
+                            "beginAfterWithdrawal(entry, arrival);",
+                            "entry.stop(); begin(arrival, connection);"),
                     edit(COORDINATOR, "|| entry.invocation != push.invocation().number()", "")),
             Mutant.of(
                     "a lapsed grant costs its place",
@@ -72,22 +71,22 @@ final class CoordinatorMutants {
                     edit(
                             COORDINATOR,
                             "giveUp( entry, LockFailures.unavailable(\"the owner",
-                            "remove(entry); fail( entry, LockFailures.unavailable(\"the owner")),
+                            "end( entry, LockFailures.unavailable(\"the owner")),
             Mutant.of(
                     "time out without the owner's answer",
                     "Timeout is answered only when the owner has confirmed the cancel.",
                     edit(
                             COORDINATOR,
-                            "withdrawUntil(entry, entry.deadlineNanos + ANSWER_TIMEOUT.toNanos());",
-                            "remove(entry); fail(entry, new OperationFailure(ErrorCode.TIMEOUT, \"in time\"));")),
+                            "withdrawUntil(entry, replyDeadline(entry));",
+                            "end(entry, new OperationFailure(ErrorCode.TIMEOUT, \"in time\"));")),
             Mutant.of(
                     "the request of a caller that has gone stays",
                     "A request that its caller has abandoned is cancelled for it.",
-                    edit(COORDINATOR, "giveUp(entry, gone);", "remove(entry); fail(entry, gone);")),
+                    edit(COORDINATOR, "giveUp(entry, gone);", "end(entry, gone);")),
             Mutant.of(
                     "a refused try leaves its other copies",
                     "When a request is refused, its other copies under way are withdrawn.",
-                    edit(COORDINATOR, "entry.copies > 1 && refused.reason() != Refusal.LOST", "entry.copies < 0")),
+                    edit(COORDINATOR, "entry.attempts > 1 && refused.reason() != Refusal.LOST", "entry.attempts < 0")),
             Mutant.of(
                     "all invocations have one number",
                     "A coordinator undoes one invocation, and not the next one under the same id.",

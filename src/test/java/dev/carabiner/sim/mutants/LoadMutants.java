@@ -12,12 +12,12 @@ final class LoadMutants {
                     "acquires pass each other in the backlog",
                     "The acquires of one lock keep their order across connections.",
                     failing("BacklogTest#acquires_ofOneLock_keepTheirOrderAcrossConnections"),
-                    edit("AcquireBacklog", "lastOfLock.put(entry.request.key().lock(), entry)", "null")),
+                    edit("AcquireBacklog", "lastOfLock.put(node.lock(), node)", "null")),
             Mutant.of(
                     "connections take no turns",
                     "A burst holds up no other connection.",
                     failing("BacklogTest#burst_isSentOnce_andHoldsUpNoOtherConnection"),
-                    edit("AcquireBacklog", "lines.remove(next.connection);", "")),
+                    edit("AcquireBacklog", "byConnection.remove(next.connection);", "")),
             Mutant.of(
                     "a release passes its acquire in the backlog",
                     "Requests for one lease id keep their order.",

@@ -8,56 +8,83 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps new acquires at the member where they entered, until the {@link Window} has room for them.
- * Connections take turns, but the acquires of one lock keep their order of arrival: only the first of
- * each lock stands in the line of its connection.
+ * Keeps new acquires at the member where they arrived, until the {@link Window} has room for them.
+ * It admits connections round-robin. The acquires of one lock keep their order of arrival, because
+ * only the first of each lock is in the queue of its connection.
  *
- * <p>A turn is slow to come where many connections are busy. So there are some spare places beside the
- * window, for connections that have little beyond it.
+ * <p>With many busy connections, a round takes long. So there are spare slots beside the window,
+ * for quiet connections: those with few acquires outside the window.
  */
 final class AcquireBacklog {
-    /** Each slower answer takes a place from the window: the queue is to be here, where it is fair. */
-    private static final Duration SLOW_ANSWER = Duration.ofMillis(200);
+    /** Each slower reply shrinks the window, so that acquires queue here, where it is fair. */
+    private static final Duration SLOW_REPLY = Duration.ofMillis(200);
 
     private final Ticker ticker;
     private final Timers timers;
     private final Window window;
-    private final int sparePlaces;
-    private final Consumer<PendingAcquire> send;
+    private final int spareSlots;
+    private final Consumer<PendingAcquire> onAdmitted;
 
     // Owned by the coordination context.
-    private final Map<LockName, PendingAcquire> lastOfLock = new HashMap<>();
+    private final Map<LockName, Node> lastOfLock = new HashMap<>();
 
-    /** For each shard, the lines of the connections. The first one has the next turn. */
-    private final List<Map<Object, Set<PendingAcquire>>> turns = new ArrayList<>();
+    /** For each shard, the queues of the connections. The first queue is served next. */
+    private final List<Map<Object, Set<Node>>> queues = new ArrayList<>();
 
-    /** For each connection, its acquires in the backlog and in spare places. */
-    private final Map<Object, Integer> beyondWindow = new HashMap<>();
+    /** For each connection, the number of its acquires in the backlog and in spare slots. */
+    private final Map<Object, Integer> outsideWindow = new HashMap<>();
 
-    private final Set<PendingAcquire> inSparePlace = new HashSet<>();
-    private final Set<PendingAcquire> awaitingSparePlace = new LinkedHashSet<>();
-    private final BitSet stirred = new BitSet();
-    private boolean admitting;
+    private final Set<Node> awaitingSpareSlot = new LinkedHashSet<>();
+    private final BitSet readyShards = new BitSet();
+    private int usedSpareSlots;
+    private boolean admissionScheduled;
     private int size;
 
-    /** @param send gets each acquire of the backlog when it has its place in the window */
-    AcquireBacklog(Ticker ticker, Timers timers, LockSettings settings, Consumer<PendingAcquire> send) {
+    private enum Place {
+        BACKLOG,
+        WINDOW,
+        SPARE_SLOT
+    }
+
+    /** An acquire, from {@link #enter} to {@link #leave}. */
+    static final class Node {
+        private final PendingAcquire acquire;
+        private final Object connection;
+        private Place place = Place.BACKLOG;
+        private long admittedNanos;
+        // The neighbours among the acquires of the same lock in the backlog.
+        private @Nullable Node ahead;
+        private @Nullable Node behind;
+
+        private Node(PendingAcquire acquire, Object connection) {
+            this.acquire = acquire;
+            this.connection = connection;
+        }
+
+        private LockName lock() {
+            return acquire.request.key().lock();
+        }
+    }
+
+    /** @param onAdmitted receives each acquire of the backlog when it may be sent */
+    AcquireBacklog(Ticker ticker, Timers timers, LockSettings settings, Consumer<PendingAcquire> onAdmitted) {
         this.ticker = ticker;
         this.timers = timers;
         this.window = new Window(settings.limits().window(), settings.shards());
-        this.sparePlaces = settings.limits().window() / 4;
-        this.send = send;
+        this.spareSlots = settings.limits().window() / 4;
+        this.onAdmitted = onAdmitted;
         for (int shard = 0; shard < settings.shards(); shard++) {
-            turns.add(new LinkedHashMap<>());
+            queues.add(new LinkedHashMap<>());
         }
     }
 
@@ -65,122 +92,138 @@ final class AcquireBacklog {
         return size;
     }
 
-    /** Gives a new acquire a place in the window or, with the phase {@code BACKLOG}, in the backlog. */
-    void enter(PendingAcquire entry) {
-        if (turns.get(entry.shard).isEmpty() && window.hasRoom(entry.shard)) {
-            occupy(entry);
-            return;
+    /** Returns true if a new acquire may be sent at once. Otherwise adds it to the backlog. */
+    boolean enter(PendingAcquire acquire, Object connection) {
+        Node node = new Node(acquire, connection);
+        acquire.node = Optional.of(node);
+        if (queues.get(acquire.shard).isEmpty() && window.hasRoom(acquire.shard)) {
+            enterWindow(node);
+            return true;
         }
-        beyondWindow.merge(entry.connection, 1, Integer::sum);
-        if (isQuiet(entry.connection)
-                && !lastOfLock.containsKey(entry.request.key().lock())) {
-            if (awaitingSparePlace.isEmpty() && inSparePlace.size() < sparePlaces) {
-                inSparePlace.add(entry);
-                return;
+        outsideWindow.merge(connection, 1, Integer::sum);
+        if (isQuiet(connection) && !lastOfLock.containsKey(node.lock())) {
+            if (awaitingSpareSlot.isEmpty() && usedSpareSlots < spareSlots) {
+                enterSpareSlot(node);
+                return true;
             }
-            awaitingSparePlace.add(entry);
+            awaitingSpareSlot.add(node);
         }
-        entry.phase = PendingAcquire.Phase.BACKLOG;
         size++;
-        PendingAcquire ahead = lastOfLock.put(entry.request.key().lock(), entry);
-        entry.ahead = ahead;
+        Node ahead = lastOfLock.put(node.lock(), node);
+        node.ahead = ahead;
         if (ahead == null) {
-            lineUp(entry);
+            enqueue(node);
         } else {
-            ahead.behind = entry;
+            ahead.behind = node;
         }
+        return false;
     }
 
-    /** Takes back the place of an acquire that has ended, or that the owner has queued. */
-    void leave(PendingAcquire entry) {
-        if (entry.phase == PendingAcquire.Phase.BACKLOG) {
-            unlink(entry);
-            uncount(entry);
-        } else if (entry.inWindow) {
-            entry.inWindow = false;
-            window.leave(entry.shard, 1);
-            window.resizeBy(ticker.nanoTime() - entry.admittedNanos > SLOW_ANSWER.toNanos() ? -1 : 1);
-            if (!turns.get(entry.shard).isEmpty()) {
-                admitSoon();
-                stirred.set(entry.shard);
+    /** Frees the place of an acquire that has ended, or that the owner has queued. Safe to repeat. */
+    void leave(PendingAcquire acquire) {
+        acquire.node.ifPresent(this::leave);
+        acquire.node = Optional.empty();
+    }
+
+    private void leave(Node node) {
+        int shard = node.acquire.shard;
+        switch (node.place) {
+            case BACKLOG -> {
+                unlink(node);
+                uncount(node);
             }
-        } else if (inSparePlace.remove(entry)) {
-            uncount(entry);
-            admitSoon();
+            case WINDOW -> {
+                window.leave(shard, 1);
+                window.resizeBy(ticker.nanoTime() - node.admittedNanos > SLOW_REPLY.toNanos() ? -1 : 1);
+                if (!queues.get(shard).isEmpty()) {
+                    admitSoon();
+                    readyShards.set(shard);
+                }
+            }
+            case SPARE_SLOT -> {
+                usedSpareSlots--;
+                uncount(node);
+                admitSoon();
+            }
         }
     }
 
     private boolean isQuiet(Object connection) {
-        return beyondWindow.getOrDefault(connection, 0) <= (sparePlaces + 1) / 2;
+        return outsideWindow.getOrDefault(connection, 0) <= (spareSlots + 1) / 2;
     }
 
-    private void uncount(PendingAcquire entry) {
-        beyondWindow.computeIfPresent(entry.connection, (same, count) -> count == 1 ? null : count - 1);
+    private void uncount(Node node) {
+        outsideWindow.computeIfPresent(node.connection, (same, count) -> count == 1 ? null : count - 1);
     }
 
     private void admitSoon() {
-        if (!admitting) {
-            admitting = true;
+        if (!admissionScheduled) {
+            admissionScheduled = true;
             Timers.Timer unused = timers.after(Duration.ZERO, () -> {
-                admitting = false;
-                fillSparePlaces();
-                admit();
+                admissionScheduled = false;
+                fillSpareSlots();
+                fillWindow();
             });
         }
     }
 
-    private void fillSparePlaces() {
-        while (!awaitingSparePlace.isEmpty() && inSparePlace.size() < sparePlaces) {
-            PendingAcquire next = awaitingSparePlace.iterator().next();
-            awaitingSparePlace.remove(next);
-            if (isQuiet(next.connection)) { // Otherwise it was the beginning of a burst.
+    private void fillSpareSlots() {
+        while (!awaitingSpareSlot.isEmpty() && usedSpareSlots < spareSlots) {
+            Node next = awaitingSpareSlot.iterator().next();
+            awaitingSpareSlot.remove(next);
+            if (isQuiet(next.connection)) { // Otherwise the acquire was the beginning of a burst.
                 unlink(next);
-                inSparePlace.add(next);
-                send.accept(next);
+                enterSpareSlot(next);
+                onAdmitted.accept(next.acquire);
             }
         }
     }
 
-    private void admit() {
-        int[] shards = stirred.stream().toArray();
-        stirred.clear();
+    private void fillWindow() {
+        int[] shards = readyShards.stream().toArray();
+        readyShards.clear();
         for (int shard : shards) {
-            Map<Object, Set<PendingAcquire>> lines = turns.get(shard);
-            while (!lines.isEmpty() && window.hasRoom(shard)) {
-                Set<PendingAcquire> line = lines.values().iterator().next();
-                PendingAcquire next = line.iterator().next();
-                lines.remove(next.connection);
-                lines.put(next.connection, line);
+            Map<Object, Set<Node>> byConnection = queues.get(shard);
+            while (!byConnection.isEmpty() && window.hasRoom(shard)) {
+                Set<Node> queue = byConnection.values().iterator().next();
+                Node next = queue.iterator().next();
+                // The connection moves to the end of the round.
+                byConnection.remove(next.connection);
+                byConnection.put(next.connection, queue);
                 unlink(next);
                 uncount(next);
-                occupy(next);
-                send.accept(next);
+                enterWindow(next);
+                onAdmitted.accept(next.acquire);
             }
         }
     }
 
-    private void occupy(PendingAcquire entry) {
-        entry.inWindow = true;
-        entry.admittedNanos = ticker.nanoTime();
-        window.enter(entry.shard, 1);
+    private void enterWindow(Node node) {
+        node.place = Place.WINDOW;
+        node.admittedNanos = ticker.nanoTime();
+        window.enter(node.acquire.shard, 1);
     }
 
-    private void lineUp(PendingAcquire entry) {
-        turns.get(entry.shard)
-                .computeIfAbsent(entry.connection, first -> new LinkedHashSet<>())
-                .add(entry);
+    private void enterSpareSlot(Node node) {
+        node.place = Place.SPARE_SLOT;
+        usedSpareSlots++;
     }
 
-    private void unlink(PendingAcquire entry) {
-        PendingAcquire ahead = entry.ahead;
-        PendingAcquire behind = entry.behind;
-        entry.ahead = null;
-        entry.behind = null;
-        entry.phase = PendingAcquire.Phase.ASKING;
+    private void enqueue(Node node) {
+        queues.get(node.acquire.shard)
+                .computeIfAbsent(node.connection, first -> new LinkedHashSet<>())
+                .add(node);
+    }
+
+    private void unlink(Node node) {
+        Node ahead = node.ahead;
+        Node behind = node.behind;
+        node.ahead = null;
+        node.behind = null;
         size--;
-        awaitingSparePlace.remove(entry);
+        awaitingSpareSlot.remove(node);
         if (behind == null) {
-            lastOfLock.compute(entry.request.key().lock(), (lock, last) -> ahead);
+            lastOfLock.compute(node.lock(), (lock, last) -> ahead);
         } else {
             behind.ahead = ahead;
         }
@@ -189,9 +232,10 @@ final class AcquireBacklog {
             return;
         }
         if (behind != null) {
-            lineUp(behind);
+            enqueue(behind);
         }
-        turns.get(entry.shard)
-                .computeIfPresent(entry.connection, (same, line) -> line.remove(entry) && line.isEmpty() ? null : line);
+        queues.get(node.acquire.shard)
+                .computeIfPresent(
+                        node.connection, (same, queue) -> queue.remove(node) && queue.isEmpty() ? null : queue);
     }
 }

@@ -21,16 +21,16 @@ public final class CurrentRequest {
 
     /** Carries out work on behalf of the request. */
     public <T> T during(RequestId request, Supplier<T> work) {
-        return new Taken(this, Optional.of(request)).resume(work);
+        return new Captured(this, Optional.of(request)).resume(work);
     }
 
     /** Captures the current request, for work that comes later. */
-    Taken take() {
-        return new Taken(this, id);
+    Captured capture() {
+        return new Captured(this, id);
     }
 
     /** A captured request, under which later work can run. */
-    record Taken(CurrentRequest current, Optional<RequestId> id) {
+    record Captured(CurrentRequest current, Optional<RequestId> id) {
         /** Carries out work that belongs to the request. */
         <T> T resume(Supplier<T> work) {
             Optional<RequestId> before = current.id;

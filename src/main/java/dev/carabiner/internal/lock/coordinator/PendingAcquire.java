@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.coordinator;
 
+import dev.carabiner.internal.lock.coordinator.AcquirePhase.Transition;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.Ticket;
@@ -8,132 +9,112 @@ import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.Grant;
 import dev.carabiner.internal.values.LeaseRequest;
 import io.vertx.core.Promise;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One invocation at the coordinator: a caller's request for a lease, until it is delivered, refused
- * or withdrawn.
+ * or withdrawn. Its phase changes only by the table {@link Transition}.
  */
 final class PendingAcquire {
-    /** What the coordinator is doing about the invocation. */
-    enum Phase {
-        /** It waits at this member for its turn, and no owner knows of it. */
-        BACKLOG,
-        /** An acquire is on its way to the owner. */
-        ASKING,
-        /** The owner has the acquire in its queue. */
-        QUEUED,
-        /** The owner granted it from the queue, and the coordinator is confirming the grant. */
-        CONFIRMING,
-        /** The coordinator is withdrawing it, and delivers no grant that it may still get. */
-        WITHDRAWING
-    }
+    private static final Logger LOG = System.getLogger(PendingAcquire.class.getName());
 
     final long invocation;
     final LeaseRequest request;
     final int shard;
     final long sinceNanos;
+    /** Identifies the caller's connection. Empty if the lease is live, so the acquire renews it. */
+    final Optional<Object> connection;
 
-    // Owned by the coordination context.
-    Phase phase = Phase.ASKING;
-    /**
-     * When the caller that gets the answer arrived. If a caller repeated the request, this is later
-     * than the beginning of the invocation.
-     */
-    long callerNanos;
+    // All mutable fields are owned by the coordination context.
+    private AcquirePhase phase = AcquirePhase.NEW;
 
+    // The caller. When it retries, the retry replaces it.
+    Optional<Promise<Grant>> caller;
+    long callerArrivedNanos;
+    /** The request under whose id the work for this invocation is logged. */
+    CurrentRequest.Captured cause;
+    /** The end of the caller's wait. */
     long deadlineNanos;
+
     boolean mayWait;
+    /** Whether the caller is being sent to another member, and so must not keep waiting here. */
+    boolean redirected;
 
-    /** Whether it has spent a part of its wait in the backlog. */
-    boolean delayed;
+    // The backlog.
+    Optional<AcquireBacklog.Node> node = Optional.empty();
+    boolean wasDeferred;
+    /** Completes when the acquire leaves the backlog, if later requests for its lease wait for that. */
+    Optional<Promise<Void>> leftBacklog = Optional.empty();
 
-    /** Whether it repeats the acquire of a live lease, and so renews that. */
-    boolean renews;
-
-    /** How many copies of the acquire were sent. All but the answered one may still take effect. */
-    int copies;
-
-    /**
-     * Whether the caller is being sent to another member, so that it must not go on waiting here.
-     */
-    boolean leaving;
-    /** How many attempts to confirm before any grant are not known to have been refused. */
+    // The owner.
+    Optional<Call> call = Optional.empty();
+    /** How many attempts of the acquire were sent. Each one without a reply may still take effect. */
+    int attempts;
+    /** How many early confirmations were sent and are not known to have been refused. */
     int earlyConfirmations;
 
-    /**
-     * The latest request. What the coordinator does about this invocation is logged under its id.
-     */
-    CurrentRequest.Taken cause;
-
-    /** Equal for the acquires of one connection, which takes turns with the others. */
-    Object connection = this;
-
-    /** Whether it counts against the window of new acquires. */
-    boolean inWindow;
-
-    long admittedNanos;
-
-    /** Its neighbours among the acquires of its lock in the backlog. */
-    @Nullable
-    PendingAcquire ahead;
-
-    @Nullable
-    PendingAcquire behind;
-
-    /** Completes when it has left the backlog, if later requests for its lease id wait for that. */
-    Optional<Promise<Void>> followers = Optional.empty();
-
     Optional<Ticket> ticket = Optional.empty();
-    /** The token that the owner granted from the queue, while the coordinator confirms it. */
+    /** The token of the grant that the coordinator is confirming. */
     Optional<FencingToken> granted = Optional.empty();
-    /** The next request under this lease id. It begins when this invocation has been withdrawn. */
-    Optional<Next> next = Optional.empty();
 
-    Optional<Promise<Grant>> caller;
-    Optional<Call> call = Optional.empty();
+    /** Fires at the end of the wait, or to retry a withdrawal. */
     Optional<Timers.Timer> timer = Optional.empty();
 
-    PendingAcquire(
-            long invocation,
-            LeaseRequest request,
-            int shard,
-            long sinceNanos,
-            Promise<Grant> caller,
-            CurrentRequest.Taken cause) {
+    Optional<Next> next = Optional.empty();
+
+    /** Whether it is queued, or was when it ended. */
+    boolean lastQueued;
+
+    /** An acquire as it arrived from its caller. */
+    record Arrival(
+            LeaseRequest request, long waitMillis, long nanos, Promise<Grant> caller, CurrentRequest.Captured cause) {}
+
+    /** An acquire with the same lease id, which begins when this invocation has been withdrawn. */
+    record Next(Arrival arrival, Timers.Timer timer) {}
+
+    PendingAcquire(long invocation, int shard, Arrival arrival, Optional<Object> connection) {
         this.invocation = invocation;
-        this.request = request;
         this.shard = shard;
-        this.sinceNanos = sinceNanos;
-        this.callerNanos = sinceNanos;
-        this.caller = Optional.of(caller);
-        this.cause = cause;
+        this.connection = connection;
+        this.request = arrival.request();
+        this.sinceNanos = arrival.nanos();
+        this.callerArrivedNanos = arrival.nanos();
+        this.caller = Optional.of(arrival.caller());
+        this.cause = arrival.cause();
     }
 
-    /** A request that has to wait until the last one under its lease id has been withdrawn. */
-    record Next(
-            LeaseRequest request,
-            long waitMillis,
-            long arrivedNanos,
-            Promise<Grant> caller,
-            CurrentRequest.Taken cause,
-            Timers.Timer timer) {}
+    boolean isIn(AcquirePhase expected) {
+        return phase == expected;
+    }
 
-    /** Removes and returns the next request, and stops its timer. */
-    Optional<Next> takeNext() {
+    /**
+     * Changes the phase. A transition that the table does not list is a bug, and fails a test. In
+     * production it is logged and made all the same, so that the caller still gets a response.
+     */
+    void apply(Transition transition) {
+        if (!transition.isLegalIn(phase)) {
+            LOG.log(Level.ERROR, "A bug in the lock service: an acquire got {0} in phase {1}", transition, phase);
+            assert false : transition + " in phase " + phase;
+        }
+        phase = transition.to;
+        if (phase != AcquirePhase.ENDED) {
+            lastQueued = phase == AcquirePhase.QUEUED;
+        }
+    }
+
+    /** Removes and returns the next acquire, and stops its timer. */
+    Optional<Arrival> takeNext() {
         Optional<Next> taken = next;
         next = Optional.empty();
         taken.ifPresent(waiting -> waiting.timer().cancel());
-        return taken;
+        return taken.map(Next::arrival);
     }
 
-    /**
-     * Removes and returns the caller, so that it is told the outcome only once. Empty if there is
-     * no caller left to tell.
-     */
+    /** Removes and returns the caller, so that it gets only one response. */
     Optional<Promise<Grant>> takeCaller() {
         Optional<Promise<Grant>> taken = caller;
         caller = Optional.empty();
@@ -145,34 +126,36 @@ final class PendingAcquire {
         return (nowNanos - sinceNanos) / 1_000_000;
     }
 
-    /** Whether the wait is in the queue, and no command for it is under way. */
-    boolean isAtRest() {
-        return phase == Phase.QUEUED && call.isEmpty();
+    /** Whether the wait is in the wait queue, with no command in flight for it. */
+    boolean isIdleInQueue() {
+        return phase == AcquirePhase.QUEUED && call.isEmpty();
     }
 
     Function<AttemptId, LockCommand> confirmation(FencingToken token) {
         return origin -> new LockCommand.Confirm(origin, invocation, request.key(), token);
     }
 
-    /** Describes the call of this phase. An early confirmation must stay behind the release that it follows. */
+    /** Returns the target of the call that the coordinator makes in this phase. */
     CallTarget target() {
-        return switch (phase) {
-            case BACKLOG, ASKING ->
-                renews ? CallTarget.renewal(shard, List.of(request.key())) : CallTarget.acquire(shard, request.key());
-            case CONFIRMING -> CallTarget.renewal(shard, List.of(request.key()));
-            case QUEUED, WITHDRAWING -> CallTarget.release(shard, request.key());
-        };
+        if (phase == AcquirePhase.QUEUED || phase == AcquirePhase.WITHDRAWING) {
+            // In QUEUED the call is an early confirmation, which must not pass the release before it.
+            return CallTarget.release(shard, request.key());
+        }
+        return phase == AcquirePhase.CONFIRMING || connection.isEmpty()
+                ? CallTarget.renewal(shard, List.of(request.key()))
+                : CallTarget.acquire(shard, request.key());
     }
 
-    /** Whether it has come from the backlog, and the owner has not yet said if it must wait at all. */
-    boolean awaitsFirstAnswer() {
-        return delayed && phase == Phase.ASKING && ticket.isEmpty();
+    /** Whether it came from the backlog, and the owner has not yet replied if the lock is free. */
+    boolean awaitsFirstReply() {
+        return wasDeferred && phase == AcquirePhase.REQUESTING && ticket.isEmpty();
     }
 
     boolean isOverAt(long nowNanos) {
         return nowNanos - deadlineNanos >= 0;
     }
 
+    /** Abandons the call, and cancels the timer. */
     void stop() {
         call.ifPresent(Call::abandon);
         call = Optional.empty();
