@@ -119,7 +119,9 @@ final class AcquireBacklog {
         return false;
     }
 
-    /** Frees the place of an acquire that has ended, or that the owner has queued. Safe to repeat. */
+    /**
+     * Frees the place of an acquire that has ended, or that the owner has queued. Safe to repeat.
+     */
     void leave(PendingAcquire acquire) {
         acquire.node.ifPresent(this::leave);
         acquire.node = Optional.empty();

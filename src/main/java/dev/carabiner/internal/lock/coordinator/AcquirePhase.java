@@ -6,7 +6,8 @@ import java.util.Set;
 
 /**
  * The state of a {@link PendingAcquire}. A free lock takes it from {@code NEW} through
- * {@code REQUESTING} to {@code ENDED}; a held one also through {@code QUEUED} and {@code CONFIRMING}.
+ * {@code REQUESTING} to {@code ENDED}; a held one also through {@code QUEUED} and
+ * {@code CONFIRMING}.
  */
 enum AcquirePhase {
     NEW,
@@ -41,7 +42,9 @@ enum AcquirePhase {
         QUEUE(QUEUED, REQUESTING),
         /** The owner pushed a grant, which may overtake the ticket; or the caller retried. */
         CONFIRM(CONFIRMING, QUEUED, REQUESTING, CONFIRMING),
-        /** The owner granted or confirmed the lease. {@code QUEUED} is for an early confirmation. */
+        /**
+         * The owner granted or confirmed the lease. {@code QUEUED} is for an early confirmation.
+         */
         DELIVER(ENDED, REQUESTING, CONFIRMING, QUEUED),
         /** The wait is over, the caller is gone, the outcome is unknown, or the owner was busy. */
         WITHDRAW(WITHDRAWING, REQUESTING, QUEUED, CONFIRMING, WITHDRAWING),

@@ -135,8 +135,8 @@ public final class Call {
     }
 
     /**
-     * Retries if the last attempt went to that member, because the attempt or its reply may be lost.
-     * The attempt stays open, because the member may have applied it.
+     * Retries if the last attempt went to that member, because the attempt or its reply may be
+     * lost. The attempt stays open, because the member may have applied it.
      */
     void onConnectionClosed(String member) {
         if (ended || lastOwner.filter(member::equals).isEmpty()) {

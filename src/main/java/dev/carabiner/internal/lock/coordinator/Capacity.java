@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Decides whether a member takes another acquire, and knows whether it has lately been at its limits. */
+/** Decides whether a member accepts another acquire, and tracks whether it is saturated. */
 public final class Capacity {
-    /** A member whose acquires wait so long for their turn is saturated. */
+    /** A member is saturated if an acquire waits longer than this in the backlog. */
     private static final Duration SLOW_TURN = Duration.ofSeconds(1);
 
     /** How long a member counts as saturated after the last sign of it. */
@@ -29,7 +29,7 @@ public final class Capacity {
         this.memory = memory;
     }
 
-    /** Returns why there is no room for an acquire beside so many pending ones; empty if there is. */
+    /** Returns the error for a new acquire if too many are pending; empty if there is room. */
     Optional<OperationFailure> refusal(int pending) {
         if (pending >= bound) {
             return Optional.of(refuse("waits at this member: " + bound + " (expected: below " + bound + ")"));
@@ -37,13 +37,13 @@ public final class Capacity {
         return memory.isFullForCallers() ? Optional.of(refuse(memory.refusal().message())) : Optional.empty();
     }
 
-    /** Notes that a request finds no room, and returns its error. */
+    /** Records that a request finds no room, and returns its error. */
     public OperationFailure refuse(String why) {
         saturatedNanos = OptionalLong.of(ticker.nanoTime());
         return LockFailures.saturated(why);
     }
 
-    /** Notes that an acquire which arrived then has its turn now. */
+    /** Records the admission of an acquire from the backlog. */
     void admitted(long arrivedNanos) {
         long now = ticker.nanoTime();
         if (now - arrivedNanos > SLOW_TURN.toNanos()) {

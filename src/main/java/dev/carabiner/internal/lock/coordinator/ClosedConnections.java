@@ -8,14 +8,12 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Repeats at once what callers may have lost with the connection to another member, instead of
- * waiting for a time-out. No promise depends on this, for everything is also repeated in a rhythm
- * of its own.
+ * Resends at once what may have been lost with the connection to another member, instead of waiting
+ * for a time-out. No guarantee depends on this, because timers resend everything too.
  */
 public final class ClosedConnections {
     /**
-     * Pause before this member repeats its waits and its interest, which gives the mesh time to
-     * connect again.
+     * The pause before waits and watches are resent, in which the mesh can reconnect.
      */
     private static final Duration REPEAT_DELAY = Duration.ofMillis(100);
 
@@ -36,15 +34,15 @@ public final class ClosedConnections {
         this.watches = watches;
     }
 
-    /** Notes that the connection to a member has ended, or could not be made. */
+    /** Handles that the connection to a member has ended, or could not be made. */
     public void closed(String member) {
         router.connectionClosed(member);
         repeatSoftState(member);
     }
 
     /**
-     * Tells that member again what waits and what is watched here. There may be 100,000 waits, so a
-     * connection that closes again and again leaves the repeats to their regular rhythm.
+     * Sends that member the waits and watches of this one again. There may be 100,000 waits, so
+     * this happens at most once in each interval of the regular reclaims.
      */
     private void repeatSoftState(String member) {
         long now = ticker.nanoTime();

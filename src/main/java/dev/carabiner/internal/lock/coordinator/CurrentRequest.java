@@ -5,21 +5,20 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Tracks which request is being carried out right now. The id travels beside the work and not
- * through it: the rules of locks know nothing of requests, and most of the code between a session
- * and the member bus need not either. Work that starts later, in an answer or by a timer, takes the
- * id along.
+ * Holds the id of the request that the coordination context is serving, for logs. It works like a
+ * thread-local, so the code between a session and the mesh needs no parameter for the id. Work that
+ * continues later, after a reply or a timer, captures the id and restores it.
  */
 public final class CurrentRequest {
     // Owned by the coordination context.
     private Optional<RequestId> id = Optional.empty();
 
-    /** Returns the id of the current request; empty in work that no request has asked for. */
+    /** Returns the id of the current request; empty in background work. */
     public Optional<RequestId> id() {
         return id;
     }
 
-    /** Carries out work on behalf of the request. */
+    /** Runs work on behalf of the request. */
     public <T> T during(RequestId request, Supplier<T> work) {
         return new Captured(this, Optional.of(request)).resume(work);
     }
@@ -31,7 +30,7 @@ public final class CurrentRequest {
 
     /** A captured request, under which later work can run. */
     record Captured(CurrentRequest current, Optional<RequestId> id) {
-        /** Carries out work that belongs to the request. */
+        /** Runs work that belongs to the request. */
         <T> T resume(Supplier<T> work) {
             Optional<RequestId> before = current.id;
             current.id = id;

@@ -38,9 +38,9 @@ import java.util.function.Predicate;
 
 /**
  * Acquires leases for the callers of one member, and keeps their waits. A wait costs memory, never
- * a thread: the coordinator sends the acquire to the owner, keeps the ticket from the reply, reclaims
- * its waits every 2 s, and confirms the grants that the owner pushes. {@link AcquirePhase} has the
- * states of an acquire; the sections below follow its way.
+ * a thread: the coordinator sends the acquire to the owner, keeps the ticket from the reply,
+ * reclaims its waits every 2 s, and confirms the grants that the owner pushes. {@link AcquirePhase}
+ * has the states of an acquire; the sections below follow its way.
  *
  * <p>The coordinator never undoes a grant that it has delivered. Once it has given an invocation
  * up, it never delivers a grant for it, and retries the withdrawal until an owner acknowledges it.
@@ -49,7 +49,9 @@ public final class LockCoordinator {
     /** The longest time, beyond its {@code wait}, that a caller waits for the owner's reply. */
     public static final Duration ANSWER_TIMEOUT = Duration.ofMillis(1_800);
 
-    /** How long a try or a short wait may stay in the backlog. This leaves the owner time to reply. */
+    /**
+     * How long a try or a short wait may stay in the backlog. This leaves the owner time to reply.
+     */
     private static final Duration ADMISSION_TIMEOUT = Duration.ofMillis(1_200);
 
     /** The pause before the coordinator retries a withdrawal that a busy owner refused. */
@@ -190,8 +192,8 @@ public final class LockCoordinator {
 
     /**
      * Holds an acquire back while the last invocation with its lease id is being withdrawn. That
-     * invocation may have had other arguments, and may still be granted. If the new acquire were sent
-     * now, the owner could reply with the grant of the old one.
+     * invocation may have had other arguments, and may still be granted. If the new acquire were
+     * sent now, the owner could reply with the grant of the old one.
      */
     private void beginAfterWithdrawal(PendingAcquire entry, Arrival arrival) {
         if (entry.next
@@ -265,8 +267,9 @@ public final class LockCoordinator {
 
     /**
      * Returns a future that completes when the acquire of this lease has left the backlog; empty if
-     * it is not there. By the ordering rule, a later request for the lease waits for that. The delay
-     * is short, because the acquire now fails unless it is admitted within {@link #ADMISSION_TIMEOUT}.
+     * it is not there. By the ordering rule, a later request for the lease waits for that. The
+     * delay is short, because the acquire now fails unless it is admitted within
+     * {@link #ADMISSION_TIMEOUT}.
      */
     public Optional<Future<Void>> turnOf(LeaseKey key, Principal principal) {
         return inBacklog(key, principal).map(entry -> {
@@ -303,7 +306,9 @@ public final class LockCoordinator {
                 .filter(entry -> entry.isIn(AcquirePhase.BACKLOG) && principal.speaksFor(entry.request.subject()));
     }
 
-    /** Fails an acquire that was never sent. The error is not {@code timeout}: the lock may be free. */
+    /**
+     * Fails an acquire that was never sent. The error is not {@code timeout}: the lock may be free.
+     */
     private void failUnsent(PendingAcquire entry) {
         giveUp(
                 entry,
@@ -461,7 +466,9 @@ public final class LockCoordinator {
                 .ifPresent(this::confirmEarly);
     }
 
-    /** If the owner has not granted the wait, it refuses the confirmation and keeps the wait queued. */
+    /**
+     * If the owner has not granted the wait, it refuses the confirmation and keeps the wait queued.
+     */
     private void confirmEarly(PendingAcquire entry) {
         Function<AttemptId, LockCommand> confirmation = origin -> {
             entry.earlyConfirmations++;
@@ -505,8 +512,8 @@ public final class LockCoordinator {
 
     private void onWaitOver(PendingAcquire entry) {
         if (entry.awaitsFirstReply()) {
-            // The lock may be free. Under lasting overload, each acquire is admitted just before the
-            // end of its wait, so withdrawing now would mean that nothing is ever granted.
+            // The lock may be free. Under lasting overload, each acquire is admitted just before
+            // the end of its wait, so withdrawing now would mean that nothing is ever granted.
             return;
         }
         if (entry.attempts == 0) {
@@ -566,7 +573,10 @@ public final class LockCoordinator {
         }
     }
 
-    /** Ends the wait of a caller that is gone. {@code caller} is the future that its acquire returned. */
+    /**
+     * Ends the wait of a caller that is gone. {@code caller} is the future that its acquire
+     * returned.
+     */
     public void callerGone(LeaseKey key, Future<Grant> caller) {
         assert timers.isCurrent() : "not on the coordination context";
         PendingAcquire entry = entries.get(key);
@@ -587,8 +597,9 @@ public final class LockCoordinator {
 
     /**
      * Sends a caller to another member, where it will retry with the same lease id. The coordinator
-     * drops a queued wait without withdrawing it, so the wait keeps its place for the 6 s in which an
-     * owner expects a reclaim. If a command is in flight, its reply comes first: it may be a grant.
+     * drops a queued wait without withdrawing it, so the wait keeps its place for the 6 s in which
+     * an owner expects a reclaim. If a command is in flight, its reply comes first: it may be a
+     * grant.
      */
     public void letGo(LeaseKey key, Future<Grant> caller) {
         assert timers.isCurrent() : "not on the coordination context";
@@ -615,9 +626,9 @@ public final class LockCoordinator {
     }
 
     /**
-     * Withdraws every pending acquire, because this member is leaving and the callers cannot retry at
-     * another one. If {@link #close} cuts a withdrawal short, the owner drops the wait once it gets
-     * no more reclaims.
+     * Withdraws every pending acquire, because this member is leaving and the callers cannot retry
+     * at another one. If {@link #close} cuts a withdrawal short, the owner drops the wait once it
+     * gets no more reclaims.
      */
     public void giveUpAll() {
         assert timers.isCurrent() : "not on the coordination context";
@@ -682,7 +693,9 @@ public final class LockCoordinator {
         return entry.isOverAt(ticker.nanoTime());
     }
 
-    /** Counts from the end of the wait, even a past one, so the caller has its response 2 s later. */
+    /**
+     * Counts from the end of the wait, even a past one, so the caller has its response 2 s later.
+     */
     private static long replyDeadline(PendingAcquire entry) {
         return entry.deadlineNanos + ANSWER_TIMEOUT.toNanos();
     }

@@ -66,8 +66,8 @@ public final class LockRouter {
     }
 
     /**
-     * Starts a call that fails after {@code limit}, or once {@code isWanted} is false. In a flood, a
-     * release gets more time, because giving it up would leave its lock taken for a time to live.
+     * Starts a call that fails after {@code limit}, or once {@code isWanted} is false. In a flood,
+     * a release gets more time, because giving it up would leave its lock taken for a time to live.
      */
     public Call call(
             CallTarget target, Duration limit, Function<AttemptId, LockCommand> command, BooleanSupplier isWanted) {
@@ -99,7 +99,9 @@ public final class LockRouter {
         return call;
     }
 
-    /** Returns how many renewals are pending, sent or not; or, for another target, other requests. */
+    /**
+     * Returns how many renewals are pending, sent or not; or, for another target, other requests.
+     */
     public int pendingLike(CallTarget target) {
         return target.isRenewal() ? pendingRenewals : pendingOthers;
     }

@@ -6,10 +6,10 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
- * Distinguishes a lost command from a slow owner, as TCP's tail loss probe does (RFC 8985). An owner
- * replies to the commands of one shard and kind in order, so an overdue attempt is lost if a later
- * one has its reply. Without that evidence, only one overdue call in each interval is retried, as a
- * probe. So retries add no load to an owner that is merely slow.
+ * Distinguishes a lost command from a slow owner, as TCP's tail loss probe does (RFC 8985). An
+ * owner replies to the commands of one shard and kind in order, so an overdue attempt is lost if a
+ * later one has its reply. Without that evidence, only one overdue call in each interval is
+ * retried, as a probe. So retries add no load to an owner that is merely slow.
  */
 final class LossProbe {
     /** A little less than the time-out of an attempt, whose timer may fire early by rounding. */
@@ -20,7 +20,9 @@ final class LossProbe {
     private long newestReplied;
     private OptionalLong probedNanos = OptionalLong.empty();
 
-    /** Whether to retry an overdue attempt now. If not, {@link #lost} may return the retry later. */
+    /**
+     * Whether to retry an overdue attempt now. If not, {@link #lost} may return the retry later.
+     */
     boolean mayRetry(long attempt, long nowNanos, Runnable retry) {
         if (attempt < newestReplied) {
             return true;

@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Records which caller at this member holds which lease, so that a holder can be told when it has
- * lost one. This is only a hint: an owner tells the coordinator that spoke for the lease last, and
- * a new owner does not know that coordinator before the next renewal.
+ * Records which caller at this member holds which lease, so that the member can notify a holder of
+ * a lost lease. The notice is only a hint: an owner pushes it to the coordinator that last acquired
+ * or renewed the lease, and a new owner does not know that coordinator before the next renewal.
  *
- * <p>An entry is kept for as long as a lease can live without a word from its holder, and a little
- * longer. So the entries of a caller that never closes go by themselves.
+ * <p>An entry is kept for as long as a lease can live without a renewal, and a little longer. So
+ * the entries of a caller that never closes expire by themselves.
  */
 public final class LossSubscriptions {
     /**
@@ -26,7 +26,7 @@ public final class LossSubscriptions {
      */
     private static final Duration MARGIN = Duration.ofSeconds(10);
 
-    /** How many other callers are known by name for one lease. Beyond, it ends with no caller. */
+    /** How many other callers one lease remembers. With more, no closing caller releases it. */
     private static final int MAX_OTHERS = 16;
 
     private final String memberId;
@@ -43,14 +43,16 @@ public final class LossSubscriptions {
     }
 
     /**
-     * Hears that a lease is gone although this holder did not end it. Called once for each lease,
-     * on the coordination context.
+     * Receives the notice that a lease is gone although this holder did not end it. Called once for
+     * each lease, on the coordination context.
      */
     public interface LossListener {
         void lost(Push.LeaseLost loss);
     }
 
-    /** A caller's last word for a lease: the number of its request, and how long it may matter. */
+    /**
+     * A caller's last request for a lease: its number, and until when the caller may rely on it.
+     */
     private record Word(long asked, long untilNanos) {}
 
     /** Who holds a lease here, and who else may. */
@@ -58,14 +60,14 @@ public final class LossSubscriptions {
         final Holder holder;
         final FencingToken token;
         long ttlNanos;
-        /** Until when the holder may count on the lease, after its last answer. */
+        /** Until when the holder may count on the lease, after its last response. */
         long countsUntilNanos;
         /** Whether the lease is to end when its holder closes. */
         final boolean closes;
         /** The number of the holder's request. */
         long asked;
         /**
-         * The other callers here that have asked for the lease. The order of requests does not tell
+         * The other callers here that have requested the lease. The order of requests does not show
          * which caller is at work: the last one can come late, over a connection that its client
          * has replaced.
          */
@@ -125,8 +127,8 @@ public final class LossSubscriptions {
     }
 
     /**
-     * One caller and the leases that it holds. If two callers speak for one lease, it belongs to
-     * the later one.
+     * One caller and the leases that it holds. If two callers acquire or renew one lease, it
+     * belongs to the later one.
      */
     public final class Holder {
         private final LossListener listener;
@@ -139,11 +141,11 @@ public final class LossSubscriptions {
         }
 
         /**
-         * Records that this caller asks for the lease, or for its renewal. If another caller here
+         * Records that this caller requests the lease, or its renewal. If another caller here
          * holds the lease, the lease does not end with that caller until a time to live has passed:
-         * the answer to this one may be on its way while the other closes.
+         * the response to this caller may be in flight while the other closes.
          *
-         * @return the number of the request, for the methods that record its answer
+         * @return the number of the request, for the methods that record its response
          */
         public long asks(LeaseKey key) {
             long number = ++lastNumber;
@@ -169,7 +171,7 @@ public final class LossSubscriptions {
         }
 
         /**
-         * Records that this caller has just been granted the lease. {@code closes} tells whether
+         * Records that this caller has just been granted the lease. {@code closes} says whether
          * the lease is to end with the caller. It does not while another caller may count on it.
          */
         public void granted(LeaseKey key, long asked, FencingToken token, long ttlMillis, boolean closes) {
@@ -212,7 +214,9 @@ public final class LossSubscriptions {
             keys.add(key);
         }
 
-        /** Answers can overtake each other: the lease belongs to the caller that asked last. */
+        /**
+         * Replies can overtake each other, so the lease belongs to the caller of the last request.
+         */
         private boolean isLater(Subscription before, long asked, FencingToken token) {
             int order = before.token.compareTo(token);
             return order > 0 || (order == 0 && before.holder != this && before.asked > asked);
@@ -220,7 +224,7 @@ public final class LossSubscriptions {
 
         /**
          * Records that this caller has ended the lease. If another caller here held it, that caller
-         * is told.
+         * is notified.
          */
         public void ended(LeaseKey key, FencingToken token) {
             Subscription subscription = subscriptions.get(key);
@@ -249,7 +253,7 @@ public final class LossSubscriptions {
             return closing;
         }
 
-        /** Forgets this caller and its leases. It is told of no further loss. */
+        /** Forgets this caller and its leases. It gets no further notice. */
         public void close() {
             closed = true;
             keys.forEach(subscriptions::remove);
@@ -257,7 +261,7 @@ public final class LossSubscriptions {
         }
     }
 
-    /** Tells the caller that holds the lease here, if there is one, and forgets the lease. */
+    /** Notifies the caller that holds the lease here, if there is one, and forgets the lease. */
     public void lost(Push.LeaseLost loss) {
         Subscription subscription = subscriptions.get(loss.key());
         // A late message about an earlier lease under the same key says nothing about this one.

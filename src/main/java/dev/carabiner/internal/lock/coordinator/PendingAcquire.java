@@ -47,12 +47,16 @@ final class PendingAcquire {
     // The backlog.
     Optional<AcquireBacklog.Node> node = Optional.empty();
     boolean wasDeferred;
-    /** Completes when the acquire leaves the backlog, if later requests for its lease wait for that. */
+    /**
+     * Completes when the acquire leaves the backlog, if later requests for its lease wait for that.
+     */
     Optional<Promise<Void>> leftBacklog = Optional.empty();
 
     // The owner.
     Optional<Call> call = Optional.empty();
-    /** How many attempts of the acquire were sent. Each one without a reply may still take effect. */
+    /**
+     * How many attempts of the acquire were sent. Each one without a reply may still take effect.
+     */
     int attempts;
     /** How many early confirmations were sent and are not known to have been refused. */
     int earlyConfirmations;
@@ -138,7 +142,8 @@ final class PendingAcquire {
     /** Returns the target of the call that the coordinator makes in this phase. */
     CallTarget target() {
         if (phase == AcquirePhase.QUEUED || phase == AcquirePhase.WITHDRAWING) {
-            // In QUEUED the call is an early confirmation, which must not pass the release before it.
+            // In QUEUED the call is an early confirmation, which must not pass the release before
+            // it.
             return CallTarget.release(shard, request.key());
         }
         return phase == AcquirePhase.CONFIRMING || connection.isEmpty()

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The acquires of one coordinator that owners have queued, by lock, in the order in which it heard
- * of that. Only a guess at who is next: the owner has the queue.
+ * The acquires of one coordinator that owners have queued, by lock, in the order of the replies.
+ * The coordinator guesses from it which wait to confirm early; only the owner knows the real queue.
  */
 final class QueuedAcquires {
     // Owned by the coordination context.

@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Reclaims the waits of this coordinator: it tells the owner of each shard, again and again, what
- * waits there. So a lost message costs only a moment, and a wait moves to a new owner together with
- * its place in the queue.
+ * Reclaims the waits of this coordinator: every 2 s, it sends the owner of each shard the waits
+ * that it has there. So a lost message costs only a moment, and a wait moves to a new owner
+ * together with its place in the queue.
  */
 public final class WaitReclaimer {
     /** Pause between two regular rounds. */
@@ -37,8 +37,8 @@ public final class WaitReclaimer {
 
     /**
      * @param entries a live view of the acquires that are pending at the coordinator
-     * @param bulk how many waits to reclaim in one turn of the event loop; more would hold up all
-     *     other work
+     * @param bulk how many waits to reclaim in one iteration of the event loop; more would hold up
+     *     all other work
      */
     WaitReclaimer(LockPorts ports, LockRouter router, Collection<PendingAcquire> entries, int bulk) {
         this.router = router;
@@ -62,7 +62,7 @@ public final class WaitReclaimer {
 
     /** Reclaims every queued wait from the current owner of its shard. */
     public void all() {
-        latest.ifPresent(Round::stop); // Owners may have changed, and the new round repeats everything.
+        latest.ifPresent(Round::stop); // Owners may have changed, and the new round sends every wait.
         Round round = new Round();
         latest = Optional.of(round);
         waiting().forEach((shard, waits) -> round.add(shard, Optional.empty(), waits));
@@ -70,8 +70,8 @@ public final class WaitReclaimer {
     }
 
     /**
-     * Reclaims every queued wait that this member owns. It grants again what it had granted to
-     * them, in case the coordinator never heard of it.
+     * Reclaims the queued waits from one owner. The owner then pushes its grants for them again, in
+     * case the first push was lost.
      */
     public void from(String owner) {
         Round round = new Round();
@@ -94,8 +94,8 @@ public final class WaitReclaimer {
     }
 
     /**
-     * Reclaims the waits of one shard from the member that has just claimed it. Tells that member
-     * even if there are none.
+     * Reclaims the waits of one shard from the member that has just claimed it. Sends a message
+     * even if there are none, because the new owner waits for one from each member.
      */
     public void to(String owner, int shard) {
         Round round = new Round();
@@ -109,8 +109,8 @@ public final class WaitReclaimer {
     }
 
     /**
-     * Tells whether to reclaim this entry. One whose time is over is about to be withdrawn, and an
-     * owner that did not know it yet would grant the lock to a caller that no longer waits.
+     * Returns whether to reclaim this acquire. A wait whose time is over is about to be withdrawn,
+     * and an owner that did not know it yet would grant the lock to a caller that no longer waits.
      */
     private boolean isWaiting(PendingAcquire entry) {
         return entry.lastQueued && !entry.isOverAt(ticker.nanoTime());
@@ -121,7 +121,7 @@ public final class WaitReclaimer {
                 entry.invocation, entry.request, entry.ticket.orElseThrow(), entry.waitedMillis(ticker.nanoTime()));
     }
 
-    /** One reclaim, spread over as many turns of the event loop as it needs. */
+    /** One reclaim, spread over as many iterations of the event loop as it needs. */
     private final class Round {
         /**
          * The origin that all messages of the round share. With an origin of its own, a later

@@ -25,10 +25,10 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Keeps track of who watches what at this member, and tells the other members, because they own the
- * locks. An owner hears of a wider interest at once, and of the current interest every 2 s while
- * there is any. It hears of a narrower interest only in that rhythm: until then it merely sends
- * events that are dropped here. Without watchers there is no message and no timer.
+ * Tracks the watchers at this member, and sends their interest to all members, because any of them
+ * may own a lock. It sends a wider interest at once, and the current interest every 2 s while there
+ * is any. A narrower interest waits for that timer: until then, an owner merely sends events that
+ * are dropped here. Without watchers there is no message and no timer.
  *
  * <p>Events are hints. Those of one lock come in order, and none comes before the lock's register
  * holds the change. Some are lost when the owner dies or changes, or when a message is lost. A
@@ -69,7 +69,7 @@ public final class Watches {
 
         /**
          * Returns the principal that reads the events. By default the reader is unknown: where
-         * callers are told apart, it speaks for no subject.
+         * callers are authenticated, it acts for no subject.
          */
         default Principal reader() {
             return Principal.ANYBODY;
@@ -77,8 +77,8 @@ public final class Watches {
     }
 
     /**
-     * Starts to tell the watcher about the topic. Owners have been told of the interest before this
-     * returns. Safe to repeat.
+     * Starts to send the events of the topic to the watcher. The interest is sent to the owners
+     * before this returns. Safe to repeat.
      */
     public void start(Watcher watcher, Topic topic) {
         Set<Watcher> those = watchers.computeIfAbsent(topic, watched -> new LinkedHashSet<>());
@@ -89,7 +89,7 @@ public final class Watches {
         }
     }
 
-    /** Stops telling the watcher about the topic. Safe to repeat. */
+    /** Stops sending the events of the topic to the watcher. Safe to repeat. */
     public void stop(Watcher watcher, Topic topic) {
         Set<Watcher> those = watchers.get(topic);
         if (those != null && those.remove(watcher) && those.isEmpty()) {
@@ -114,7 +114,7 @@ public final class Watches {
         watchers.clear();
     }
 
-    /** Tells each watcher of the lock about the change, once. */
+    /** Notifies each watcher of the lock of the change, once. */
     public void changed(LockChange change) {
         if (names.isEmpty() && prefixes.isEmpty()) {
             return;
@@ -132,7 +132,7 @@ public final class Watches {
         hearing.forEach(watcher -> tell(watcher, LockEvents.CHANGED, EventDocuments.changed(change, watcher.reader())));
     }
 
-    /** Tells watchers what a new ring has changed, and tells its members what is watched here. */
+    /** Notifies watchers of a new ring, and sends the interest to the members of that ring. */
     public void ringChanged(RingView now) {
         RingView before = view;
         if (now.version() <= before.version()) {
@@ -153,7 +153,7 @@ public final class Watches {
     }
 
     /**
-     * Tells an owner what is watched here. It may not know, because it has just begun to serve a
+     * Sends the interest to one owner. The owner may lack it, because it has just begun to serve a
      * shard, or because the last message to it was lost.
      */
     public void tellOwner(String owner) {
@@ -185,7 +185,8 @@ public final class Watches {
         told = interest();
         view.members().forEach(member -> send.accept(member.id(), watching()));
         next.ifPresent(Timers.Timer::cancel);
-        // If there is no watcher left, owners have just been told so, and the rhythm ends.
+        // If there is no watcher left, the owners have just received an empty interest, and the
+        // timer stops.
         next = told.isEmpty() ? Optional.empty() : Optional.of(timers.after(REFRESH_INTERVAL, this::tellAll));
     }
 

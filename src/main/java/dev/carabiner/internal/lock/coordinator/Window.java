@@ -2,8 +2,8 @@ package dev.carabiner.internal.lock.coordinator;
 
 /**
  * Bounds what a member has in flight. All shards draw on one pool, and each also has a share of its
- * own, so that a slow owner holds up only its own shards. Whatever finds no room has something in
- * flight before it in its shard, whose end makes room.
+ * own, so that a slow owner holds up only its own shards. A shard without room always has a call in
+ * flight, so the end of that call admits the next one.
  */
 final class Window {
     private final int most;
@@ -23,7 +23,7 @@ final class Window {
         return all < pool || byShard[shard] < Math.max(1, pool / byShard.length);
     }
 
-    /** Changes the size, between a quarter of the first one and that. */
+    /** Changes the size of the pool, between a quarter of its initial size and all of it. */
     void resizeBy(int places) {
         pool = Math.max(most / 4, Math.min(most, pool + places));
     }

@@ -1,36 +1,28 @@
 /**
- * The callers' side of the lock service: the member that a caller is connected to finds the owner
- * of a lock, asks it, and keeps the caller's wait.
+ * The coordinator: the member that received a request sends it to the owner of the lock, retries
+ * it, and keeps the caller's wait.
  *
- * <p>May use {@code dev.carabiner}, {@code lock.documents}, {@code values}, {@code ring},
- * {@code lock.rules}, {@code protocol}, {@code lock.messages}, {@code base.trace}, {@code ports},
- * {@code membership} and {@code lock}; never {@code lock.owner}.
+ * <p>May use {@code dev.carabiner}, {@code values}, {@code ring}, {@code lock},
+ * {@code lock.documents}, {@code lock.messages}, {@code lock.rules}, {@code protocol},
+ * {@code base.trace}, {@code ports} and {@code membership}; never {@code lock.owner}.
  *
- * <p>Entry class: {@link LockCoordinator}, which keeps the waits. {@link LockRouter} asks owners,
- * {@link WaitReclaimer} reclaims the waits at a new owner, {@link Watches} passes on changes of
- * locks, {@link LossSubscriptions} tells a holder that its lease is lost. {@link ClosedConnections}
- * repeats what may be lost when the connection to a member ends.
+ * <p>An acquire enters at {@link LockCoordinator}, which keeps a {@link PendingAcquire} for it and
+ * may hold it in the {@link AcquireBacklog}. Every other request enters at {@link LockRouter}, where
+ * the commands of an acquire go too. The router starts a {@link Call}, and the call sends its
+ * attempts through the {@link CommandOutbox}. {@link WaitReclaimer} reclaims waits, {@link Watches}
+ * passes on the changes of locks, and {@link LossSubscriptions} notifies holders of lost leases.
  *
  * <p>Invariants:
  *
  * <ul>
  *   <li>A wait costs memory, never a thread. Nothing here blocks or borrows a worker.
- *   <li>The coordinator repeats a request until its owner has answered or its time is over. If the
- *       owner says {@code moved}, the coordinator looks at the ring and asks the next one. If
- *       the connection to the owner ends, the coordinator asks again at once.
- *   <li>Load costs no lease. New acquires wait in the {@link AcquireBacklog}, and only a {@link Window}
- *       of them is in flight. Renewals pass all that waits, except requests for the same lease. While
- *       an owner is slow, only a {@link LossProbe} is repeated.
- *   <li>An acquire that was never sent is never answered {@code held} or {@code timeout}.
- *   <li>Only a message that was sent after a caller arrived can answer that caller; an answer to an
- *       earlier message does not.
- *   <li>{@link CurrentRequest} carries the id of a request beside the work, to the owner and
- *       into logs.
+ *   <li>The coordinator retries a command until the owner replies or the deadline passes. While an
+ *       owner is only slow, it retries no more than a {@link LossProbe}.
+ *   <li>Overload ends no lease. Only a {@link Window} of acquires is in flight, and renewals and
+ *       releases pass the rest, by the ordering rule (see the page Architecture).
+ *   <li>An acquire that was never sent never fails with {@code held} or {@code timeout}.
+ *   <li>A caller's response comes from an attempt that was sent after that caller arrived.
  * </ul>
- *
- * <p>Glossary: the <b>coordinator</b> is the member that a caller is connected to. A <b>pending
- * acquire</b> is one <b>invocation</b> there. An <b>attempt</b> is one numbered message of a call.
- * The other words are those of {@code lock.rules}.
  */
 @NullMarked
 @CheckReturnValue
