@@ -58,7 +58,7 @@ import java.util.stream.Collectors;
  */
 public final class LockMember {
     /**
-     * How many calls may be under way. Each takes part of a kilobyte, and most live for two seconds
+     * How many calls may be pending. Each takes less than a kilobyte, and most live for two seconds
      * at most.
      */
     public static final int CALL_LIMIT = 100_000;
@@ -83,7 +83,7 @@ public final class LockMember {
 
     // Owned by the coordination context.
     private Set<String> members = Set.of();
-    /** Members that this one has seen leaving in order. */
+    /** Members that are draining, according to the last ring. */
     private Set<String> leavers = Set.of();
 
     public LockMember(LockPorts ports, SharedRing ring, LockSettings settings) {
@@ -135,7 +135,7 @@ public final class LockMember {
     }
 
     /**
-     * Counts the leases, waits and shards of this member. Looks at every lock that is held here.
+     * Counts the leases, waits and shards of this member. Visits every lock that is held here.
      */
     public LockStats stats() {
         assert ports.timers().isCurrent() : "not on the coordination context";
@@ -168,9 +168,8 @@ public final class LockMember {
     }
 
     /**
-     * Tells all other members which version of the ring this member sees, and checks whether its
-     * shards are still its own. A member that leaves repeats this, so that a lost message costs
-     * only moments.
+     * Sends this member's ring version to all others, and checks whether it still owns its shards.
+     * A draining member calls this at intervals, so that a lost message costs only moments.
      */
     public void nudge() {
         RingView view = ring.view();
@@ -181,7 +180,10 @@ public final class LockMember {
         lanes.forEach(ShardLane::look);
     }
 
-    /** Writes what is left of each lease that is served here, because there may be no handover. */
+    /**
+     * Writes a lease checkpoint for each lease that is served here, because there may be no
+     * handover.
+     */
     public void checkpoint() {
         lanes.forEach(ShardLane::checkpoint);
     }
@@ -220,7 +222,7 @@ public final class LockMember {
         return watches;
     }
 
-    /** Returns the tracker of the request that this member's coordinator is carrying out. */
+    /** Returns the tracker of the request that this member's coordinator is serving. */
     public CurrentRequest request() {
         return router.current();
     }
@@ -230,7 +232,7 @@ public final class LockMember {
         return subscriptions;
     }
 
-    /** Returns the locks that this member, as their owner, is asked about most. */
+    /** Returns the locks that this member, as their owner, gets the most commands for. */
     public HotLocks hotLocks() {
         return hotLocks;
     }
@@ -243,7 +245,7 @@ public final class LockMember {
         return ports.ticker();
     }
 
-    /** Returns whether as many calls of this kind are under way as one member allows. Renewals count apart. */
+    /** Returns whether {@link #CALL_LIMIT} is reached. Renewals are counted apart from the rest. */
     public boolean isBusy(CallTarget target) {
         return router.pendingLike(target) >= CALL_LIMIT;
     }
@@ -253,14 +255,13 @@ public final class LockMember {
         return router.outbox().lastAttempt();
     }
 
-    /** Asks the owner of {@code shard} to carry out one command, within {@code limit}. */
+    /** Sends a command that names no lease to the owner of a shard; fails after {@code limit}. */
     public Call call(int shard, Duration limit, Function<AttemptId, LockCommand> command) {
         return call(CallTarget.of(shard), limit, command, () -> true);
     }
 
     /**
-     * Asks the owner of a shard to carry out one command, within {@code limit} and for as
-     * long as {@code isWanted} says yes.
+     * Sends a command to the owner of a shard, as {@link LockRouter#call} describes.
      */
     public Call call(
             CallTarget target, Duration limit, Function<AttemptId, LockCommand> command, BooleanSupplier isWanted) {
@@ -297,7 +298,7 @@ public final class LockMember {
         }
         members = now;
         lanes.forEach(ShardLane::ringChanged);
-        // In this order, for what has waited longer comes before requests that are asked again.
+        // Reclaims go first, so that older waits reach a new owner before the retried acquires.
         coordinator.reclaims().all();
         router.ringChanged(view);
         watches.ringChanged(view);
@@ -308,9 +309,8 @@ public final class LockMember {
         interested.gone(id);
         diagnosis.history().missed();
         if (leavers.contains(id)) {
-            // The member that left has sent its callers to other coordinators. Do not forget their
-            // waits: they keep their places until they are reclaimed there, or for as long as any
-            // wait that is not reclaimed.
+            // The member drained, and has sent its callers to other coordinators. Their waits keep
+            // their places for the 6 s in which an owner expects a reclaim.
             return;
         }
         for (ShardLane lane : lanes) {

@@ -10,12 +10,12 @@ import java.time.Duration;
  * @param callers callers of this member that wait, whichever member serves their locks
  * @param serving how many shards this member serves
  * @param claiming how many shards this member is about to serve
- * @param backlog acquires that wait at this member for their turn
+ * @param backlog acquires that wait at this member for admission
  * @param inboxBytes the size of the commands that wait for a batch of a shard here
- * @param saturated whether, in the last 10 s, an acquire waited over a second for its turn, or was
- *     refused for want of room
+ * @param saturated whether, in the last 10 s, an acquire waited over a second for admission, or was
+ *     refused for lack of room
  * @param oldestWait among this member's callers, without standbys
- * @param deadlocks those that this member reports
+ * @param deadlocks the deadlocks that this member reports
  */
 public record LockStats(
         int leases,

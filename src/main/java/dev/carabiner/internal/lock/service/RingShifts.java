@@ -6,7 +6,7 @@ import dev.carabiner.internal.lock.Shards;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
 
-/** Tells an observer what each new ring moves. */
+/** Reports to an observer what each new ring moves. */
 final class RingShifts {
     private final Shards shards;
     private final LockObserver observer;
@@ -20,7 +20,7 @@ final class RingShifts {
         this.observer = observer;
     }
 
-    /** Starts to tell the observer of each new ring. */
+    /** Starts to report each new ring. */
     static void follow(SharedRing ring, Shards shards, LockObserver observer) {
         RingShifts shifts = new RingShifts(ring.view(), shards, observer);
         ring.onChange(shifts::changed);

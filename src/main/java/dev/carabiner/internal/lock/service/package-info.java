@@ -1,5 +1,6 @@
 /**
- * The lock service of one member: where the owner's side and the callers' side meet.
+ * The lock service of one member: it connects the member's coordinator and its lanes to the mesh
+ * and the ring.
  *
  * <p>May use {@code lock.diagnosis}, {@code values}, {@code dev.carabiner}, {@code lock.rules},
  * {@code lock.messages}, {@code base.trace}, {@code hotkeys}, {@code ports}, {@code lock},
