@@ -52,7 +52,7 @@ public final class Consensus {
     private static final Logger LOG = System.getLogger(Consensus.class.getName());
 
     /** How often a member tells the others what it knows, and looks at what there is to do. */
-    private static final Duration LOOK_INTERVAL = Duration.ofMillis(200);
+    private static final Duration TICK_INTERVAL = Duration.ofMillis(200);
 
     private final String self;
     private final MemberBus bus;
@@ -103,13 +103,13 @@ public final class Consensus {
         this.storage = environment.storage();
         this.generations = new GenerationTracker(self);
         storage.restore(generations, plan::parks, this::endSeat);
-        this.operations = new PendingOperations(environment.timers(), this::carry, storage.firstNumber());
+        this.operations = new PendingOperations(environment.timers(), this::forward, storage.firstNumber());
         this.turns = new Turns(environment.timers(), operations);
         this.counters = new CounterSession(self, operations, storage.firstNumber());
         this.others = new OtherMembers(self, contacts, this::send);
         others.namesakes().note(storage.names(), now());
         this.quorumLoss = new QuorumLossPolicy(self, plan, others);
-        this.joining = new Joining(self, plan, contacts, others, environment.ticker(), this::send, this::found);
+        this.joining = new Joining(self, plan, contacts, others, environment.ticker(), this::send, this::bootstrap);
         this.duties = new LeaderDuties(self, plan, others, operations, this::send);
         this.transfer = new StateTransfer(generations, environment, this::send);
         this.floor = new TokenFloor(operations, environment.tokens(), environment.ticker());
@@ -121,9 +121,9 @@ public final class Consensus {
         this.restart = new RestartCheck(self, others, this::send, generation().isPresent(), now());
         this.announcements = new Announcements(self, bus, contacts, generations, others, departure);
         this.statusReader = new StatusReader(self, plan, contacts, generations, others, joining);
-        generation().ifPresent(this::enter);
-        bus.onClosed(this::closed);
-        look();
+        generation().ifPresent(this::enterGeneration);
+        bus.onClosed(this::onConnectionClosed);
+        tick();
     }
 
     /** Has the leader carry out an operation. */
@@ -134,7 +134,7 @@ public final class Consensus {
     /** Returns one register. */
     public Register register(String name) {
         return new VersionedRegister(
-                name, operations, turns, this::asLeader, environment.tokens(), () -> seat.map(Seat::now));
+                name, operations, turns, this::proposeAsLeader, environment.tokens(), () -> seat.map(Seat::now));
     }
 
     /**
@@ -154,11 +154,11 @@ public final class Consensus {
      * @param first the voter that should lead it
      */
     public Future<Answer> seal(List<String> voters, String first) {
-        return asLeader(new Operation.Seal(voters, first));
+        return proposeAsLeader(new Operation.Seal(voters, first));
     }
 
     /** Appends an operation in the present term of this member. It is neither forwarded nor repeated. */
-    private Future<Answer> asLeader(Operation operation) {
+    private Future<Answer> proposeAsLeader(Operation operation) {
         return isLeader()
                 ? operations.once(operation)
                 : Future.succeededFuture(new Answer.Refused(Answer.Reason.NO_LEADER));
@@ -181,8 +181,8 @@ public final class Consensus {
         Optional<String> refusal = quorumLoss.refusalToBeginAnew(status(), voter);
         if (refusal.isEmpty() && voter.equals(self)) {
             seat.map(Seat::withTail)
-                    .or(() -> copy().map(Packet.Start::registers))
-                    .ifPresent(registers -> goOnAlone(generation().orElseThrow(), registers, true));
+                    .or(() -> parkedCopy().map(Packet.Start::registers))
+                    .ifPresent(registers -> continueAlone(generation().orElseThrow(), registers, true));
         } else if (refusal.isEmpty()) {
             others.survivors()
                     .groupOf(voter)
@@ -238,29 +238,29 @@ public final class Consensus {
         } else if (packet instanceof Packet.Silence silence) {
             seatIn(silence.group(), silence.generation()).ifPresent(here -> here.heardSilence(from));
         } else if (packet instanceof Packet.Call call) {
-            serve(from, call);
+            onForwardedCall(from, call);
         } else if (packet instanceof Packet.Reply reply) {
             operations.answered(from, reply.id(), reply.answer());
-            rival.answered(from, reply, now()).filter(this::givesWayTo).ifPresent(this::giveWay);
+            rival.answered(from, reply, now()).filter(this::yieldsTo).ifPresent(this::yieldTo);
         } else if (packet instanceof Packet.News news) {
-            hear(from, news);
+            onAnnouncement(from, news);
         } else {
-            govern(from, packet);
+            onControlPacket(from, packet);
         }
     }
 
     /** Takes a packet that concerns who keeps the registers. */
-    private void govern(String from, Packet packet) {
+    private void onControlPacket(String from, Packet packet) {
         if (packet instanceof Packet.Ask ask) {
             transfer.asked(from, ask);
         } else if (packet instanceof Packet.More more) {
             transfer.asked(from, more);
         } else if (packet instanceof Packet.Piece piece) {
-            transfer.received(from, piece).ifPresent(whole -> govern(from, whole));
+            transfer.received(from, piece).ifPresent(whole -> onControlPacket(from, whole));
         } else if (packet instanceof Packet.Start start) {
             if (generation().isPresent()
                     || joining.accepts(from, start.generation().group())) {
-                begin(start);
+                startGeneration(start);
             }
         } else if (packet instanceof Packet.BeginAnew anew) {
             var unused = generation()
@@ -297,20 +297,20 @@ public final class Consensus {
         bus.send(to, PacketCodec.encode(packet, contacts.format()));
     }
 
-    private void found(Generation first) {
+    private void bootstrap(Generation first) {
         LOG.log(Level.DEBUG, "registers: {0} starts with the voters {1}", first, first.voters());
         Packet.Start start = new Packet.Start(first, self, new Registers());
         first.members().filter(id -> !id.equals(self)).forEach(id -> send(id, start));
-        begin(start);
+        startGeneration(start);
     }
 
-    private void begin(Packet.Start start) {
+    private void startGeneration(Packet.Start start) {
         if (closed || !generations.begins(start)) {
             return;
         }
         Generation generation = start.generation();
         environment.listener().begins(self, generation, start.registers());
-        enter(generation);
+        enterGeneration(generation);
         if (generations.isVoter()) {
             SeatState state = new SeatState(start);
             storeNames(generation);
@@ -338,7 +338,7 @@ public final class Consensus {
     }
 
     /** Ends this member's part in the generation before. */
-    private void enter(Generation generation) {
+    private void enterGeneration(Generation generation) {
         joining.joined();
         transfer.reached(generation);
         endSeat();
@@ -348,7 +348,7 @@ public final class Consensus {
     }
 
     /** Leaves the group, and carries its registers into no other one. */
-    private void abandon(String reason) {
+    private void abandonGroup(String reason) {
         boolean stored = storage.seat().isPresent() || storage.copy().isPresent();
         storage.setAside();
         leaveGroup(reason + (stored ? "; its state is kept as journal.superseded in data.dir" : ""));
@@ -376,7 +376,7 @@ public final class Consensus {
         left.ifPresent(last -> floor.left(last.group(), known));
     }
 
-    private void hear(String from, Packet.News news) {
+    private void onAnnouncement(String from, Packet.News news) {
         Generation there = news.generation();
         long now = now();
         others.hears(from, news, generations, now);
@@ -391,12 +391,12 @@ public final class Consensus {
             // A voter keeps this member from forming a group, also one whose generation it cannot join.
             boolean later = generations.isLater(there);
             if ((later || there.voters().contains(from)) && joining.hears(from, news) && later) {
-                reach(from, news);
+                catchUp(from, news);
             }
         } else if (generations.isForeign(there)) {
-            meet(from, news);
+            onForeignGroup(from, news);
         } else if (generations.hears(there, news.committed())) {
-            reach(from, news);
+            catchUp(from, news);
         } else if (isLeader() && generations.isPresent(there) && there.voters().contains(from)) {
             duties.hears(from, news, now);
         } else if (generations.isPresent(there)
@@ -414,7 +414,7 @@ public final class Consensus {
      * are enough others. Voters need the registers. So does one that may have to go on alone, or to
      * help out soon.
      */
-    private void reach(String from, Packet.News news) {
+    private void catchUp(String from, Packet.News news) {
         Generation there = news.generation();
         boolean whole = there.members().count() >= plan.seats();
         // A seat is given up only for something that lasts.
@@ -426,7 +426,7 @@ public final class Consensus {
                 transfer.ask(from, there);
             }
         } else if (generations.follows(there)) {
-            enter(there);
+            enterGeneration(there);
             boolean unused = generations.hears(there, news.committed());
             leader = Optional.of(news.leader()).filter(id -> !id.isEmpty());
             announce();
@@ -435,25 +435,25 @@ public final class Consensus {
     }
 
     /** Another member belongs to another group. One of the two groups has to end. */
-    private void meet(String from, Packet.News news) {
+    private void onForeignGroup(String from, Packet.News news) {
         if (!news.committed() || news.leader().isEmpty()) {
             return;
         }
         if (!news.leader().equals(from)) {
             contacts.meet(news.leader());
-        } else if (givesWayTo(news.generation())) {
+        } else if (yieldsTo(news.generation())) {
             rival.ask(from, news.generation(), now());
         }
     }
 
-    private boolean givesWayTo(Generation other) {
+    private boolean yieldsTo(Generation other) {
         return generations.isForeign(other) && storage.isSound() && quorumLoss.givesWayTo(other, view(now()));
     }
 
     /** Another group has just committed, and this member's group has to end for it. */
-    private void giveWay(Generation other) {
+    private void yieldTo(Generation other) {
         if (!isLeader()) {
-            abandon("it has no leader, and " + other + " has one");
+            abandonGroup("it has no leader, and " + other + " has one");
             return;
         }
         LOG.log(
@@ -465,7 +465,7 @@ public final class Consensus {
         var unused = seal(List.of(), "");
     }
 
-    private void serve(String from, Packet.Call call) {
+    private void onForwardedCall(String from, Packet.Call call) {
         boolean needed = call.operation() instanceof Operation.Forget gone
                 && gone.member().equals(from)
                 && !duties.letsGo(from, seat, now());
@@ -474,7 +474,7 @@ public final class Consensus {
     }
 
     /** Sends an operation to the leader. Returns where it went; empty if no leader is known. */
-    private Optional<String> carry(long id, Operation operation) {
+    private Optional<String> forward(long id, Operation operation) {
         Optional<String> to = leader().filter(others::takesPackets);
         Optional<Generation> generation = generation();
         if (to.isEmpty() || generation.isEmpty() || (floor.isDueIn(generation.get()) && !operation.isInternal())) {
@@ -494,7 +494,7 @@ public final class Consensus {
         return to;
     }
 
-    private void closed(String peer) {
+    private void onConnectionClosed(String peer) {
         transfer.closed(peer);
         joining.closed(peer);
         others.closed(peer, now());
@@ -503,11 +503,11 @@ public final class Consensus {
         operations.closed(peer);
     }
 
-    private void look() {
+    private void tick() {
         if (closed) {
             return;
         }
-        Timers.Timer unused = environment.timers().within(LOOK_INTERVAL, this::look);
+        Timers.Timer unused = environment.timers().within(TICK_INTERVAL, this::tick);
         long now = now();
         others.liveness().heard(self, departure.intent(), true, now);
         storage.seat()
@@ -527,7 +527,7 @@ public final class Consensus {
         if (storage.save(generations) && generation().isEmpty()) {
             joining.look(departure.intent(), generations);
         } else if (storage.isSound()) {
-            generation().ifPresent(present -> watch(present, now));
+            generation().ifPresent(present -> checkQuorum(present, now));
         }
         generation().ifPresent(floor::look);
         duties.look(seat, now);
@@ -542,7 +542,7 @@ public final class Consensus {
         storage.name(others.namesakes().namesOf(voters), contacts.writtenFormat());
     }
 
-    private Optional<Packet.Start> copy() {
+    private Optional<Packet.Start> parkedCopy() {
         return storage.copy().filter(kept -> generations.isPresent(kept.generation()));
     }
 
@@ -555,7 +555,7 @@ public final class Consensus {
      *
      * @param now when this look began. By a later clock, a pause of this member would count as silence of its leader
      */
-    private void watch(Generation present, long now) {
+    private void checkQuorum(Generation present, long now) {
         if (leader().isPresent() && seat.isPresent()) {
             leaderNanos = now;
         }
@@ -565,9 +565,9 @@ public final class Consensus {
             case STAYS ->
                 quorumLoss.appeal(view).ifPresent(lost -> others.survivors().announce(lost, now));
             case HAS_NOT_BEGUN -> leaveGroup("it never started");
-            case HAS_ENDED -> abandon("its voters are gone");
+            case HAS_ENDED -> abandonGroup("its voters are gone");
             case GOES_ON_ALONE ->
-                goOnAlone(
+                continueAlone(
                         present,
                         seat.map(Seat::withTail)
                                 .orElseGet(
@@ -580,7 +580,7 @@ public final class Consensus {
         return new QuorumLossPolicy.View(
                 generation().orElseThrow(),
                 generations.holdsLatest(),
-                copy().isPresent(),
+                parkedCopy().isPresent(),
                 seat,
                 begunNanos,
                 leaderNanos,
@@ -593,7 +593,7 @@ public final class Consensus {
      *
      * @param forced whether an operator wants it, although commits are likely to be missing
      */
-    private void goOnAlone(Generation present, Registers registers, boolean forced) {
+    private void continueAlone(Generation present, Registers registers, boolean forced) {
         long wallMillis = Math.max(environment.ticker().wallMillis(), present.millis() + 1);
         leaveGroup(
                 forced
@@ -604,7 +604,7 @@ public final class Consensus {
         Registers known = plan.strict() ? registers : registers.withoutCheckpoints(environment.tokens());
         Registers raised = floor.raised(known, wallMillis, forced);
         // The others may have known another value under the same version.
-        begin(new Packet.Start(first, self, raised.renewed(first)));
+        startGeneration(new Packet.Start(first, self, raised.renewed(first)));
     }
 
     /** Lets this member give up its seat when it leaves. Otherwise a durable voter keeps it, if a quorum stays. */
@@ -699,9 +699,9 @@ public final class Consensus {
         @Override
         public void sealed(Operation.Seal seal, Registers registers) {
             if (seal.voters().isEmpty()) {
-                abandon("another group of this cluster is older");
+                abandonGroup("another group of this cluster is older");
             } else {
-                begin(new Packet.Start(generation.after(seal), seal.first(), registers));
+                startGeneration(new Packet.Start(generation.after(seal), seal.first(), registers));
             }
         }
 

@@ -137,8 +137,8 @@ final class ConsensusMutants {
                     "A generation begins with the registers of the one before.",
                     edit(
                             CONSENSUS,
-                            "begin(new Packet.Start(generation.after(seal), seal.first(), registers));",
-                            "begin(new Packet.Start(generation.after(seal), seal.first(), new Registers()));")),
+                            "startGeneration(new Packet.Start(generation.after(seal), seal.first(), registers));",
+                            "startGeneration(new Packet.Start(generation.after(seal), seal.first(), new Registers()));")),
             Mutant.of(
                     "a generation begins on the bare news",
                     "A member needs the registers, and asks for them.",
@@ -146,7 +146,7 @@ final class ConsensusMutants {
                             CONSENSUS,
                             "} else if (generations.hears(there, news.committed())) {",
                             "} else if (generations.hears(there, news.committed())) {"
-                                    + " begin(new Packet.Start(there, \"\", new Registers()));")),
+                                    + " startGeneration(new Packet.Start(there, \"\", new Registers()));")),
             Mutant.of(
                     "a member goes back to an earlier generation",
                     "A seat is never used again.",

@@ -75,7 +75,7 @@ final class GroupMutants {
                     "a former leader removes members",
                     "Its write is not forwarded.",
                     failing("LeadershipTest#compareAndSetAsLeader_ofAFollower_isNotForwarded"),
-                    edit("Consensus", "this::asLeader", "operations::begin")),
+                    edit("Consensus", "this::proposeAsLeader", "operations::begin")),
             Mutant.of(
                     "new members form an empty group beside the last voter",
                     "They wait for an operator.",

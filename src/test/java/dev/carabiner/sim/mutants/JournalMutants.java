@@ -73,7 +73,7 @@ final class JournalMutants {
             Mutant.of(
                     "calls are numbered from 0 in each process",
                     "The log would answer new calls.",
-                    edit(CONSENSUS, "this::carry, storage.firstNumber()", "this::carry, 0")),
+                    edit(CONSENSUS, "this::forward, storage.firstNumber()", "this::forward, 0")),
             Mutant.of(
                     "counts are numbered from 0 in each process",
                     "The group would take them for repeats.",
