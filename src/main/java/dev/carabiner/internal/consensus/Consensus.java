@@ -8,6 +8,7 @@ import dev.carabiner.internal.consensus.calls.VersionedRegister;
 import dev.carabiner.internal.consensus.group.ConsensusStatus;
 import dev.carabiner.internal.consensus.group.Departure;
 import dev.carabiner.internal.consensus.group.ForwardedCalls;
+import dev.carabiner.internal.consensus.group.GenerationPolicy;
 import dev.carabiner.internal.consensus.group.Joining;
 import dev.carabiner.internal.consensus.group.LeaderDuties;
 import dev.carabiner.internal.consensus.group.QuorumLossPolicy;
@@ -64,7 +65,7 @@ public final class Consensus {
     private final Turns turns;
     private final CounterSession counters;
     private final OtherMembers others;
-    private final QuorumLossPolicy quorumLoss;
+    private final GenerationPolicy policy;
     private final Joining joining;
     private final LeaderDuties duties;
     private final StateTransfer transfer;
@@ -74,6 +75,7 @@ public final class Consensus {
     private final RestartCheck restart;
     private final Announcements announcements;
     private final StatusReader statusReader;
+    private final Transitions transitions = new Transitions();
     private final RivalCheck rival = new RivalCheck(this::send);
     private final ForwardedCalls forwarded = new ForwardedCalls(this::send);
 
@@ -108,8 +110,10 @@ public final class Consensus {
         this.counters = new CounterSession(self, operations, storage.firstNumber());
         this.others = new OtherMembers(self, contacts, this::send);
         others.namesakes().note(storage.names(), now());
-        this.quorumLoss = new QuorumLossPolicy(self, plan, others);
         this.joining = new Joining(self, plan, contacts, others, environment.ticker(), this::send, this::bootstrap);
+        QuorumLossPolicy quorum = new QuorumLossPolicy(self, plan, others);
+        this.policy = new GenerationPolicy(
+                self, plan, contacts, storage, generations, others, joining, quorum, rival, this::send, transitions);
         this.duties = new LeaderDuties(self, plan, others, operations, this::send);
         this.transfer = new StateTransfer(generations, environment, this::send);
         this.floor = new TokenFloor(operations, environment.tokens(), environment.ticker());
@@ -178,18 +182,7 @@ public final class Consensus {
      * @return why this member refuses; empty if it has asked the voter
      */
     public Optional<String> beginAnew(String voter) {
-        Optional<String> refusal = quorumLoss.refusalToBeginAnew(status(), voter);
-        if (refusal.isEmpty() && voter.equals(self)) {
-            seat.map(Seat::withTail)
-                    .or(() -> parkedCopy().map(Packet.Start::registers))
-                    .ifPresent(registers -> continueAlone(generation().orElseThrow(), registers, true));
-        } else if (refusal.isEmpty()) {
-            others.survivors()
-                    .groupOf(voter)
-                    .or(() -> generation().map(Generation::group))
-                    .ifPresent(group -> send(voter, new Packet.BeginAnew(group)));
-        }
-        return refusal;
+        return policy.beginAnew(voter, status(), now());
     }
 
     /** Returns the latest generation that this member has reached; empty if it knows none. */
@@ -241,7 +234,7 @@ public final class Consensus {
             onForwardedCall(from, call);
         } else if (packet instanceof Packet.Reply reply) {
             operations.answered(from, reply.id(), reply.answer());
-            rival.answered(from, reply, now()).filter(this::yieldsTo).ifPresent(this::yieldTo);
+            policy.onReply(from, reply, now());
         } else if (packet instanceof Packet.News news) {
             onAnnouncement(from, news);
         } else {
@@ -347,122 +340,24 @@ public final class Consensus {
         others.liveness().begins(generation.voters(), begunNanos);
     }
 
-    /** Leaves the group, and carries its registers into no other one. */
-    private void abandonGroup(String reason) {
-        boolean stored = storage.seat().isPresent() || storage.copy().isPresent();
-        storage.setAside();
-        leaveGroup(reason + (stored ? "; its state is kept as journal.superseded in data.dir" : ""));
-    }
-
-    /** Ends this member's part in its group. It may join or form another one. */
-    private void leaveGroup(String reason) {
-        LOG.log(
-                Level.WARNING,
-                "registers: this member leaves {0}: {1}",
-                generation().map(Generation::toString).orElse("no group"),
-                reason);
-        Optional<Generation> left = generation();
-        left.ifPresent(last -> environment.listener().leaves(self, last));
-        Registers known = seat.map(Seat::now)
-                .or(() -> generations.start().map(Packet.Start::registers))
-                .orElseGet(Registers::new);
-        boolean served = seat.map(Seat::mayHaveServed).orElse(true);
-        endSeat();
-        storage.leave();
-        others.leaveGroup();
-        rival.end();
-        generations.leave(served);
-        // Last, for it reads all values, and this member may be leaving for lack of memory.
-        left.ifPresent(last -> floor.left(last.group(), known));
-    }
-
     private void onAnnouncement(String from, Packet.News news) {
-        Generation there = news.generation();
+        Generation announced = news.generation();
         long now = now();
         others.hears(from, news, generations, now);
-        if (generations.isPresent(there)) {
-            restart.hears(from, news);
+        if (!generations.isPresent(announced)) {
+            policy.onOtherGeneration(from, news, seat, now);
+            return;
         }
-        generations
-                .renounce(there, generations.isForeign(there) || joining.hasMissed(news))
-                .filter(left -> storage.save(generations))
-                .ifPresent(left -> send(from, left));
-        if (generation().isEmpty()) {
-            // A voter keeps this member from forming a group, also one whose generation it cannot join.
-            boolean later = generations.isLater(there);
-            if ((later || there.voters().contains(from)) && joining.hears(from, news) && later) {
-                catchUp(from, news);
-            }
-        } else if (generations.isForeign(there)) {
-            onForeignGroup(from, news);
-        } else if (generations.hears(there, news.committed())) {
-            catchUp(from, news);
-        } else if (isLeader() && generations.isPresent(there) && there.voters().contains(from)) {
+        restart.hears(from, news);
+        boolean unused = generations.hears(announced, news.committed());
+        boolean fromVoter = announced.voters().contains(from);
+        if (fromVoter && isLeader()) {
             duties.hears(from, news, now);
-        } else if (generations.isPresent(there)
-                && seat.isEmpty()
-                && there.voters().contains(from)
-                && !news.leader().isEmpty()) {
+        } else if (fromVoter && seat.isEmpty() && !news.leader().isEmpty()) {
             leader = Optional.of(news.leader());
             leaderNanos = now;
             operations.retry();
         }
-    }
-
-    /**
-     * A later generation has begun. A member without a part in it goes by what it hears, if there
-     * are enough others. Voters need the registers. So does one that may have to go on alone, or to
-     * help out soon.
-     */
-    private void catchUp(String from, Packet.News news) {
-        Generation there = news.generation();
-        boolean whole = there.members().count() >= plan.seats();
-        // A seat is given up only for something that lasts.
-        boolean needed = there.voters().contains(self)
-                || ((seat.isPresent() || storage.seat().isPresent()) && !news.committed());
-        if (!plan.strict() || !whole || needed) {
-            if (news.holds()) {
-                leaderNanos = now(); // The group has gone on, so it is not lost.
-                transfer.ask(from, there);
-            }
-        } else if (generations.follows(there)) {
-            enterGeneration(there);
-            boolean unused = generations.hears(there, news.committed());
-            leader = Optional.of(news.leader()).filter(id -> !id.isEmpty());
-            announce();
-            operations.retry();
-        }
-    }
-
-    /** Another member belongs to another group. One of the two groups has to end. */
-    private void onForeignGroup(String from, Packet.News news) {
-        if (!news.committed() || news.leader().isEmpty()) {
-            return;
-        }
-        if (!news.leader().equals(from)) {
-            contacts.meet(news.leader());
-        } else if (yieldsTo(news.generation())) {
-            rival.ask(from, news.generation(), now());
-        }
-    }
-
-    private boolean yieldsTo(Generation other) {
-        return generations.isForeign(other) && storage.isSound() && quorumLoss.givesWayTo(other, view(now()));
-    }
-
-    /** Another group has just committed, and this member's group has to end for it. */
-    private void yieldTo(Generation other) {
-        if (!isLeader()) {
-            abandonGroup("it has no leader, and " + other + " has one");
-            return;
-        }
-        LOG.log(
-                Level.ERROR,
-                "registers: two groups of this cluster have met; {0} is dissolved and its state is"
-                        + " lost, because {1} has more voters or is older",
-                generation().orElseThrow(),
-                other);
-        var unused = seal(List.of(), "");
     }
 
     private void onForwardedCall(String from, Packet.Call call) {
@@ -526,8 +421,9 @@ public final class Consensus {
         // A member says that it is fresh only when a restart cannot bring its seat back.
         if (storage.save(generations) && generation().isEmpty()) {
             joining.look(departure.intent(), generations);
-        } else if (storage.isSound()) {
-            generation().ifPresent(present -> checkQuorum(present, now));
+        } else if (storage.isSound() && generation().isPresent()) {
+            checkLeader(now);
+            policy.checkQuorum(now);
         }
         generation().ifPresent(floor::look);
         duties.look(seat, now);
@@ -542,69 +438,16 @@ public final class Consensus {
         storage.name(others.namesakes().namesOf(voters), contacts.writtenFormat());
     }
 
-    private Optional<Packet.Start> parkedCopy() {
-        return storage.copy().filter(kept -> generations.isPresent(kept.generation()));
-    }
-
     private boolean isLeaderless(long now) {
         return now - leaderNanos >= QuorumLossPolicy.LEADERLESS_TIMEOUT.toNanos();
     }
 
-    /**
-     * Leaves a group that cannot go on, or goes on alone, where that is allowed.
-     *
-     * @param now when this look began. By a later clock, a pause of this member would count as silence of its leader
-     */
-    private void checkQuorum(Generation present, long now) {
+    /** @param now when the tick began. A later time would count a pause as the leader's silence */
+    private void checkLeader(long now) {
         if (leader().isPresent() && seat.isPresent()) {
             leaderNanos = now;
         }
         leader = leader.filter(known -> !isLeaderless(now));
-        QuorumLossPolicy.View view = view(now);
-        switch (quorumLoss.decide(view)) {
-            case STAYS ->
-                quorumLoss.appeal(view).ifPresent(lost -> others.survivors().announce(lost, now));
-            case HAS_NOT_BEGUN -> leaveGroup("it never started");
-            case HAS_ENDED -> abandonGroup("its voters are gone");
-            case GOES_ON_ALONE ->
-                continueAlone(
-                        present,
-                        seat.map(Seat::withTail)
-                                .orElseGet(
-                                        () -> generations.start().orElseThrow().registers()),
-                        false);
-        }
-    }
-
-    private QuorumLossPolicy.View view(long now) {
-        return new QuorumLossPolicy.View(
-                generation().orElseThrow(),
-                generations.holdsLatest(),
-                parkedCopy().isPresent(),
-                seat,
-                begunNanos,
-                leaderNanos,
-                now);
-    }
-
-    /**
-     * Begins a new group with these registers of the present one. What only the other voters had
-     * committed is lost.
-     *
-     * @param forced whether an operator wants it, although commits are likely to be missing
-     */
-    private void continueAlone(Generation present, Registers registers, boolean forced) {
-        long wallMillis = Math.max(environment.ticker().wallMillis(), present.millis() + 1);
-        leaveGroup(
-                forced
-                        ? "an operator told this member to start a new group from its own state"
-                        : "all other voters are gone; this member continues alone");
-        Generation first = Generation.continuing(wallMillis, self);
-        // Outside strict mode, a renewal may have been committed without this member.
-        Registers known = plan.strict() ? registers : registers.withoutCheckpoints(environment.tokens());
-        Registers raised = floor.raised(known, wallMillis, forced);
-        // The others may have known another value under the same version.
-        startGeneration(new Packet.Start(first, self, raised.renewed(first)));
     }
 
     /** Lets this member give up its seat when it leaves. Otherwise a durable voter keeps it, if a quorum stays. */
@@ -649,6 +492,87 @@ public final class Consensus {
     public String toString() {
         return self + ": " + seat.map(Seat::toString).orElse("no seat") + ", "
                 + generation().map(Generation::toString).orElse("no generation");
+    }
+
+    /** Carries out the decisions of the {@link GenerationPolicy}. */
+    private final class Transitions implements GenerationPolicy.Participant {
+        @Override
+        public QuorumLossPolicy.View view(long now) {
+            Optional<Packet.Start> copy = storage.copy().filter(kept -> generations.isPresent(kept.generation()));
+            return new QuorumLossPolicy.View(
+                    generation().orElseThrow(), generations.holdsLatest(), copy, seat, begunNanos, leaderNanos, now);
+        }
+
+        @Override
+        public void download(String source, Generation generation) {
+            leaderNanos = now(); // The group has reached a later generation, so it is not lost.
+            transfer.ask(source, generation);
+        }
+
+        @Override
+        public void follow(Packet.News news) {
+            enterGeneration(news.generation());
+            boolean unused = generations.hears(news.generation(), news.committed());
+            leader = Optional.of(news.leader()).filter(id -> !id.isEmpty());
+            announce();
+            operations.retry();
+        }
+
+        @Override
+        public void leaveGroup(String reason) {
+            LOG.log(
+                    Level.WARNING,
+                    "registers: this member leaves {0}: {1}",
+                    generation().map(Generation::toString).orElse("no group"),
+                    reason);
+            Optional<Generation> left = generation();
+            left.ifPresent(last -> environment.listener().leaves(self, last));
+            Registers known = seat.map(Seat::now)
+                    .or(() -> generations.start().map(Packet.Start::registers))
+                    .orElseGet(Registers::new);
+            boolean served = seat.map(Seat::mayHaveServed).orElse(true);
+            endSeat();
+            storage.leave();
+            others.leaveGroup();
+            rival.end();
+            generations.leave(served);
+            // Last, for it reads all values, and this member may be leaving for lack of memory.
+            left.ifPresent(last -> floor.left(last.group(), known));
+        }
+
+        @Override
+        public void abandonGroup(String reason) {
+            boolean stored = storage.seat().isPresent() || storage.copy().isPresent();
+            storage.setAside();
+            leaveGroup(reason + (stored ? "; its state is kept as journal.superseded in data.dir" : ""));
+        }
+
+        @Override
+        public void dissolveGroup(Generation winner) {
+            LOG.log(
+                    Level.ERROR,
+                    "registers: two groups of this cluster have met; {0} is dissolved and its state is"
+                            + " lost, because {1} has more voters or is older",
+                    generation().orElseThrow(),
+                    winner);
+            var unused = seal(List.of(), "");
+        }
+
+        @Override
+        public void continueAlone(Registers registers, boolean forced) {
+            Generation present = generation().orElseThrow();
+            long wallMillis = Math.max(environment.ticker().wallMillis(), present.millis() + 1);
+            leaveGroup(
+                    forced
+                            ? "an operator told this member to start a new group from its own state"
+                            : "all other voters are gone; this member continues alone");
+            Generation first = Generation.continuing(wallMillis, self);
+            // Outside strict mode, a renewal may have been committed without this member.
+            Registers known = plan.strict() ? registers : registers.withoutCheckpoints(environment.tokens());
+            Registers raised = floor.raised(known, wallMillis, forced);
+            // The others may have known another value under the same version.
+            startGeneration(new Packet.Start(first, self, raised.renewed(first)));
+        }
     }
 
     /** Does for one seat what it cannot do itself. */
@@ -699,7 +623,7 @@ public final class Consensus {
         @Override
         public void sealed(Operation.Seal seal, Registers registers) {
             if (seal.voters().isEmpty()) {
-                abandonGroup("another group of this cluster is older");
+                transitions.abandonGroup("another group of this cluster is older");
             } else {
                 startGeneration(new Packet.Start(generation.after(seal), seal.first(), registers));
             }
@@ -708,7 +632,7 @@ public final class Consensus {
         @Override
         public void failed(Throwable cause) {
             if (!storage.survives(cause)) {
-                leaveGroup("it could not apply an entry: " + cause);
+                transitions.leaveGroup("it could not apply an entry: " + cause);
             }
         }
 

@@ -144,9 +144,10 @@ final class ConsensusMutants {
                     "A member needs the registers, and asks for them.",
                     edit(
                             CONSENSUS,
-                            "} else if (generations.hears(there, news.committed())) {",
-                            "} else if (generations.hears(there, news.committed())) {"
-                                    + " startGeneration(new Packet.Start(there, \"\", new Registers()));")),
+                            "policy.onOtherGeneration(from, news, seat, now);",
+                            "if (generation().isPresent() && generations.isLater(announced)) {"
+                                    + " startGeneration(new Packet.Start(announced, \"\", new Registers())); }"
+                                    + " policy.onOtherGeneration(from, news, seat, now);")),
             Mutant.of(
                     "a member goes back to an earlier generation",
                     "A seat is never used again.",

@@ -19,7 +19,10 @@ final class ProofMutants {
             Mutant.of(
                     "a group ends on the word of another leader",
                     "That leader has to commit an entry first.",
-                    edit(CONSENSUS, "rival.ask(from, news.generation(), now());", "yieldTo(news.generation());")),
+                    edit(
+                            "GenerationPolicy",
+                            "rival.ask(from, news.generation(), nowNanos);",
+                            "yieldTo(news.generation(), nowNanos);")),
             Mutant.of(
                     "a voter that has given up its seat still counts",
                     "The others go on without it, or call for an operator.",

@@ -45,14 +45,14 @@ public final class QuorumLossPolicy {
      * How things stand for one member.
      *
      * @param holdsLatest see {@code GenerationTracker.holdsLatest}
-     * @param keepsCopy whether its journal has the registers of this generation, without a seat
+     * @param copy the registers of this generation, if its journal has them without a seat
      * @param begunNanos when this member has taken part in the present generation first
      * @param leaderNanos when it last knew of a leader
      */
     public record View(
             Generation present,
             boolean holdsLatest,
-            boolean keepsCopy,
+            Optional<Packet.Start> copy,
             Optional<Seat> seat,
             long begunNanos,
             long leaderNanos,
@@ -93,7 +93,7 @@ public final class QuorumLossPolicy {
                 && (seated ? !plan.strict() || hasEverything(view) : !plan.strict() && view.holdsLatest())) {
             return Decision.GOES_ON_ALONE;
         }
-        if (view.keepsCopy() || awaited(present).findAny().isPresent()) {
+        if (view.copy().isPresent() || awaited(present).findAny().isPresent()) {
             return Decision.STAYS;
         }
         long gone = others.count(present, isDead.or(id -> others.isGone(present, id)));
@@ -127,7 +127,7 @@ public final class QuorumLossPolicy {
         if (!plan.strict() || !view.isLeaderless(LEADERLESS_TIMEOUT) || !isOver(present)) {
             return Optional.empty();
         }
-        return view.keepsCopy()
+        return view.copy().isPresent()
                 ? Optional.of(new Packet.Lost(present.group(), present.number(), 0, 0))
                 : view.seat().filter(Seat::mayHaveServed).map(seat -> seat.logEnd()
                         .asLost());

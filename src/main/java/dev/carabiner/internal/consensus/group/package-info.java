@@ -5,9 +5,9 @@
  * {@code consensus.seat}, {@code consensus.storage}, {@code consensus.packets},
  * {@code consensus.state}, and buffers and futures of Vert.x.
  *
- * <p>Entry classes: {@link Joining} for a member without a group, {@link LeaderDuties} for the
- * leader, {@link QuorumLossPolicy} for a member without a quorum, and {@link Departure} for one
- * that leaves.
+ * <p>Entry classes: {@link GenerationPolicy} decides when a member changes its generation or group.
+ * {@link Joining} serves a member without a group, {@link LeaderDuties} the leader,
+ * {@link QuorumLossPolicy} a member without a quorum, and {@link Departure} a member that leaves.
  */
 @NullMarked
 @CheckReturnValue

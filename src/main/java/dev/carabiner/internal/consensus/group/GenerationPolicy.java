@@ -1,0 +1,166 @@
+package dev.carabiner.internal.consensus.group;
+
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.seat.Seat;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Registers;
+import dev.carabiner.internal.consensus.storage.GenerationTracker;
+import dev.carabiner.internal.consensus.storage.Storage;
+import dev.carabiner.internal.consensus.voters.Contacts;
+import dev.carabiner.internal.consensus.voters.OtherMembers;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
+import java.util.Optional;
+
+/**
+ * Decides when this member moves to another generation without having applied a seal: it has fallen
+ * behind, has found another group, or its group has lost its quorum. The {@link Participant}
+ * carries the decisions out.
+ */
+public record GenerationPolicy(
+        String self,
+        VoterPlan plan,
+        Contacts contacts,
+        Storage storage,
+        GenerationTracker generations,
+        OtherMembers others,
+        Joining joining,
+        QuorumLossPolicy quorumLoss,
+        RivalCheck rival,
+        PacketSender sender,
+        Participant member) {
+
+    /** This member in its group, with the steps that it can take. */
+    public interface Participant {
+        /** Returns its state in the present generation, which must exist. */
+        QuorumLossPolicy.View view(long nowNanos);
+
+        /** Fetches the registers of a later generation, and enters it when they have arrived. */
+        void download(String source, Generation generation);
+
+        /** Enters a later generation at once, without a seat and without the registers. */
+        void follow(Packet.News announcement);
+
+        /** Leaves the group. The member may then join or form another one. */
+        void leaveGroup(String reason);
+
+        /** Leaves the group, and sets its journal aside, because no other group gets its registers. */
+        void abandonGroup(String reason);
+
+        /** Ends the group that it leads for all members, by a seal without voters. */
+        void dissolveGroup(Generation winner);
+
+        /**
+         * Starts a new group with these registers. Commits that only the other voters had are lost.
+         *
+         * @param forced whether an operator demands it, although commits are likely to be missing
+         */
+        void continueAlone(Registers registers, boolean forced);
+    }
+
+    /** Handles the announcement of any generation but the present one. */
+    public void onOtherGeneration(String from, Packet.News news, Optional<Seat> seat, long nowNanos) {
+        Generation announced = news.generation();
+        generations
+                .renounce(announced, generations.isForeign(announced) || joining.hasMissed(news))
+                .filter(left -> storage.save(generations))
+                .ifPresent(left -> sender.send(from, left));
+        boolean later = generations.isLater(announced);
+        if (generations.present().isEmpty()) {
+            // Any voter keeps this member from forming a group, even if this member cannot join it.
+            if ((later || announced.voters().contains(from)) && joining.hears(from, news) && later) {
+                catchUp(from, news, seat);
+            }
+        } else if (generations.isForeign(announced)) {
+            onForeignGroup(from, news, nowNanos);
+        } else if (later) {
+            catchUp(from, news, seat);
+        }
+    }
+
+    /**
+     * Moves to a later generation. A voter needs its registers. So does a member that may have to
+     * continue alone (the plan is not strict) or to vote soon (voters are lacking).
+     */
+    private void catchUp(String from, Packet.News news, Optional<Seat> seat) {
+        Generation announced = news.generation();
+        boolean whole = announced.members().count() >= plan.seats();
+        // A former voter keeps registers until the new generation has committed: it may never do so.
+        boolean needed = announced.voters().contains(self)
+                || ((seat.isPresent() || storage.seat().isPresent()) && !news.committed());
+        if (!plan.strict() || !whole || needed) {
+            if (news.holds()) {
+                member.download(from, announced);
+            }
+        } else if (generations.follows(announced)) {
+            member.follow(news);
+        }
+    }
+
+    /** One of two groups has to end. This member probes the other's leader before it yields. */
+    private void onForeignGroup(String from, Packet.News news, long nowNanos) {
+        if (!news.committed() || news.leader().isEmpty()) {
+            return;
+        }
+        if (!news.leader().equals(from)) {
+            contacts.meet(news.leader());
+        } else if (yieldsTo(news.generation(), nowNanos)) {
+            rival.ask(from, news.generation(), nowNanos);
+        }
+    }
+
+    /** Yields to another group if this reply proves that the other group has just committed. */
+    public void onReply(String from, Packet.Reply reply, long nowNanos) {
+        rival.answered(from, reply, nowNanos)
+                .filter(other -> yieldsTo(other, nowNanos))
+                .ifPresent(other -> yieldTo(other, nowNanos));
+    }
+
+    private boolean yieldsTo(Generation other, long nowNanos) {
+        return generations.isForeign(other) && storage.isSound() && quorumLoss.givesWayTo(other, member.view(nowNanos));
+    }
+
+    private void yieldTo(Generation other, long nowNanos) {
+        if (member.view(nowNanos).seat().filter(Seat::isLeader).isPresent()) {
+            member.dissolveGroup(other);
+        } else {
+            member.abandonGroup("it has no leader, and " + other + " has one");
+        }
+    }
+
+    /** Leaves a group that can never commit again, or continues alone where that is allowed. */
+    public void checkQuorum(long nowNanos) {
+        QuorumLossPolicy.View view = member.view(nowNanos);
+        switch (quorumLoss.decide(view)) {
+            case STAYS ->
+                quorumLoss.appeal(view).ifPresent(lost -> others.survivors().announce(lost, nowNanos));
+            case HAS_NOT_BEGUN -> member.leaveGroup("it never started");
+            case HAS_ENDED -> member.abandonGroup("its voters are gone");
+            case GOES_ON_ALONE ->
+                member.continueAlone(
+                        view.seat()
+                                .map(Seat::withTail)
+                                .orElseGet(
+                                        () -> generations.start().orElseThrow().registers()),
+                        false);
+        }
+    }
+
+    /** Handles an operator's {@code --begin-anew}. Returns why this member refuses, if it does. */
+    public Optional<String> beginAnew(String voter, ConsensusStatus status, long nowNanos) {
+        Optional<String> refusal = quorumLoss.refusalToBeginAnew(status, voter);
+        if (refusal.isEmpty() && voter.equals(self)) {
+            QuorumLossPolicy.View view = member.view(nowNanos);
+            view.seat()
+                    .map(Seat::withTail)
+                    .or(() -> view.copy().map(Packet.Start::registers))
+                    .ifPresent(registers -> member.continueAlone(registers, true));
+        } else if (refusal.isEmpty()) {
+            others.survivors()
+                    .groupOf(voter)
+                    .or(() -> generations.present().map(Generation::group))
+                    .ifPresent(group -> sender.send(voter, new Packet.BeginAnew(group)));
+        }
+        return refusal;
+    }
+}
