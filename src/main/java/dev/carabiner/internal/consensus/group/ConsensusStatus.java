@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How the registers stand, as one member sees it.
+ * The state of the consensus, as one member sees it.
  *
  * @param generation the latest that the member knows; empty before a group has formed
- * @param present the voters of it that are here, and have not given up their seats
- * @param out the voters of it that will never take part again; known only while there is no leader
+ * @param present its voters that are reachable, and have not given up their seats
+ * @param out its voters that will never take part again; known only while there is no leader
  * @param ready how many members are ready to form a group, as long as there is none
- * @param needed how many that takes
- * @param strangers how many members know of no group either, but form none with this one, for they
- *     were given other addresses
- * @param lastVoter a voter of a group that has lost its majority; no new group forms beside it
- * @param survivors the voters that wait for an operator, first the one to begin anew with
+ * @param needed how many members forming needs
+ * @param strangers how many fresh members will not form a group with this member, for example
+ *     because they were given other addresses
+ * @param lastVoter a voter of a group that has lost its quorum; no new group forms beside it
+ * @param survivors the voters that wait for an operator; the best for {@code --begin-anew} is first
  */
 public record ConsensusStatus(
         Optional<Generation> generation,
@@ -27,7 +27,7 @@ public record ConsensusStatus(
         int strangers,
         Optional<String> lastVoter,
         List<String> survivors) {
-    /** What a member knows before it has looked. */
+    /** The status before the first one was read. */
     public static final ConsensusStatus UNKNOWN = new ConsensusStatus(
             Optional.empty(), Optional.empty(), List.of(), List.of(), 0, 0, 0, Optional.empty(), List.of());
 
@@ -37,7 +37,7 @@ public record ConsensusStatus(
         survivors = List.copyOf(survivors);
     }
 
-    /** Whether so many voters are here that they can elect a leader, if there is none now. */
+    /** Whether enough voters are reachable to elect a leader. */
     public boolean hasMajority() {
         return generation.filter(known -> present.size() >= known.majority()).isPresent();
     }

@@ -14,7 +14,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Optional;
 
-/** Knows whether this member means to stay, and decides when one that leaves may go. */
+/** Tracks whether this member stays or leaves, and decides when it may shut down. */
 public final class Departure {
     private final String self;
     private final GenerationTracker generations;
@@ -26,7 +26,7 @@ public final class Departure {
     // Owned by the coordination context.
     private Intent intent;
     private Optional<Promise<Void>> released = Optional.empty();
-    /** The generation whose leader knows that this member goes. */
+    /** The generation whose leader has confirmed that this member leaves. */
     private Optional<Generation> knownIn = Optional.empty();
 
     private boolean tellingLeader;
@@ -51,7 +51,7 @@ public final class Departure {
         this.others = others;
     }
 
-    /** A member whose disk has failed offers its seat to others. */
+    /** Returns the status to announce. A member whose disk has failed is not eligible to vote. */
     public Intent intent() {
         if (keepsSeat()) {
             return intent == Intent.GOES ? Intent.STOPS : Intent.STAYS;
@@ -68,7 +68,7 @@ public final class Departure {
         returns = false;
     }
 
-    /** Offers the seat of this member to another one. Returns false if it is going already. */
+    /** Offers this member's seat to others. Returns false if it is leaving already. */
     public boolean prepare() {
         if (intent == Intent.GOES) {
             return false;
@@ -77,7 +77,7 @@ public final class Departure {
         return true;
     }
 
-    /** Begins to go. Completes when the others no longer need this member. */
+    /** Starts to leave. Completes when the others no longer need this member. */
     public Future<Void> begin() {
         intent = Intent.GOES;
         counters.close();
@@ -87,9 +87,9 @@ public final class Departure {
     }
 
     /**
-     * Releases a member that goes, if it is not needed any more.
+     * Completes the departure, if one is in progress and this member is not needed any more.
      *
-     * @param leaderless whether this member has long heard no leader
+     * @param leaderless whether this member has known no leader for the leaderless timeout
      */
     public void look(boolean leaderless) {
         released.ifPresent(left -> {
@@ -101,14 +101,14 @@ public final class Departure {
     }
 
     /**
-     * Has the leader carry out a last operation of this member, once for each generation. A seal
-     * that names this member may be on its way. The log keeps the order: such a seal ends the
-     * generation, and the operation behind it is refused. After this operation, the leader names
-     * this member no more. For a voter that keeps its seat, the leader takes the operation only if a
-     * quorum stays. So of several that stop at once, not too many go.
+     * Sends this member's last operation to the leader, once for each generation. A seal that names
+     * this member may be in flight. The log orders the two: such a seal ends the generation, and
+     * the operation behind it is refused. After the operation, the leader no longer names this
+     * member. From a voter that keeps its seat, the leader accepts the operation only if a quorum
+     * stays. So voters that stop at the same time cannot end the quorum.
      *
-     * <p>The operation also drops the results of this member's counts. So it waits for those that are
-     * under way: a count that was sent again behind it would be applied twice.
+     * <p>The operation also drops this member's counter session. So it waits for the counter
+     * operations in flight: a retry behind it would be applied twice.
      */
     public void tellLeader() {
         Optional<Generation> present = generations.present();

@@ -15,17 +15,17 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Forms a group among members that know of none. Each promises itself to the one with the lowest
- * id. With enough promises, that member proposes the first generation. It begins only when as many
- * members have taken the proposal, for a promise may have been taken back meanwhile.
+ * Forms a group among fresh members. Each sends a promise to the member with the lowest id. With
+ * enough promises, that member proposes the first generation. The generation starts only when
+ * enough members have accepted the proposal, because a promise may have been recalled meanwhile.
  *
- * <p>A member has given itself to one other at most, and joins no group until it has itself back.
+ * <p>A member gives at most one promise at a time, and joins no other group until it is returned.
  * So of two groups that form at the same time, only one can get enough members.
  */
 final class Forming {
-    /** How long a proposal waits to be taken. */
+    /** How long the proposer waits for its proposal to be accepted. */
     static final Duration PROPOSAL_TIMEOUT = Duration.ofSeconds(2);
-    /** How long a member that has taken a proposal waits for its begin. */
+    /** How long a member that has accepted a proposal waits for the generation to start. */
     static final Duration BEGIN_TIMEOUT = Duration.ofSeconds(5);
 
     private final String self;
@@ -37,7 +37,7 @@ final class Forming {
     private Optional<Proposal> proposal = Optional.empty();
     private long lastNumber;
 
-    /** The promise that this member has given, and the proposal that it has taken for it. */
+    /** The promise that this member has given, and the group whose proposal it has accepted. */
     private record Given(String to, long number, Optional<String> group, long sinceNanos) {}
 
     private record Proposal(Generation generation, int needed, Set<String> taken, long sinceNanos) {}
@@ -47,21 +47,20 @@ final class Forming {
         this.sender = sender;
     }
 
-    /** Whether this member belongs to itself, and may join a group. */
+    /** Whether this member has neither an open promise nor a proposal, and so may join a group. */
     boolean isFree() {
         return given.isEmpty() && proposal.isEmpty();
     }
 
-    /** Whether this member has promised itself to that one. */
     boolean isGivenTo(String id) {
         return given.filter(mine -> mine.to().equals(id)).isPresent();
     }
 
     /**
-     * Does the next step.
+     * Gives a promise, recalls it, or proposes a group, whichever is due.
      *
-     * @param others all members that are here, know of no group, and may take part
-     * @param needed how many members it takes to form a group
+     * @param others all connected fresh members that may take part
+     * @param needed how many members forming needs
      * @param seats how many of them vote
      * @param ready whether this member may propose a group now
      */
@@ -84,10 +83,7 @@ final class Forming {
         }
     }
 
-    /**
-     * Gives up what has taken too long. Call this before {@link #look}, and also while no
-     * group may form.
-     */
+    /** Drops what has timed out. Call this before {@link #look}, and also while none may form. */
     void expire(long nowNanos) {
         given = given.filter(mine -> mine.group().isEmpty() || nowNanos - mine.sinceNanos() < BEGIN_TIMEOUT.toNanos());
         if (proposal.filter(made -> nowNanos - made.sinceNanos() >= PROPOSAL_TIMEOUT.toNanos())
@@ -102,7 +98,7 @@ final class Forming {
         sender.send(to, new Packet.Promise(lastNumber));
     }
 
-    /** Asks for the promise back. A member that waits for the begin of a group does not. */
+    /** Recalls this member's promise, unless it has accepted a proposal already. */
     void giveUp() {
         given.filter(mine -> mine.group().isEmpty())
                 .ifPresent(mine -> sender.send(mine.to(), new Packet.Recall(mine.number())));
@@ -122,7 +118,7 @@ final class Forming {
         held.forEach((id, number) -> sender.send(id, new Packet.Proposal(number, first.group())));
     }
 
-    /** Another member has promised itself to this one. */
+    /** Holds another member's promise, or returns it if this member is not free. */
     void promised(String from, long number) {
         if (proposal.isPresent() || given.isPresent()) {
             sender.send(from, new Packet.Returned(number));
@@ -131,7 +127,7 @@ final class Forming {
         }
     }
 
-    /** Another member wants its promise back. */
+    /** Returns a recalled promise, unless this member has made a proposal with it. */
     void recalled(String from, long number) {
         if (proposal.isEmpty() && held.remove(from, number)) {
             sender.send(from, new Packet.Returned(number));
@@ -140,12 +136,11 @@ final class Forming {
         }
     }
 
-    /** This member has its promise back. */
     void returned(String from, long number) {
         given = given.filter(mine -> !mine.to().equals(from) || mine.number() != number);
     }
 
-    /** The member to which this one is promised proposes a group. */
+    /** Accepts a proposal, if it comes from the holder of this member's promise. */
     void proposed(String from, long number, String group, long nowNanos) {
         given.filter(mine -> mine.to().equals(from)
                         && mine.number() == number
@@ -156,11 +151,7 @@ final class Forming {
                 });
     }
 
-    /**
-     * Another member has taken a proposal of this one.
-     *
-     * @return the generation that has to begin now; empty if it has to wait
-     */
+    /** Counts an acceptance. Returns the generation to start now; empty if more are needed. */
     Optional<Generation> taken(String from, String group) {
         Optional<Proposal> made =
                 proposal.filter(mine -> mine.generation().group().equals(group) && held.containsKey(from));
@@ -168,9 +159,7 @@ final class Forming {
         return begin(made);
     }
 
-    /**
-     * Returns the generation that has to begin now, if a group needs no other member; else empty.
-     */
+    /** Returns the generation to start now, if the proposal needs no other member; else empty. */
     Optional<Generation> alone() {
         return begin(proposal);
     }
@@ -190,10 +179,7 @@ final class Forming {
         return begun;
     }
 
-    /**
-     * Whether a first generation may begin here: this member has taken the proposal, and still
-     * waits for the begin.
-     */
+    /** Whether this member has accepted the proposal for this group, and waits for its start. */
     boolean awaits(String from, String group) {
         return given.filter(mine -> mine.to().equals(from))
                 .flatMap(Given::group)
@@ -208,7 +194,7 @@ final class Forming {
         returnAll();
     }
 
-    /** The connection to another member has ended, and with it all that was agreed on it. */
+    /** Promises and acceptances end with the connection on which they were sent. */
     void closed(String peer) {
         held.remove(peer);
         proposal.ifPresent(mine -> mine.taken().remove(peer));

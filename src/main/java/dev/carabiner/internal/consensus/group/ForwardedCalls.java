@@ -7,7 +7,7 @@ import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Operation;
 import java.util.Optional;
 
-/** Proposes the operations that other members send to this one as their leader, and answers them. */
+/** Proposes the operations that other members forward to this leader, and replies to them. */
 public final class ForwardedCalls {
     private final PacketSender sender;
 
@@ -15,11 +15,7 @@ public final class ForwardedCalls {
         this.sender = sender;
     }
 
-    /**
-     * Takes a call.
-     *
-     * @param seat of this member in the generation that the call names; empty refuses the call
-     */
+    /** Proposes a call in the seat of the generation that it names; without one, refuses it. */
     public void serve(String from, Packet.Call call, Optional<Seat> seat) {
         seat.ifPresentOrElse(
                 here -> propose(here, from, call),

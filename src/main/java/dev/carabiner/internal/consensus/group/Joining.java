@@ -17,16 +17,11 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/**
- * How a member that knows of no group gets into one: it joins that of others, or forms one with
- * those that know of none either.
- */
+/** Brings a fresh member into a group: it joins an existing one, or forms one with others. */
 public final class Joining {
-    /** How many members one that knows of no group tells others of. */
+    /** The most connected members that a fresh member lists in a {@link Packet.Fresh}. */
     private static final int INTRODUCTION_LIMIT = 100;
-    /**
-     * How long after news of a group a member forms no other one. It may take that long to join.
-     */
+    /** How long a member forms no group after an announcement. Joining may take that long. */
     private static final Duration FORMING_DELAY = Duration.ofSeconds(2);
 
     private final String self;
@@ -38,16 +33,16 @@ public final class Joining {
     private final Consumer<Generation> founder;
     private final Forming forming;
 
-    /** Whether an operator has told this member to form the first group without others. */
+    /** Whether an operator has allowed this member to form the first group alone. */
     private boolean formsAlone;
-    /** The voter of a lost group from which the last news came. */
+    /** A voter that may keep the registers of the lost group that was announced last. */
     private Optional<String> lastVoter = Optional.empty();
-    /** The generation whose registers this member has asked for. */
+    /** The generation that this member has agreed to join, and whose registers it accepts. */
     private Optional<Generation> asked = Optional.empty();
-    /** When this member last heard of a group that it may join. */
+    /** When the last announcement arrived that keeps this member from forming a group. */
     private Optional<Long> newsNanos = Optional.empty();
 
-    /** @param founder lets the first generation of a new group begin */
+    /** @param founder starts the first generation of a new group */
     public Joining(
             String self,
             VoterPlan plan,
@@ -77,10 +72,11 @@ public final class Joining {
             // A voter that knows of no group has lost its seat, and needs a new one.
             boolean unseated =
                     present.filter(known -> known.voters().contains(from)).isPresent();
-            // It has been given one, and another seal would only restart its download.
+            // A later generation has given it a seat already. Another seal would restart its
+            // download.
             boolean loading = present.filter(known -> known.isAtLeast(fresh.left(), fresh.reached() + 1))
                     .isPresent();
-            // Others may vote once they know of this group.
+            // Any other fresh member becomes a candidate only once it announces this group.
             others.liveness().heard(from, unseated ? Intent.STAYS : Intent.WATCHES, !unseated || loading, now);
             fresh.others().stream().filter(id -> !id.equals(self)).forEach(contacts::meet);
             others.isFresh(from, fresh.founds() && fresh.founders() == contacts.founders(), now);
@@ -97,14 +93,15 @@ public final class Joining {
         }
     }
 
-    /** Takes note of a group of others. Returns whether this member can join it now. */
+    /** Handles an announcement while this member is fresh. Returns whether it can join now. */
     public boolean hears(String from, Packet.News news) {
         Generation there = news.generation();
         if (mayComeToNothing(news)) {
             return false;
         }
         if (news.leader().isEmpty() && others.isLost(there)) {
-            // A new, empty group would end the last copy of the registers. That is for an operator to decide.
+            // An empty group would replace the last copy of the registers. An operator decides
+            // that.
             boolean keeps = there.voters().contains(from) ? !news.unseated() : VoterIds.isDurable(from) && news.holds();
             // The sender stays in its generation for as long as a durable voter may come back.
             Optional<String> keeper = keeps
@@ -133,16 +130,13 @@ public final class Joining {
         return !news.committed() && news.generation().isFirst();
     }
 
-    /** Whether these are news of a group that forms without this member, whatever it names. */
+    /** Whether the announced group forms without this member, even if it names it as a voter. */
     public boolean hasMissed(Packet.News news) {
         return mayComeToNothing(news)
                 && !forming.isGivenTo(news.generation().voters().get(0));
     }
 
-    /**
-     * Whether this member has just heard of a group that it should join rather than form
-     * another one.
-     */
+    /** Whether this member knows of a group beside which it must not form another one. */
     private boolean hasNews() {
         return carrier().isPresent()
                 || newsNanos
@@ -154,14 +148,14 @@ public final class Joining {
         return others.carrier().filter(id -> plan.strict());
     }
 
-    /** Whether this member, which has no group, may join the one that sends its registers. */
+    /** Whether this fresh member may join the group whose registers have arrived. */
     public boolean accepts(String from, String group) {
         return forming.awaits(from, group)
                 || (forming.isFree()
                         && asked.filter(known -> known.group().equals(group)).isPresent());
     }
 
-    /** Forms a group with others that know of none, if this member may. */
+    /** Continues forming a group, if this member may, and announces that it is fresh. */
     public void look(Intent intent, GenerationTracker generations) {
         forming.expire(ticker.nanoTime());
         int founders = contacts.founders();
@@ -185,7 +179,7 @@ public final class Joining {
         List<String> partners = others.partners().stream()
                 .filter(id -> connected.contains(id) && isFounder.test(id))
                 .toList();
-        // A member that begins alone must be sure that none of the others knows of a group.
+        // A member that forms a group alone must be sure that all connected members are fresh.
         boolean alone = formsAlone || !plan.strict();
         boolean sure = contacts.hasSearched() && (!alone || others.fresh().containsAll(connected));
         forming.look(

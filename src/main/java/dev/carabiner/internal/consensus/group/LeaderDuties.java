@@ -21,19 +21,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What the leader does besides carrying out operations: it has a new generation begin if voters
- * have to be replaced, another one should lead or a long log is quiet, and forgets the counters'
- * callers that are gone.
+ * The leader's periodic work. It seals the generation to replace voters, to hand over the
+ * leadership, or to compact a quiet log. It also drops the counter sessions of members that are
+ * gone.
  */
 public final class LeaderDuties {
-    /** How long a leader keeps the results of counters for a member that is not here. */
+    /** How often the leader drops the counter sessions of members that are gone. */
     private static final Duration SESSION_TIMEOUT = Duration.ofMinutes(1);
 
     private static final int MAX_SESSIONS = 1_000;
 
     private final String self;
     private final VoterPlan plan;
-
     private final OtherMembers others;
     private final PendingOperations operations;
     private final LivenessCheck livenessCheck;
@@ -45,7 +44,6 @@ public final class LeaderDuties {
             String self, VoterPlan plan, OtherMembers others, PendingOperations operations, PacketSender sender) {
         this.self = self;
         this.plan = plan;
-
         this.others = others;
         this.operations = operations;
         this.livenessCheck = new LivenessCheck(sender);
@@ -58,7 +56,7 @@ public final class LeaderDuties {
         livenessCheck.end();
     }
 
-    /** Looks at what there is to do, if this member leads. */
+    /** Seals the generation or drops sessions as needed, if this member leads. */
     public void look(Optional<Seat> seat, long nowNanos) {
         seat.filter(Seat::isLeader).ifPresent(leading -> lead(leading, nowNanos));
     }
@@ -100,7 +98,7 @@ public final class LeaderDuties {
                 .orElse("");
     }
 
-    /** A member wants to go. Returns whether it may: it has no seat, or the group can do without it as it is. */
+    /** Whether a member may leave now: it has no seat, or it stops and a quorum stays. */
     public boolean letsGo(String member, Optional<Seat> seat, long nowNanos) {
         Optional<Generation> votesIn =
                 seat.map(Seat::generation).filter(present -> present.voters().contains(member));
@@ -114,7 +112,7 @@ public final class LeaderDuties {
                 && nextVoters(votesIn.get(), members).isEmpty();
     }
 
-    /** Takes news of another voter of the present generation. Call this while this member leads. */
+    /** Hands the leadership to a voter that reaches more members. Call this only on the leader. */
     public void hears(String voter, Packet.News news, long nowNanos) {
         boolean follows = news.intent() == Intent.STAYS && !news.unseated();
         if (placement.shouldLead(
@@ -123,7 +121,7 @@ public final class LeaderDuties {
         }
     }
 
-    /** A member lives, as it says. A change of the voters may have waited for that. */
+    /** Handles a pong. A seal may have waited for it. */
     public void answered(String id, long call, Optional<Seat> seat, long nowNanos) {
         if (livenessCheck.answered(id, call, nowNanos)) {
             look(seat, nowNanos);
@@ -141,7 +139,7 @@ public final class LeaderDuties {
     }
 
     private void forget(Collection<String> counting) {
-        // A member that was suspended may ask once more, unless there are too many like it.
+        // A suspended member may still retry, so its session stays unless there are too many.
         counting.stream()
                 .filter(member -> !others.liveness().isKnown(member))
                 .filter(member -> counting.size() > MAX_SESSIONS || others.hasEnded(member))

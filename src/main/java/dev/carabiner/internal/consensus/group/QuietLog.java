@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Finds that a long log has nearly stopped growing. It may take days to become full, and each voter
- * would keep it in memory until then.
+ * Detects a long log that has nearly stopped growing. It may take days to become full, and each
+ * voter would keep it in memory until then.
  */
 final class QuietLog {
     static final Duration INTERVAL = Duration.ofSeconds(20);
@@ -23,9 +23,9 @@ final class QuietLog {
     }
 
     /**
-     * Takes the length of the log. Returns whether it should be compacted now.
+     * Returns whether a log of this size should be compacted now.
      *
-     * @param registerBytes what a new generation writes to each journal
+     * @param registerBytes the bytes that a new generation writes to each journal
      */
     boolean shouldEnd(long bytes, LongSupplier registerBytes, long nowNanos) {
         if (nowNanos - lookedNanos < INTERVAL.toNanos()) {

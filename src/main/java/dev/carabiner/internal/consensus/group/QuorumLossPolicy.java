@@ -12,18 +12,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * Decides whether the group of a member can go on, and what the member does if not. Does
- * nothing itself.
- */
+/** Decides whether a member's group can continue, and what the member should do if not. */
 public final class QuorumLossPolicy {
     /** How long a group may be without a leader before a member turns to another group. */
     public static final Duration LEADERLESS_TIMEOUT = Duration.ofSeconds(2);
     /** How long the first generation may take until it has committed an entry. */
     private static final Duration FOUNDING_TIMEOUT = Duration.ofSeconds(5);
-    /**
-     * How long all others may be silent before a member counts them as dead, where that is allowed.
-     */
+    /** How long a voter may be silent before it counts as dead, where silence is enough. */
     private static final Duration DEATH_TIMEOUT = Duration.ofSeconds(10);
 
     private final String self;
@@ -35,18 +30,18 @@ public final class QuorumLossPolicy {
         STAYS,
         /** Leaves the group: it has never served, and never will. */
         HAS_NOT_BEGUN,
-        /** Leaves the group: others alone can know what it has committed, and they have ended. */
+        /** Leaves the group: only its voters knew what it has committed, and they have ended. */
         HAS_ENDED,
-        /** Begins a new group with the registers of this one. */
+        /** Starts a new group with the registers of this one. */
         GOES_ON_ALONE
     }
 
     /**
-     * How things stand for one member.
+     * The state of one member in its present generation.
      *
-     * @param holdsLatest see {@code GenerationTracker.holdsLatest}
+     * @param holdsLatest whether it has the initial registers, and knows of no commit since
      * @param copy the registers of this generation, if its journal has them without a seat
-     * @param begunNanos when this member has taken part in the present generation first
+     * @param begunNanos when it entered the generation
      * @param leaderNanos when it last knew of a leader
      */
     public record View(
@@ -73,7 +68,7 @@ public final class QuorumLossPolicy {
         long unseated = present.isFirst()
                 ? present.members().filter(id -> isUnseated(view, id)).count()
                 : 0;
-        // A single voter may have gone on alone with the registers, and only waits for its disk.
+        // A single voter is exempt: it may have the registers of a former group, and a slow disk.
         boolean unbegun = present.voters().size() > 1
                 && view.seat().filter(here -> !here.mayHaveServed()).isPresent()
                 && view.nowNanos() - view.begunNanos() >= FOUNDING_TIMEOUT.toNanos();
@@ -119,8 +114,8 @@ public final class QuorumLossPolicy {
     }
 
     /**
-     * Returns what to tell the others if only an operator can help this member: it keeps registers, and
-     * their generation can never commit again.
+     * Returns the packet to broadcast if only an operator can help this member: it has the
+     * registers, and their generation can never commit again.
      */
     public Optional<Packet.Lost> appeal(View view) {
         Generation present = view.present();
@@ -134,18 +129,20 @@ public final class QuorumLossPolicy {
     }
 
     private boolean isOver(Generation present) {
-        // A refused connection is no proof here: behind a firewall, the others would go on too.
+        // A refused connection is no proof here: behind a firewall, the others would continue too.
         return others.count(present, id -> others.isOut(present, id)) >= present.majority();
     }
 
-    /** Whether this member gives up its group for another one, provided that that one can commit. */
+    /** Whether this member yields to another group, provided that the other group can commit. */
     public boolean givesWayTo(Generation other, View view) {
         Generation present = view.present();
         boolean outlasted = other.outlasts(present);
         if (view.seat().flatMap(Seat::leader).isPresent()) {
             return outlasted && view.seat().filter(Seat::isLeader).isPresent();
         }
-        // Voters that are here decide together, and the other members follow them.
+        // In strict mode, no member yields to an empty group while a directory may come back.
+        // Voters that reach all such directories decide together, and the other members follow
+        // them.
         if (plan.strict()
                 && other.isEmptyBeside(present)
                 && awaited(present)
@@ -158,7 +155,7 @@ public final class QuorumLossPolicy {
                         && (outlasted || view.seat().isEmpty()));
     }
 
-    /** Returns why an operator may not begin anew from the registers of this voter; empty if the operator may. */
+    /** Returns why an operator may not begin anew from this voter's registers; empty if allowed. */
     public Optional<String> refusalToBeginAnew(ConsensusStatus status, String voter) {
         if (status.leader().isPresent()) {
             return Optional.of("the voters have a leader (expected: a cluster that has lost its quorum)");
@@ -179,15 +176,15 @@ public final class QuorumLossPolicy {
         return others.isUnseated(view.present(), id);
     }
 
-    /** A durable voter may have commits that this member lacks, and comes back with them. */
+    /** Never true of a durable voter: it may come back with commits that this member lacks. */
     private boolean isSilent(String id, long nowNanos) {
         return !VoterIds.isDurable(id)
                 && others.liveness().awayFor(id, nowNanos).compareTo(DEATH_TIMEOUT) >= 0;
     }
 
     /**
-     * Whether the seat of this member has all that was ever committed: nothing was without it, and
-     * no other voters may have gone on.
+     * Whether this member's seat has every committed entry: no quorum was possible without it, and
+     * no later generation can have continued without it.
      */
     private boolean hasEverything(View view) {
         Generation present = view.present();
@@ -195,7 +192,7 @@ public final class QuorumLossPolicy {
                 && view.seat().stream().flatMap(Seat::successors).allMatch(voters -> cameToNothing(present, voters));
     }
 
-    /** That its other voters have ended is not enough: a majority of them may have found successors before. */
+    /** Ended voters are not enough: a majority of these voters may have sealed to successors. */
     private boolean cameToNothing(Generation present, List<String> voters) {
         List<String> rest = voters.stream()
                 .filter(id -> !id.equals(self) && !Generation.isVacant(id))

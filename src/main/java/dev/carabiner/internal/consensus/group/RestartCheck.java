@@ -12,12 +12,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Makes one journal harmless that is an old copy, as after the restore of a backup. Its member has
- * forgotten entries that it acknowledged, and could help a voter to lead that never had them.
+ * Guards against one journal that is an old copy, as after the restore of a backup. Its member has
+ * forgotten entries that it acknowledged, and could elect a leader that never had them.
  *
- * <p>So for ten seconds after a start, a durable member neither stands nor votes until it knows how far
- * the logs of all other voters reach, and then only for the longest one, in a new term. That ends earlier if it has
- * caught up with a leader.
+ * <p>So for ten seconds after a start, a durable member neither stands for election nor votes until
+ * it knows where the logs of all other voters end. It then supports only the longest log, in a new
+ * term. The restriction ends early once the member has caught up with a leader.
  */
 public final class RestartCheck {
     public static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -35,7 +35,7 @@ public final class RestartCheck {
     /** Whether this member has its state from its journal, and no leader has confirmed it yet. */
     private boolean unconfirmed;
 
-    /** Whether another member has led since this one started. It has seen to the tokens. */
+    /** Whether another member has led since this one started, so the token floor is in place. */
     private boolean led;
 
     /** @param resumed whether this member has found a generation in its journal */
@@ -47,7 +47,7 @@ public final class RestartCheck {
         this.startedNanos = nowNanos;
     }
 
-    /** Asks the other voters, for as long as their answers matter. */
+    /** Queries the other voters for their log ends, for as long as votes are restricted. */
     public void look(Seat seat, long nowNanos) {
         unconfirmed &= !seat.hasCaughtUp();
         if (isWary(nowNanos)) {
@@ -58,7 +58,7 @@ public final class RestartCheck {
         }
     }
 
-    /** Tells a member that has restarted how far this one has come. */
+    /** Sends this member's log end to a member that has restarted. */
     public void asked(String from, Optional<Seat> seat, Optional<Generation> present) {
         sender.send(
                 from,
@@ -73,12 +73,12 @@ public final class RestartCheck {
         }
     }
 
-    /** Takes news of the present generation. */
+    /** Handles an announcement of the present generation. */
     public void hears(String from, Packet.News news) {
         led |= news.committed() && news.leader().equals(from);
     }
 
-    /** Whether this member may help a voter to lead, perhaps itself, whose log ends there. */
+    /** Whether this member may vote for a voter, perhaps itself, with the log end given. */
     public boolean mayVoteFor(Generation present, String voter, Packet.LogEnd candidate, long nowNanos) {
         return !isWary(nowNanos)
                 || present.members().filter(id -> !id.equals(self)).allMatch(id -> {
@@ -92,8 +92,8 @@ public final class RestartCheck {
     }
 
     /**
-     * Notes that this member leads. Returns whether it does so with nothing but journals behind it.
-     * If most of them are old copies, tokens were issued that none of them knows.
+     * Records that this member leads. Returns whether it is the first leader since its restart,
+     * with only journals to rely on. If most are old copies, none knows the last tokens issued.
      */
     public boolean leadsUnconfirmed() {
         boolean was = unconfirmed && !led;

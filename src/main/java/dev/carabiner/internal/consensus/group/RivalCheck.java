@@ -9,14 +9,14 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Has another group commit an entry, before this member gives up its own group for it. What that
- * group says of itself proves nothing: a leader that wakes from a pause still leads by its clock,
- * although its group may have ended long ago.
+ * Makes another group commit a probe entry, before this member yields to it. An announcement proves
+ * nothing: a leader that wakes from a pause still believes that it leads, although its group may
+ * have ended long ago.
  */
 public final class RivalCheck {
-    /** An answer that takes longer is no proof any more. This member may have stood still meanwhile. */
+    /** A later reply is no proof, because this member may have stalled meanwhile. */
     private static final Duration TIMEOUT = Duration.ofSeconds(1);
-    /** Changes nothing, for no member has this id. Every release applies it, also in a parked group. */
+    /** Changes nothing: no member has this id. Every release applies it, even when parked. */
     private static final Operation PROBE = new Operation.Forget("");
 
     private final PacketSender sender;
@@ -30,7 +30,7 @@ public final class RivalCheck {
         this.sender = sender;
     }
 
-    /** Asks the leader of another group for a commit, unless a question is open. */
+    /** Sends a probe to the leader of another group, unless a probe is in flight. */
     public void ask(String leader, Generation generation, long nowNanos) {
         if (!isAsking(nowNanos)) {
             open = Optional.of(new Question(leader, generation, nowNanos));
@@ -38,7 +38,7 @@ public final class RivalCheck {
         }
     }
 
-    /** Whether this call asks for a proof while this member may give way itself. Else both groups could end. */
+    /** Whether to refuse a probe while this member's own is in flight. Else both could yield. */
     public boolean refuses(Packet.Call call, long nowNanos) {
         return PROBE.equals(call.operation()) && isAsking(nowNanos);
     }
@@ -48,7 +48,7 @@ public final class RivalCheck {
                 .isPresent();
     }
 
-    /** Takes any reply. Returns the generation that has just committed; empty if the reply proves nothing. */
+    /** Returns the generation that has just committed the probe; empty for any other reply. */
     public Optional<Generation> answered(String from, Packet.Reply reply, long nowNanos) {
         if (reply.id() != lastCall || !isAsking(nowNanos)) {
             return Optional.empty();
@@ -59,7 +59,7 @@ public final class RivalCheck {
                 .map(Question::generation);
     }
 
-    /** Drops the question, because it was asked for a group that this member has left. */
+    /** Forgets the probe in flight, so that its reply has no effect. */
     public void end() {
         open = Optional.empty();
     }

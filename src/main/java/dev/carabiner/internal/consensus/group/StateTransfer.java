@@ -12,16 +12,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Hands over the registers with which a generation begins. Large ones travel in pieces, and the
- * receiver asks for one after the other. So no turn of the event loop encodes them all, no queue
- * holds them all, and the sender keeps nothing for a receiver.
+ * Transfers the registers with which a generation starts, in place of Raft's snapshots. Large ones
+ * travel in pieces, which the receiver requests one by one. So no iteration of the event loop
+ * encodes them all, no queue holds them all, and the sender keeps no state for a receiver.
  */
 public final class StateTransfer {
-    /** How long one piece may take. After that, the next member that has the registers is asked for all. */
+    /** How long one piece may take. The next announcement then restarts the download. */
     static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     private final GenerationTracker generations;
-
     private final Ticker ticker;
     private final int pieceBytes;
     private final PacketSender sender;
@@ -32,15 +31,13 @@ public final class StateTransfer {
     private record Download(String source, Generation generation, Registers registers, int pieces, long askedNanos) {}
 
     public StateTransfer(GenerationTracker generations, ConsensusEnvironment environment, PacketSender sender) {
-
         this.generations = generations;
-
         this.ticker = environment.ticker();
         this.pieceBytes = environment.logLimits().piece();
         this.sender = sender;
     }
 
-    /** Asks a member for the registers of a generation, unless these or later ones are on their way. */
+    /** Requests the registers of a generation, unless these or later ones are being downloaded. */
     public void ask(String source, Generation generation) {
         long now = ticker.nanoTime();
         boolean underWay = download.filter(last -> last.generation().isAtLeast(generation.group(), generation.number())
@@ -52,7 +49,7 @@ public final class StateTransfer {
         }
     }
 
-    /** Sends the registers of that generation or a later one, or their first piece. */
+    /** Sends the registers of the requested generation or a later one, or their first piece. */
     public void asked(String from, Packet.Ask ask) {
         generations
                 .start()
@@ -81,7 +78,7 @@ public final class StateTransfer {
         }
     }
 
-    /** Takes a piece. Returns all registers if it was the last one, and they have its digest. */
+    /** Adds a piece. Returns all registers if it was the last one, and the digest matches. */
     public Optional<Packet.Start> received(String from, Packet.Piece piece) {
         Generation generation = piece.part().generation();
         Optional<Download> continued = download.filter(last -> last.source().equals(from)
@@ -103,7 +100,7 @@ public final class StateTransfer {
                 .map(digest -> new Packet.Start(generation, piece.part().first(), registers));
     }
 
-    /** This member has reached a generation, and needs no registers of it or an earlier one. */
+    /** Cancels the download if it is for the generation that was entered, or an earlier one. */
     public void reached(Generation present) {
         download = download.filter(last ->
                 !present.isAtLeast(last.generation().group(), last.generation().number()));

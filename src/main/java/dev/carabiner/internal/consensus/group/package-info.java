@@ -1,5 +1,5 @@
 /**
- * The life of a group: how it forms, changes its voters, meets another group, and ends.
+ * How a group forms, changes its voters, meets another group, and ends.
  *
  * <p>May use {@code ports}, {@code consensus.voters}, {@code consensus.calls},
  * {@code consensus.seat}, {@code consensus.storage}, {@code consensus.packets},
