@@ -4,12 +4,12 @@ import dev.carabiner.internal.base.binary.Format;
 import java.util.Collection;
 import java.util.Optional;
 
-/** What a member knows of the others from its connections. A port. */
+/** What a member knows of the others from its mesh connections. Simulations replace it. */
 public interface Contacts {
     /** Returns the newest {@link Format} that this member and all connected ones know. */
     int format();
 
-    /** Returns the format that the cluster is known to write. Before it goes over to one, it may still be rolled back. */
+    /** Returns the format that the cluster is known to write. A newer one may be rolled back. */
     int writtenFormat();
 
     /** Returns the ids of all members that are connected. */
@@ -27,30 +27,27 @@ public interface Contacts {
     boolean hasSearched();
 
     /**
-     * Whether this life of a member has ended: another one has taken its place, or its address
-     * refuses connections. A member that is merely silent may live.
+     * Whether this incarnation has ended: another one has taken its place, or its address refuses
+     * connections. A member that is merely silent may be alive.
      */
     boolean hasEnded(String id);
 
-    /**
-     * Whether another life has taken the place of this one at its address. That proves its end
-     * in any case.
-     */
+    /** Whether another incarnation runs at the address of this one, which proves its end. */
     boolean isReplaced(String id);
 
     /**
-     * Returns how many addresses the members were given at which they may form a group; 0 if that
-     * is not known, or too few for a group. Then any member takes part that {@link #mayForm}.
+     * Returns the number of addresses at which members may form a group; 0 if that is not known, or
+     * too few for a group. With 0, any member that {@link #mayForm} takes part.
      */
     int founders();
 
     /**
-     * Whether this member may form a group without the word of an operator. It must not if other
-     * hosts may exist that it was not told of: behind a partition, they could keep a group already.
+     * Whether this member may form a group without an operator's command. It must not if hosts may
+     * exist that its settings do not list: behind a partition, they could have a group already.
      */
     boolean mayForm();
 
-    /** Whether a member is at one of these addresses. */
+    /** Whether a member is at one of the addresses that {@link #founders} counts. */
     boolean isFounder(String id);
 
     /**

@@ -8,15 +8,15 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Keeps a quorum of durable voters, once there is one. If all members stop gracefully, those with data
- * directories would otherwise hand their seats to those without, and the last of these would take the
- * registers with it. A durable voter comes back with its seat, so it can keep it while it is away.
+ * Preserves a quorum of durable voters, once there is one. If all members stop gracefully, durable
+ * ones would otherwise hand their seats to others, and the registers would end with the last of
+ * those. A durable voter comes back with its seat, so it can keep the seat while it is away.
  */
 final class DurableQuorum {
     private DurableQuorum() {}
 
     /**
-     * Returns the next voters, with as many of the present durable ones as a quorum takes.
+     * Returns the next voters, with as many of the present durable ones as a quorum needs.
      *
      * @param out voters that will never take part again
      */
@@ -33,7 +33,7 @@ final class DurableQuorum {
         List<String> voters = new ArrayList<>(next);
         Iterator<String> spare =
                 durable.stream().filter(id -> !next.contains(id)).iterator();
-        // Vacant seats stand last, and new voters before them.
+        // Replace from the end of the list: first vacant seats, then new voters.
         for (int seat = voters.size() - 1; seat >= 0 && spare.hasNext() && !has(voters); seat--) {
             if (!VoterIds.isDurable(voters.get(seat))) {
                 voters.set(seat, spare.next());

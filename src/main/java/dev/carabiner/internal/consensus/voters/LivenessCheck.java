@@ -7,14 +7,14 @@ import java.util.HashSet;
 import java.util.Set;
 
 /**
- * Asks members whether they live, just before a seal names them as voters.
+ * Pings members just before a seal names them as voters.
  *
- * <p>A seal cannot be taken back, and a member that died a moment ago still counts as here. If the
- * leader named such a member while others leave, those left alive might be too few to go on, and
- * the registers were lost.
+ * <p>A seal cannot be undone, and a member that died a moment ago still counts as reachable. If the
+ * leader named such a member while others leave, the next generation might have no quorum, and the
+ * registers would be lost.
  */
 public final class LivenessCheck {
-    /** How long members may take to answer. */
+    /** How long members may take to respond. */
     public static final Duration TIMEOUT = Duration.ofMillis(500);
 
     private final PacketSender sender;
@@ -28,8 +28,8 @@ public final class LivenessCheck {
     }
 
     /**
-     * Whether all these members have answered a call for exactly them. If not, asks those that are
-     * missing. An answer counts once: the next decision needs another call.
+     * Whether all these members have responded in a round for exactly them. If not, pings those
+     * that are missing. A round counts once: the next seal needs another round.
      */
     public boolean isComplete(Set<String> members, long nowNanos) {
         if (!called.equals(members)) {
@@ -47,8 +47,8 @@ public final class LivenessCheck {
     }
 
     /**
-     * A member has answered. Returns whether it was the last one that was missing. A late answer does
-     * not count: this member may have stood still, and the other one may have died meanwhile.
+     * Counts a pong, and returns whether it completes the round. A late pong does not count: this
+     * member may have stalled, and the sender may have died meanwhile.
      */
     public boolean answered(String id, long call, long nowNanos) {
         return call == number
@@ -58,10 +58,7 @@ public final class LivenessCheck {
                 && missing.isEmpty();
     }
 
-    /**
-     * Ends the call if it has lasted too long. Returns the members that have not answered; empty if
-     * it goes on.
-     */
+    /** Ends the round if it has timed out. Returns the members that failed to respond in time. */
     public Set<String> expire(long nowNanos) {
         if (missing.isEmpty() || nowNanos - begunNanos < TIMEOUT.toNanos()) {
             return Set.of();
@@ -71,7 +68,7 @@ public final class LivenessCheck {
         return silent;
     }
 
-    /** Forgets the call that is under way. */
+    /** Forgets the round in progress. */
     public void end() {
         called = Set.of();
         missing = Set.of();

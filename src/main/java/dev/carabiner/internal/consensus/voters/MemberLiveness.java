@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Which members are here, since when, and what they have in mind. */
+/** Tracks which members are reachable, since when, and whether they are available as voters. */
 public final class MemberLiveness {
     public static final Duration SILENCE_TIMEOUT = Duration.ofSeconds(1);
     private static final Duration FORGET_DELAY = Duration.ofMinutes(1);
-    /** After a longer pause between two looks, this member has stood still. */
+    /** A longer pause between two ticks means that this member has stalled. */
     private static final Duration STALL_LIMIT = Duration.ofMillis(600);
 
     private final Map<String, Entry> members = new HashMap<>();
@@ -23,11 +23,11 @@ public final class MemberLiveness {
         private long heardNanos;
         private Intent intent = Intent.STAYS;
         private Location location = Location.UNKNOWN;
-        /** Whether the member is here, and since when it is so or not. */
+        /** Whether the member is reachable. {@link #sinceNanos} is when that last changed. */
         private boolean here;
 
         private long sinceNanos;
-        /** Since when the member has had no seat, though it votes in the present generation. */
+        /** When the member last had its seat, or was given new time to take it. */
         private long seatedNanos;
 
         private boolean seated;
@@ -40,9 +40,9 @@ public final class MemberLiveness {
     }
 
     /**
-     * A member has spoken.
+     * Records that a member has announced itself.
      *
-     * @param seated whether it has the seat that it should have, if it should have one
+     * @param seated false if it should have a seat and has none
      */
     public void heard(String id, Intent intent, boolean seated, long nowNanos) {
         Entry entry = members.computeIfAbsent(id, first -> new Entry(nowNanos));
@@ -54,7 +54,7 @@ public final class MemberLiveness {
         }
     }
 
-    /** The connection to a member has closed. It is away until it speaks again. */
+    /** The member counts as away from the next tick on, until it announces itself again. */
     void closed(String id, long nowNanos) {
         Entry entry = members.get(id);
         if (entry != null) {
@@ -62,7 +62,7 @@ public final class MemberLiveness {
         }
     }
 
-    /** A member did not answer when it was asked. It is away until it speaks again. */
+    /** A member has missed a ping. It counts as away at once, until it announces itself again. */
     public void missed(String id, long nowNanos) {
         closed(id, nowNanos);
         Entry entry = members.get(id);
@@ -73,12 +73,12 @@ public final class MemberLiveness {
     }
 
     /**
-     * Takes note of who is here now. After this member has stood still, it knows nothing: others
-     * look silent, or what they said long ago is heard now. So all are here or away since this
-     * moment only.
+     * Updates which members are reachable. After a stall of this member, its records are
+     * unreliable: others seem silent, or their old packets arrive only now. So all count as
+     * reachable or away only since this moment.
      *
-     * @param voters of the present generation; this member may never have heard some of them
-     * @return for how long this member has stood still; 0 if it has not
+     * @param voters of the present generation, including those that never sent a packet
+     * @return how long this member has stalled, in nanoseconds; 0 if it has not
      */
     long look(Collection<String> voters, long nowNanos) {
         voters.forEach(id -> members.computeIfAbsent(id, never -> new Entry(nowNanos)));
@@ -100,12 +100,11 @@ public final class MemberLiveness {
         return stalled ? pauseNanos : 0;
     }
 
-    /** Notes where members run, so that it is still known when they are gone. */
+    /** Records where members run, so that it is still known when they are gone. */
     void locate(Contacts contacts) {
         members.forEach((id, entry) -> entry.location = contacts.locationOf(id).orElse(entry.location));
     }
 
-    /** Returns how many members are here. */
     public int countHere() {
         int here = 0;
         for (Entry entry : members.values()) {
@@ -123,12 +122,12 @@ public final class MemberLiveness {
         });
     }
 
-    /** Forgets all members. What they said was about another group. */
+    /** Forgets all members, because their announcements concerned another group. */
     void clear() {
         members.clear();
     }
 
-    /** Returns all members that were heard within the last minute, and all voters. */
+    /** Returns all members that were reachable within the last minute, and all voters. */
     List<VoterSelection.Candidate> candidates(long nowNanos, Predicate<String> isFounder) {
         return members.entrySet().stream()
                 .map(each -> new VoterSelection.Candidate(
@@ -142,19 +141,19 @@ public final class MemberLiveness {
                 .toList();
     }
 
-    /** Whether a member had the seat that it should have when it spoke last. */
+    /** Whether a member had the seat that it should have, by its last announcement. */
     public boolean hasSeat(String id) {
         Entry entry = members.get(id);
         return entry != null && entry.seated;
     }
 
-    /** Returns what a member has said last. */
+    /** Returns the status that a member has announced last. */
     public Intent intentOf(String id) {
         Entry entry = members.get(id);
         return entry == null ? Intent.STAYS : entry.intent;
     }
 
-    /** Whether the member was heard within the last minute. */
+    /** Whether the member is a voter, or was reachable within the last minute. */
     public boolean isKnown(String id) {
         return members.containsKey(id);
     }
@@ -164,13 +163,13 @@ public final class MemberLiveness {
         return entry != null && entry.here;
     }
 
-    /** Returns for how long a member has not been here; zero if it is here, or was never heard. */
+    /** Returns how long a member has been away; zero if it is reachable or unknown. */
     public Duration awayFor(String id, long nowNanos) {
         Entry entry = members.get(id);
         return entry == null || entry.here ? Duration.ZERO : Duration.ofNanos(nowNanos - entry.sinceNanos);
     }
 
-    /** Returns the members that have not said that they leave, also those that are silent. */
+    /** Returns the members that have not announced that they leave, including silent ones. */
     Stream<String> staying() {
         return members.entrySet().stream()
                 .filter(each -> !each.getValue().intent.isGoing())

@@ -12,20 +12,20 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Proves that a voter has ended, although nothing answers at its address: its next life has come
- * back at another one, as a pod of Kubernetes does. The proof is a {@linkplain Contacts#isListed
- * listed} member with the voter's name that answers a ping sent after the voter was known. An answer
- * to an earlier ping could be from an earlier life.
+ * Proves that a voter has ended, although nothing responds at its address: its next incarnation
+ * runs at another address, as a Kubernetes pod does. The proof is a pong from a
+ * {@linkplain Contacts#isListed listed} member with the voter's name. The ping must have been sent
+ * after the voter was known, or the pong could come from an earlier incarnation.
  *
- * <p>The voter's own entry of {@code cluster.join} plays no part. While name lookups are stale, it
- * may have been found at none, or at that of another member. News carry the names of the voters,
- * because a member may never have met one of them.
+ * <p>The voter's own entry of {@code cluster.join} plays no part. While name lookups are stale, the
+ * voter may have been found at no entry, or at that of another member. Announcements carry the
+ * names of the voters, because a member may never have been connected to one of them.
  *
- * <p>A durable voter has its name in its id. Any member of that name with another id is the proof:
+ * <p>A durable voter has its name in its id. Any member of that name with another id proves that
  * the directory was lost.
  */
 public final class Namesakes {
-    /** How long the name of a member is kept that is neither heard of nor votes. A seal may name it. */
+    /** How long a non-voter's name is kept after its last mention. A seal may still name it. */
     private static final Duration FORGET_DELAY = Duration.ofMinutes(1);
 
     private final String self;
@@ -37,7 +37,7 @@ public final class Namesakes {
 
     private static final class Known {
         private final String name;
-        /** The last ping that was sent before this life was known. */
+        /** The last ping that was sent before this incarnation was known. */
         private final long pingBefore;
 
         private long notedNanos;
@@ -55,12 +55,12 @@ public final class Namesakes {
         this.sender = sender;
     }
 
-    /** Takes the names of the voters that another member knows. */
+    /** Records the names of the voters that another member knows. */
     public void hears(Packet.News news, long nowNanos) {
         note(news.names(), nowNanos);
     }
 
-    /** Takes names by the ids of their voters. */
+    /** Records names, by the ids of their voters. */
     public void note(Map<String, String> names, long nowNanos) {
         names.forEach((id, name) -> note(id, name, nowNanos));
     }
@@ -69,7 +69,7 @@ public final class Namesakes {
         lives.computeIfAbsent(id, first -> new Known(name, lastPing)).notedNanos = nowNanos;
     }
 
-    /** Asks the namesakes of voters whether they live. */
+    /** Pings each connected member that has the name of a disconnected voter. */
     public void look(List<String> voters, long nowNanos) {
         Collection<String> connected = contacts.connected();
         meet(self, nowNanos);
@@ -93,7 +93,7 @@ public final class Namesakes {
     private void meet(String id, long nowNanos) {
         contacts.locationOf(id).ifPresent(location -> {
             note(id, location.name(), nowNanos);
-            // A member that is here has not ended, even if two have had its name.
+            // A connected member has not ended, even if another one has had its name.
             Objects.requireNonNull(lives.get(id)).replaced = false;
         });
     }
@@ -109,7 +109,7 @@ public final class Namesakes {
         return Optional.ofNullable(lives.get(id)).map(life -> life.name);
     }
 
-    /** A member has answered a ping. If it is listed, all others that had its name before that ping have ended. */
+    /** Marks as replaced all that had the sender's name before the ping, if the pong is a proof. */
     public void answered(String id, long ping) {
         lives.forEach((other, life) -> life.replaced |= ping < life.pingBefore && isNamesake(id, other));
     }

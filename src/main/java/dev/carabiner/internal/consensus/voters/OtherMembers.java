@@ -18,25 +18,20 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/**
- * What one member knows of the others: who is here, who has no group, who has another one, and who
- * has ended.
- */
+/** Tracks which other members are reachable, fresh, in another group, or have ended. */
 public final class OtherMembers {
     private final String self;
     private final Contacts contacts;
     private final MemberLiveness liveness = new MemberLiveness();
     /** The members that know of no group. */
     private final Map<String, Fresh> fresh = new HashMap<>();
-    /**
-     * Members that were heard to belong to another group than this one, and so have no seat here.
-     */
+    /** The members that have announced another group, and so have no seat in this one. */
     private final Set<String> elsewhere = new HashSet<>();
 
-    /** What voters have said of the seats that they will never have again. */
+    /** The seats that voters have given up for good, by voter. */
     private final Map<String, Packet.Left> left = new HashMap<>();
 
-    /** A durable member that was heard to go on alone with the registers. It has left its group, but they are not lost. */
+    /** A durable member that has left its group and continues alone with the registers. */
     private Optional<String> carrier = Optional.empty();
 
     private final Namesakes namesakes;
@@ -65,21 +60,13 @@ public final class OtherMembers {
         return liveness;
     }
 
-    /**
-     * A member has said that it knows of no group.
-     *
-     * @param partner whether it may form one with this member
-     */
+    /** Records that a member is fresh, and whether it may form a group with this member. */
     public void isFresh(String id, boolean partner, long nowNanos) {
         fresh.put(id, new Fresh(partner, nowNanos));
         carrier = carrier.filter(known -> !known.equals(id));
     }
 
-    /**
-     * A member has said which group it has.
-     *
-     * @param own what this member has reached
-     */
+    /** Records a member's announcement. {@code own} has the generation of this member. */
     public void hears(String id, Packet.News news, GenerationTracker own, long nowNanos) {
         boolean foreign = own.isForeign(news.generation());
         fresh.remove(id);
@@ -100,22 +87,21 @@ public final class OtherMembers {
         }
     }
 
-    /** Returns the member that has gone on alone with the registers, unless its directory is proven lost. */
+    /** Returns the member that continues alone with the registers, unless its directory is lost. */
     public Optional<String> carrier() {
         return carrier.filter(id -> !isReplaced(id));
     }
 
-    /** This member has entered a generation, whose voters now say where the registers are. */
+    /** Call this on entering a generation, whose voters then have the registers. */
     public void forgetCarrier() {
         carrier = Optional.empty();
     }
 
-    /** Whether another voter has just said that it is in the present generation. */
+    /** Whether another voter has announced the present generation within the last second. */
     public boolean hearsVoter(long nowNanos) {
         return voterNanos.isPresent() && nowNanos - voterNanos.getAsLong() < MemberLiveness.SILENCE_TIMEOUT.toNanos();
     }
 
-    /** The connection to a member has closed. */
     public void closed(String id, long nowNanos) {
         fresh.remove(id);
         survivors.forget(id);
@@ -135,18 +121,18 @@ public final class OtherMembers {
                 .toList();
     }
 
-    /** A member has said that it has given up its seats in a group. */
+    /** Records that a member has given up its seats in a group. */
     public void heardLeft(String id, Packet.Left said) {
         left.put(id, said);
     }
 
-    /** Whether a voter has said that it will never have a seat in this generation again. */
+    /** Whether a voter has declared that it will never have a seat in this generation again. */
     public boolean hasLeft(Generation generation, String id) {
         Packet.Left said = left.get(id);
         return said != null && said.group().equals(generation.group()) && said.reached() >= generation.number();
     }
 
-    /** Forgets what was about the group that this member leaves. */
+    /** Forgets the state that concerns the group that this member leaves. */
     public void leaveGroup() {
         elsewhere.clear();
         survivors.forget(self);
@@ -160,10 +146,10 @@ public final class OtherMembers {
     }
 
     /**
-     * Takes note of how the others stand now.
+     * Updates which members are reachable, and drops stale records.
      *
      * @param voters of the present generation
-     * @return for how long this member has stood still; 0 if it has not
+     * @return how long this member has stalled, in nanoseconds; 0 if it has not
      */
     public long look(List<String> voters, long nowNanos) {
         long stalledNanos = liveness.look(voters, nowNanos);
@@ -186,14 +172,14 @@ public final class OtherMembers {
     }
 
     /**
-     * Whether another life has taken the place of this one, at its address or under its name. A durable
-     * member may come back anywhere and at any time, so only its name counts.
+     * Whether another incarnation has taken the place of this one, at its address or under its
+     * name. A durable member may come back anywhere and at any time, so only its name counts.
      */
     public boolean isReplaced(String id) {
         return namesakes.isReplaced(id) || (!VoterIds.isDurable(id) && contacts.isReplaced(id));
     }
 
-    /** Whether a packet for this member is sent, or waits for a connection. None waits for a durable member. */
+    /** Whether a packet can be sent or queued. None is queued for a disconnected durable member. */
     public boolean takesPackets(String id) {
         return !VoterIds.isDurable(id) || contacts.isHere(id);
     }
@@ -213,24 +199,21 @@ public final class OtherMembers {
     }
 
     /**
-     * Returns the members that may still need the registers: all that have not said that they
-     * leave, also those that are silent, and those that have only just connected.
+     * Returns the members that may still need the registers: all that have not announced that they
+     * leave, including silent ones and those that have only just connected.
      */
     public Stream<String> staying() {
         return Stream.concat(liveness.staying(), contacts.connected().stream().filter(id -> !liveness.isKnown(id)));
     }
 
-    /**
-     * Counts the seats of a generation, without that of this member, that are vacant or whose
-     * voter is so.
-     */
+    /** Counts the other seats of a generation that are vacant, or whose voter matches. */
     public long count(Generation generation, Predicate<String> isSo) {
         return generation.voters().stream()
                 .filter(id -> !id.equals(self) && (Generation.isVacant(id) || isSo.test(id)))
                 .count();
     }
 
-    /** Whether so many voters have ended or left that the others can never commit anything again. */
+    /** Whether a majority of the voters has ended or left, so that the rest can never commit. */
     public boolean isLost(Generation generation) {
         return count(generation, id -> hasLeft(generation, id) || hasEnded(id)) >= generation.majority();
     }

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The voters that wait for an operator, because their generation can never commit again. Each says
- * so to all members, so that all name the same one, also those that have only just started.
+ * The voters that wait for an operator, because their generation can never commit again. Each
+ * notifies all members, so that all name the same survivor, even those that have only just started.
  */
 public final class Survivors {
     /** The voter with the longest history has lost the fewest commits. */
@@ -31,7 +31,7 @@ public final class Survivors {
         this.sender = sender;
     }
 
-    /** Tells all members that this one is a survivor. Call this for as long as it is. */
+    /** Notifies all members that this member is a survivor. Call this at each tick while it is. */
     public void announce(Packet.Lost lost, long nowNanos) {
         heard(self, lost, nowNanos);
         contacts.connected().forEach(id -> sender.send(id, lost));
@@ -41,7 +41,7 @@ public final class Survivors {
         survivors.put(id, new Heard(lost, nowNanos));
     }
 
-    /** Forgets those that have stopped saying so. */
+    /** Forgets the survivors that have stopped sending. */
     void look(long nowNanos) {
         survivors.values().removeIf(heard -> nowNanos - heard.nanos() >= MemberLiveness.SILENCE_TIMEOUT.toNanos());
     }
@@ -50,7 +50,7 @@ public final class Survivors {
         survivors.remove(id);
     }
 
-    /** Returns their ids, first that of the one to begin anew with. */
+    /** Returns the ids of the survivors, the best for {@code --begin-anew} first. */
     public List<String> ids() {
         return survivors.entrySet().stream()
                 .sorted(Comparator.comparing(
@@ -62,7 +62,6 @@ public final class Survivors {
                 .toList();
     }
 
-    /** Returns the group of a survivor. */
     public Optional<String> groupOf(String id) {
         return Optional.ofNullable(survivors.get(id)).map(heard -> heard.lost().group());
     }

@@ -3,11 +3,11 @@ package dev.carabiner.internal.consensus.voters;
 import dev.carabiner.internal.consensus.state.Generation;
 
 /**
- * How many members are to keep the registers.
+ * How many members should vote.
  *
  * @param seats how many voters a generation has: 3, 5 or 7
- * @param strict whether nothing is served with fewer seats. Otherwise one member may begin alone,
- *     and go on alone when the others have ended
+ * @param strict whether nothing is served with fewer seats. Otherwise one member may form a group
+ *     alone, and continue alone when the others have ended
  */
 public record VoterPlan(int seats, boolean strict) {
     public int majority() {
@@ -15,9 +15,8 @@ public record VoterPlan(int seats, boolean strict) {
     }
 
     /**
-     * Returns how many new members it takes to form a group. If the members know the addresses
-     * of all that may take part, it takes so many that no majority of an older group can be
-     * among the rest.
+     * Returns how many fresh members are needed to form a group. If the addresses of all founders
+     * are known, the remaining ones are too few to hold a quorum of an older group.
      *
      * @param founders the number of those addresses; 0 if they are not known
      */

@@ -22,14 +22,14 @@ import java.util.stream.Stream;
 public final class VoterSelection {
     /** How long a voter may be away before another member takes its place. */
     static final Duration REPLACEMENT_DELAY = Duration.ofSeconds(3);
-    /** How long a member must be here before it becomes a voter. */
+    /** How long a member must be reachable before it becomes a voter. */
     private static final Duration VOTE_DELAY = Duration.ofSeconds(1);
-    /** How long a founder or a durable member must be here before it takes the place of a voter that is well. */
+    /** How long a founder or durable member must be reachable before it displaces a sound voter. */
     private static final Duration DISPLACEMENT_DELAY = Duration.ofSeconds(30);
-    /** How long a voter may be here without its seat before a new generation gives it one. */
+    /** How long a reachable voter may lack its seat before a new generation gives it one. */
     private static final Duration UNSEATED_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Founders first, for they keep a second group from forming. Then members with a data directory. */
+    /** Founders first, because they keep a second group from forming. Then durable members. */
     private static final Comparator<Candidate> RANK =
             Comparator.comparing((Candidate member) -> !member.founder()).thenComparing(member -> !member.isDurable());
 
@@ -38,11 +38,11 @@ public final class VoterSelection {
     /**
      * A member, as the leader sees it.
      *
-     * @param founder whether it may form a group. Only if such members vote, it is sure that no
-     *     second group can form while the first one lives
-     * @param here whether it is connected
-     * @param since how long it has been so, or not
-     * @param unseated how long it has been here without a seat that it should have
+     * @param founder whether it may form a group. Only while founders vote is it certain that no
+     *     second group can form beside this one
+     * @param here whether it has announced itself within the last second
+     * @param since how long it has been reachable, or away
+     * @param unseated how long it has been reachable without a seat that it should have
      */
     public record Candidate(
             String id,
@@ -60,7 +60,7 @@ public final class VoterSelection {
             return VoterIds.isDurable(id);
         }
 
-        /** Returns a voter that stops as one that has said nothing, and so is replaced only when it is gone. */
+        /** Hides that a voter is stopping, so that it is replaced only once it is gone. */
         Candidate asIfItCrashed() {
             return intent == Intent.STOPS
                     ? new Candidate(id, founder, here, since, Intent.STAYS, unseated, location)
@@ -81,13 +81,14 @@ public final class VoterSelection {
     }
 
     /**
-     * Returns the voters of the next generation, if one should begin.
+     * Returns the voters of the next generation, if one should start.
      *
-     * <p>Members that stay vote before those that leave, and present voters before new ones, unless
-     * only the new one is a founder, or else durable, and nothing else is wrong. If there are too few, seats stay
-     * with voters that are gone, or vacant, as long as a majority is here. With fewer members than
-     * that, the generation becomes as small as they are few. A voter that {@linkplain Intent#STOPS stops}
-     * beside a quorum gives its seat only to a durable member.
+     * <p>Members that stay rank before those that leave. Present voters rank before new ones,
+     * unless all voters are reachable and only the new one is a founder, or else durable. If
+     * candidates are lacking but a majority is reachable, seats stay with voters that are gone, or
+     * become vacant. With less than a majority, the generation shrinks to an odd number of those
+     * that remain. A voter that {@linkplain Intent#STOPS stops} beside a quorum gives its seat only
+     * to a durable member.
      *
      * @param members all that the leader knows, itself included
      * @param out the durable voters that will never take part again
@@ -122,7 +123,7 @@ public final class VoterSelection {
         return !begins || (same && !unseated) ? Optional.empty() : Optional.of(next);
     }
 
-    /** Whether a majority of the voters is here, can vote, and is not about to go. */
+    /** Whether a majority of the voters is reachable, can vote, and is not shutting down. */
     public static boolean quorumStays(Generation present, Collection<Candidate> members) {
         return members.stream()
                         .filter(member -> member.here()
@@ -153,7 +154,7 @@ public final class VoterSelection {
         return chosen;
     }
 
-    /** By rank, then a new life of a voter, a host without a voter, a zone without one, and the oldest. */
+    /** By rank, then a restarted voter, a host without a voter, a zone without one, the oldest. */
     private static Comparator<Candidate> preference(List<Candidate> voters, List<Candidate> seated) {
         return RANK.thenComparing((Candidate member) -> !shares(member, voters, Location::name))
                 .thenComparing(member -> shares(member, seated, Location::host))
@@ -167,7 +168,7 @@ public final class VoterSelection {
         return !own.isEmpty() && others.stream().anyMatch(other -> own.equals(part.apply(other.location())));
     }
 
-    /** Whether each seat has a voter that no other member would replace. That is nearly always so. */
+    /** Whether each seat has a voter that no other member would replace. This is the usual case. */
     private static boolean isSettled(Generation present, Collection<Candidate> members, VoterPlan plan) {
         int well = 0;
         boolean volatileVoter = false;

@@ -4,9 +4,11 @@
  * <p>May use {@code base.binary}, {@code consensus.storage}, {@code consensus.packets} and
  * {@code consensus.state}.
  *
- * <p>Entry classes: {@link OtherMembers} knows who is here and who has ended.
- * {@link VoterSelection} chooses the voters that a {@link VoterPlan} asks for. Neither changes the
- * group.
+ * <p>Entry classes: {@link OtherMembers} knows which members are reachable and which have ended.
+ * {@link VoterSelection} chooses the voters for a {@link VoterPlan}. Neither changes the group.
+ *
+ * <p>A member is <b>reachable</b> if it has announced itself within the last second, and otherwise
+ * <b>away</b>. A <b>founder</b> is a member at one of the addresses that may form a group.
  */
 @NullMarked
 @CheckReturnValue
