@@ -7,11 +7,11 @@ import io.vertx.core.Future;
 import java.util.OptionalLong;
 import java.util.TreeSet;
 
-/** Numbers the operations of this member on counters, so that each has its effect once. */
+/** Numbers this member's counter operations, so that a retry is not applied twice. */
 public final class CounterSession {
     private final String self;
     private final PendingOperations operations;
-    /** The numbers of the operations whose result this member may still ask for. */
+    /** The numbers of the operations that this member may still retry. */
     private final TreeSet<Long> open = new TreeSet<>();
 
     private long lastNumber;
@@ -24,12 +24,12 @@ public final class CounterSession {
         this.operations = operations;
     }
 
-    /** Whether no operation may be sent again. Until then, the group must remember the results. */
+    /** Whether no operation can still be retried. Until then, the group must keep the results. */
     public boolean isIdle() {
         return open.isEmpty();
     }
 
-    /** Refuses all further operations, because this member goes. */
+    /** Refuses all further operations, because this member is leaving. */
     public void close() {
         closed = true;
     }

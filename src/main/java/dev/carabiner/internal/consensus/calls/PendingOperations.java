@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The operations that this member has sent to the leader, or will. One that was refused is sent
- * again. A write is never sent again once its outcome is unknown.
+ * The operations that this member has sent to the leader, or will send. A refused operation is
+ * retried, which carries it over a change of leader. A write with an unknown outcome is never
+ * retried.
  */
 public final class PendingOperations {
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -22,7 +23,7 @@ public final class PendingOperations {
 
     private final Timers timers;
     private final Carrier carrier;
-    /** The operations under way, by the number of their last attempt. */
+    /** The operations in flight, by the id of their last attempt. */
     private final Map<Long, Call> underWay = new LinkedHashMap<>();
 
     private final List<Call> waiting = new ArrayList<>();
@@ -30,10 +31,10 @@ public final class PendingOperations {
     private boolean retrying;
     private boolean closed;
 
-    /** Brings an operation to the leader. */
+    /** Forwards an operation to the leader. */
     @FunctionalInterface
     public interface Carrier {
-        /** Returns to which member it went; empty if no leader is known, and it went nowhere. */
+        /** Returns the member to which it was sent; empty if it cannot be sent now. */
         Optional<String> carry(long id, Operation operation);
     }
 
@@ -58,12 +59,12 @@ public final class PendingOperations {
         this.carrier = carrier;
     }
 
-    /** Has the leader carry out an operation. Answers within two seconds. */
+    /** Sends an operation to the leader, with retries. Completes within two seconds. */
     public Future<Answer> begin(Operation operation) {
         return begin(new Call(operation, true));
     }
 
-    /** The same, but does not repeat the operation if it is refused. */
+    /** As {@link #begin(Operation)}, but without retries. */
     public Future<Answer> once(Operation operation) {
         return begin(new Call(operation, false));
     }
@@ -83,7 +84,7 @@ public final class PendingOperations {
         underWay.put(id, call);
         Optional<String> to = carrier.carry(id, call.operation);
         if (underWay.get(id) != call) {
-            return; // It was answered at once.
+            return; // The attempt has ended already.
         }
         if (to.isEmpty()) {
             underWay.remove(id);
@@ -92,7 +93,7 @@ public final class PendingOperations {
         call.at = to;
     }
 
-    /** The member {@code from} has answered an attempt. */
+    /** Handles a reply, unless the attempt was sent to another member than {@code from}. */
     public void answered(String from, long id, Answer answer) {
         Call call = underWay.get(id);
         if (call != null && call.at.filter(at -> !at.equals(from)).isEmpty()) {
@@ -100,7 +101,7 @@ public final class PendingOperations {
         }
     }
 
-    /** An attempt has ended with this answer. Does nothing if that is known already. */
+    /** Ends an attempt with this outcome. Does nothing if it has ended already. */
     public void ended(long id, Answer answer) {
         Call call = underWay.remove(id);
         if (call == null) {
@@ -144,7 +145,7 @@ public final class PendingOperations {
         }
     }
 
-    /** Sends again what was refused, for there may be a leader now. */
+    /** Retries the refused operations at once, because there may be a leader now. */
     public void retry() {
         List<Call> again = new ArrayList<>(waiting);
         waiting.clear();
@@ -158,9 +159,7 @@ public final class PendingOperations {
                 sent || call.perhapsDone ? new Answer.Unknown() : new Answer.Refused(Answer.Reason.NO_LEADER));
     }
 
-    /**
-     * The connection to a member has ended, and with it perhaps the answers to what was sent there.
-     */
+    /** Ends the attempts that were sent to a disconnected member with an unknown outcome. */
     public void closed(String member) {
         List<Long> lost = underWay.entrySet().stream()
                 .filter(entry -> entry.getValue().at.filter(member::equals).isPresent())

@@ -10,8 +10,8 @@ import dev.carabiner.internal.ports.Ticker;
 import java.util.Optional;
 
 /**
- * Carries the tokens of a group that this member has left into the next one. Resources have seen
- * those tokens, and would refuse the lower ones of a group that never knew them.
+ * Keeps fencing tokens rising when this member moves to another group. Resources have seen the
+ * tokens of the former group, and would refuse lower ones from the next.
  */
 public final class TokenFloor {
     private final PendingOperations operations;
@@ -21,7 +21,7 @@ public final class TokenFloor {
     private Optional<Owed> owed = Optional.empty();
     private boolean raising;
 
-    /** @param group the one whose tokens are below the floor; empty if they are of several */
+    /** @param group the group that issued the tokens below the floor; empty if there are several */
     private record Owed(String group, long floor) {}
 
     public TokenFloor(PendingOperations operations, Tokens tokens, Ticker ticker) {
@@ -31,9 +31,9 @@ public final class TokenFloor {
     }
 
     /**
-     * This member has left a group, of which it knew these registers.
+     * Records a floor above the tokens of a group that this member has left.
      *
-     * @param group empty if the floor is due in any group, also in the present one
+     * @param group empty if the floor is due in any group, including the present one
      */
     public void left(String group, Registers known) {
         long floor = known.floorAbove(tokens, ticker.wallMillis());
@@ -43,7 +43,7 @@ public final class TokenFloor {
     }
 
     /**
-     * Returns a copy of registers with the floor in it, for a group that this member begins with them.
+     * Returns a copy of the registers with the floor applied, to start a new group with.
      *
      * @param incomplete whether they may lack writes that were committed
      */
@@ -55,12 +55,12 @@ public final class TokenFloor {
         return raised;
     }
 
-    /** Whether this member must not use the registers yet.  */
+    /** Whether this member must raise the floor before it uses the registers. */
     public boolean isDueIn(Generation present) {
         return owed.isPresent() && !owed.get().group().equals(present.group());
     }
 
-    /** Asks the leader to raise the tokens, if that is due. */
+    /** Sends the floor to the leader, if that is due. */
     public void look(Generation present) {
         if (raising || !isDueIn(present)) {
             return;

@@ -14,15 +14,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Gathers what the registers of a member ask for in one turn of the event loop: the writes into one
- * entry of the log, and the reads into another. An entry costs far more than a part of one. Reads go
- * apart because they may be sent again when their outcome is unknown, and writes may not.
+ * Batches a member's register operations of one event-loop iteration: the writes into one log
+ * entry, and the reads into another. An entry costs far more than a part of one. Reads are separate
+ * because they may be retried when their outcome is unknown, and writes may not.
  */
 public final class Turns {
     /** The first format with {@link Operation.Turn}. */
     static final int FIRST_FORMAT = 4;
 
-    /** A turn leaves early with so many bytes, so that it delays no other packet. */
+    /** A batch is sent early at this size, so that it delays no other packet. */
     static final int BYTES_LIMIT = 128 << 10;
 
     private final Timers timers;
@@ -35,10 +35,7 @@ public final class Turns {
         this.operations = operations;
     }
 
-    /**
-     * As {@link PendingOperations#begin}, for a read or a write. A write that finds another version is
-     * not told which.
-     */
+    /** As {@link PendingOperations#begin}. A write that conflicts may not learn the version. */
     Future<Answer> begin(Operation operation) {
         return (operation instanceof Operation.Read ? reads : writes).add(operation);
     }
@@ -80,7 +77,6 @@ public final class Turns {
             parts = new ArrayList<>();
             callers = new ArrayList<>();
             bytes = 0;
-
             operations.begin(sent.size() == 1 ? sent.get(0) : turnOf(sent)).onSuccess(answer -> {
                 for (int part = 0; part < sent.size(); part++) {
                     if (sent.size() > 1 && answer instanceof Answer.Applied applied) {
@@ -98,7 +94,7 @@ public final class Turns {
             } else if (held) {
                 caller.complete(new Answer.Applied(at, read.known(), Optional.empty()));
             } else {
-                operations.begin(read).onComplete(caller); // For the value.
+                operations.begin(read).onComplete(caller); // A batch returns no values.
             }
         }
     }

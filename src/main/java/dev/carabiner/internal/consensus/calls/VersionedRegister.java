@@ -16,17 +16,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A register whose users name the expected value, while the group compares versions. It remembers
- * the version of the value that it saw last. Where another one is expected, it reads first. A value
- * that this register has seen, was given to extend, or finds in this voter's own copy, is not sent again.
+ * A register whose callers pass the expected value, while the group compares versions. It caches
+ * the last value with its version. If a caller expects another value, it reads first. A value is
+ * not transferred again if it is cached, is being extended, or is in this voter's own replica.
  *
- * <p>A {@link Operation.Raise} reaches only the registers that exist. One that is created later may
- * be below the floor, and its creator may die at once. So a member reads the floor before it first
- * replaces a value with tokens. If the value is too low, the member raises it, and the caller's
- * write fails. The value exists by then, so a later {@code Raise} reaches it.
+ * <p>An {@link Operation.Raise} reaches only the registers that exist. A register created later may
+ * be below the token floor, and its creator may die at once. So a member reads the floor before it
+ * first replaces a value with tokens. If the value is too low, the member raises it, and the
+ * caller's write fails. The value exists by then, so a later {@code Raise} reaches it.
  */
 public final class VersionedRegister implements Register {
-    /** From this size on, a read rather waits for a write than have its value sent back. */
+    /** Reads wait for a write of this size or more, so that the leader need not send it back. */
     private static final int LARGE_BYTES = 32 << 10;
 
     private final String name;
@@ -43,10 +43,8 @@ public final class VersionedRegister implements Register {
     private record Seen(Version version, @Nullable Buffer value, boolean aboveFloor) {}
 
     /**
-     * Creates a register.
-     *
-     * @param asLeader carries out an operation only if this member leads
-     * @param replica returns what this member has applied, if it votes
+     * @param asLeader runs an operation only if this member leads
+     * @param replica returns the registers that this member has applied, if it votes
      */
     public VersionedRegister(
             String name,
@@ -68,7 +66,7 @@ public final class VersionedRegister implements Register {
         return (largeWrite.isComplete() ? look() : largeWrite.transform(ended -> look())).map(Seen::value);
     }
 
-    /** Returns the newest value that is at hand. Only the leader can tell whether it still stands. */
+    /** Returns the newest value that is known locally. Only the leader can confirm it. */
     private Optional<Seen> newestKnown() {
         Version known = seen.map(Seen::version).orElse(Version.NONE);
         return replica.get()
@@ -95,7 +93,8 @@ public final class VersionedRegister implements Register {
 
     @Override
     public Future<Boolean> compareAndSet(@Nullable Buffer expected, Buffer next) {
-        // No copy: the caller will expect this very object, and comparing another one reads all of it.
+        // No copy: the caller will expect this very object, and identity is the cheapest
+        // comparison.
         return change(expected, next, version -> send(new Operation.Write(name, version, next)));
     }
 
@@ -112,7 +111,7 @@ public final class VersionedRegister implements Register {
                 version -> send(new Operation.Extend(name, version, GrowingBytes.added(expected, next))));
     }
 
-    /** Sends an operation in a turn, if the last value shows that all members know those. */
+    /** Batches an operation, if the last value's format shows that all members know batches. */
     private Future<Answer> send(Operation operation) {
         Buffer last = seen.isPresent() ? seen.get().value() : null;
         return last != null && tokens.formatOf(name, last) >= Turns.FIRST_FORMAT

@@ -4,9 +4,9 @@
  * <p>May use {@code ports}, {@code base.binary}, {@code consensus.state}, and buffers and futures
  * of Vert.x.
  *
- * <p>Entry classes: {@link VersionedRegister} and {@link CounterSession} make the operations, and
- * {@link PendingOperations} keeps them until they are answered. {@link Turns} puts the writes of
- * many registers into one entry. Each has its own result, so one lost shard fails no other.
+ * <p>Entry classes: {@link VersionedRegister} and {@link CounterSession} create operations, and
+ * {@link PendingOperations} tracks them until they end. {@link Turns} puts the writes of many
+ * registers into one entry. Each has its own result, so one lost shard fails no other.
  */
 @NullMarked
 @CheckReturnValue
