@@ -1,18 +1,16 @@
 package dev.carabiner.internal.consensus.packets;
 
-/** What a member has in mind, as it tells the others. */
+/** Whether a member is available as a voter, as it announces to the others. */
 public enum Intent {
     /** It stays, and may vote. */
     STAYS(0),
-    /** It stays, and never votes. */
+    /** It stays, but must not vote. */
     WATCHES(1),
-    /**
-     * It is about to leave, and still uses the registers. Another member should vote in its place.
-     */
+    /** It is about to leave, and still uses the registers. Another member should get its seat. */
     LEAVES(2),
-    /** It needs the registers no more, and goes as soon as it has no seat. */
+    /** It no longer needs the registers, and shuts down as soon as it has no seat. */
     GOES(3),
-    /** The same, but it keeps its seat in its data directory if a quorum stays. From format 5 on. */
+    /** It shuts down, but keeps its seat in its journal if a quorum stays. Since format 5. */
     STOPS(4);
 
     private final int code;
@@ -21,12 +19,12 @@ public enum Intent {
         this.code = code;
     }
 
-    /** Whether the member needs the registers no more. */
+    /** Whether the member no longer needs the registers. */
     public boolean isGoing() {
         return this == GOES || this == STOPS;
     }
 
-    /** Returns the number that stands for it in a message. */
+    /** Returns its number on the wire. */
     int code() {
         return code;
     }

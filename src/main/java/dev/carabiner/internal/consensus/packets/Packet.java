@@ -9,23 +9,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What members tell each other for the registers. */
+/** A message of the consensus, from one member to another. */
 public sealed interface Packet {
     /** From one seat to another of the same generation. */
     record Raft(String group, long generation, RaftMessage message) implements Packet {}
 
-    /** The sender has a seat in this generation, and has not heard its leader for the time-out. */
+    /** The sender has a seat in this generation, and its leader has been silent for the timeout. */
     record Silence(String group, long generation) implements Packet {}
 
     /**
-     * The latest generation that the sender knows.
+     * The sender's present generation. It is sent at each tick, and so also serves as a heartbeat.
      *
-     * @param committed whether it has committed an entry; if the sender leads, one of its term
-     * @param leader as far as the sender knows it; empty if there is none
-     * @param unseated whether the sender should have a seat in it, and has none
-     * @param holds whether it has the registers with which the generation began
-     * @param hears how many members it hears, itself included
-     * @param names of the voters, as far as it knows them: see {@code Namesakes}
+     * @param committed whether the generation has committed an entry; from a leader, in its term
+     * @param leader as far as the sender knows; empty if there is none
+     * @param unseated whether the sender is a voter of the generation, but has no seat
+     * @param holds whether the sender has the registers with which the generation started
+     * @param hears how many members the sender reaches, itself included
+     * @param names of the voters, as far as the sender knows them: see {@code SameNameCheck}
      */
     record News(
             Generation generation,
@@ -43,35 +43,35 @@ public sealed interface Packet {
     }
 
     /**
-     * The sender was told of a generation that names it, and will never have a seat in that one again.
+     * The sender will never again have a seat in an announced generation that names it as a voter.
      *
-     * @param reached the latest generation of the group of which this holds
-     * @param served whether it had a seat with whose help the group may have served
+     * @param reached the latest generation of the group for which this is true
+     * @param served whether the sender had a seat with whose help the group may have served
      */
     record Left(String group, long reached, boolean served) implements Packet {}
 
     /**
-     * The sender has a seat, and proof that its generation can never commit again. It waits for an
-     * operator.
+     * The sender has the registers, and proof that their generation can never commit again. It
+     * waits for an operator.
      *
      * @param lastTerm of the last entry of its log
      */
     record Lost(String group, long generation, int lastTerm, long lastIndex) implements Packet {}
 
-    /** The sender has resumed from its journal, and asks for the receiver's {@link LogEnd}. */
+    /** The sender has resumed from its journal, and requests the receiver's {@link LogEnd}. */
     record Restarted() implements Packet {}
 
-    /** How far the sender has come: see {@code RestartCheck}. Terms and index are 0 if it has no seat. */
+    /** Where the sender's log ends, for {@code RestartCheck}. No seat: terms and index are 0. */
     record LogEnd(String group, long generation, int term, int lastTerm, long lastIndex) implements Packet {
         public Lost asLost() {
             return new Lost(group, generation, lastTerm, lastIndex);
         }
     }
 
-    /** The sender has heard of a generation, and asks for the registers with which it begins. */
+    /** Requests the registers with which an announced generation starts. */
     record Ask(String group, long generation) implements Packet {}
 
-    /** The registers with which a generation begins. */
+    /** The registers with which a generation starts, and its preferred leader (empty if none). */
     record Start(Generation generation, String first, Registers registers) implements Packet {}
 
     /**
@@ -81,10 +81,10 @@ public sealed interface Packet {
      */
     record Piece(Start part, int index, Optional<Long> digest) implements Packet {}
 
-    /** The sender asks for the next piece. */
+    /** Requests the next piece. */
     record More(Generation generation, int index) implements Packet {}
 
-    /** An operator wants the receiver to begin a new group with what it knows of this one. */
+    /** An operator wants the receiver to start a new group from its registers of this one. */
     record BeginAnew(String group) implements Packet {}
 
     /**
@@ -103,7 +103,7 @@ public sealed interface Packet {
         }
     }
 
-    /** The sender takes part in no group but one that the receiver forms. */
+    /** The sender joins no group but one that the receiver forms, until the promise is returned. */
     record Promise(long number) implements Packet {}
 
     /** The sender wants its promise back. */
@@ -112,16 +112,16 @@ public sealed interface Packet {
     /** The receiver has its promise back. */
     record Returned(long number) implements Packet {}
 
-    /** The sender forms a group with all that have promised it. */
+    /** The sender proposes a group to all members whose promises it holds. */
     record Proposal(long number, String group) implements Packet {}
 
-    /** The sender waits for the begin of this group, and takes part in no other. */
+    /** The sender has accepted the proposal for this group, and joins no other group. */
     record Taken(String group) implements Packet {}
 
-    /** The leader asks whether the receiver lives, for it is about to name it as a voter. */
+    /** Checks that the receiver is alive: see {@code LivenessCheck} and {@code SameNameCheck}. */
     record Ping(long number) implements Packet {}
 
-    /** The sender lives. */
+    /** The response to the {@link Ping} with this number. */
     record Pong(long number) implements Packet {}
 
     /** An operation for the leader of a generation. */

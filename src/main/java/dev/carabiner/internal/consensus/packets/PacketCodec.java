@@ -112,7 +112,7 @@ public final class PacketCodec {
      * Reads a packet.
      *
      * @param from the member that sent it
-     * @throws IllegalArgumentException if it is none
+     * @throws IllegalArgumentException if the bytes are not a packet
      */
     public static Packet decode(String from, Buffer bytes) {
         BinaryReader in = new BinaryReader(bytes);

@@ -136,7 +136,7 @@ public final class RaftMessages {
         return builder(append).setLogEntries(fitting).build();
     }
 
-    /** Returns the refusal as an answer to the append that begins at this index. */
+    /** Returns the refusal as a response to the append that starts at this index. */
     public static RaftMessage expecting(AppendEntriesFailureResponse refusal, long nextIndex) {
         return MODEL.createAppendEntriesFailureResponseBuilder()
                 .setGroupId(refusal.getGroupId())
@@ -148,10 +148,10 @@ public final class RaftMessages {
                 .build();
     }
 
-    /** Returns where the log ends of a voter that asks for a vote or a pre-vote; empty for any other message. */
+    /** Returns the log end of the candidate in a vote or pre-vote request; else empty. */
     public static Optional<Packet.LogEnd> candidacy(Generation in, RaftMessage message) {
         if (message instanceof PreVoteRequest vote) {
-            // It binds nobody, so its term does not matter.
+            // A pre-vote binds nobody, so its term does not matter.
             return Optional.of(new Packet.LogEnd(
                     in.group(), in.number(), Integer.MAX_VALUE, vote.getLastLogTerm(), vote.getLastLogIndex()));
         }
@@ -168,7 +168,7 @@ public final class RaftMessages {
                 : builder(append).setCommitIndex(index).build();
     }
 
-    /** Begins a copy of the request. */
+    /** Returns a builder for a copy of the request. */
     public static AppendEntriesRequest.AppendEntriesRequestBuilder builder(AppendEntriesRequest like) {
         return MODEL.createAppendEntriesRequestBuilder()
                 .setGroupId(like.getGroupId())

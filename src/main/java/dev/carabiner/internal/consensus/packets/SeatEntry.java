@@ -8,15 +8,15 @@ import io.microraft.model.log.LogEntry;
 import io.vertx.core.buffer.Buffer;
 
 /**
- * An entry of the log, and its own builder. An entry stays until its generation ends, though only a
- * follower that has fallen behind needs it again. So it can shrink from nine objects to two, which
- * the garbage collector copies several times meanwhile.
+ * An entry of the log, and its own builder. An entry stays in memory until its generation ends,
+ * though only a lagging follower needs it again, and the garbage collector copies it several times
+ * meanwhile. So {@link #pack} shrinks it from nine objects to two.
  */
 public final class SeatEntry implements LogEntry, LogEntry.LogEntryBuilder {
     private static final long serialVersionUID = 1L;
     private static final Operation NOTHING = new Operation.Begin();
 
-    /** Beside a larger value the objects do not matter, and a copy would. */
+    /** Larger operations are not packed: the copy would cost more than the objects. */
     private static final int PACKED_BYTES_LIMIT = 4 << 10;
 
     private long index;
@@ -32,7 +32,7 @@ public final class SeatEntry implements LogEntry, LogEntry.LogEntryBuilder {
                 : OperationCodec.bytes((Operation) entry.getOperation());
     }
 
-    /** Keeps the operation as bytes from now on. A turn is little else already. */
+    /** Keeps the operation as bytes from now on. A batch is mostly bytes already. */
     public void pack() {
         if (operation instanceof Operation whole
                 && !(whole.plain() instanceof Operation.Turn)

@@ -2,11 +2,7 @@ package dev.carabiner.internal.consensus.packets;
 
 import io.microraft.RaftEndpoint;
 
-/**
- * A member, as MicroRaft knows it.
- *
- * @param id of one life of the member, or of its data directory
- */
+/** A member, as MicroRaft knows it. The id is that of an incarnation, or of a data directory. */
 public record Voter(String id) implements RaftEndpoint {
     @Override
     public Object getId() {
