@@ -13,7 +13,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.Collection;
 import java.util.Optional;
 
-/** Tells other members the present generation, for those that have missed it or are new. */
+/** Announces the present generation and its leader, for members that are behind or new. */
 record Announcements(
         String self,
         MemberBus bus,
@@ -22,7 +22,7 @@ record Announcements(
         OtherMembers others,
         Departure departure) {
 
-    /** Sends the news, if this member knows a generation. */
+    /** Sends an announcement, if this member knows a generation. */
     void send(Optional<Seat> seat, Optional<String> leader) {
         generations.present().ifPresent(present -> {
             Packet.News news = new Packet.News(
@@ -36,8 +36,9 @@ record Announcements(
                     generations.start().isPresent(),
                     others.liveness().countHere(),
                     others.namesakes().namesOf(present.voters()));
-            // Voters tell all others, and those tell the voters that they are here.
-            // Without a leader, new members must hear from anyone that there are directories to wait for.
+            // Voters announce to all members, and the others to the voters, as a sign of life.
+            // Without a leader, anyone must warn new members that there are data directories to
+            // wait for.
             boolean all = seat.isPresent()
                     || !generations.hasCommitted()
                     || (leader.isEmpty() && (present.hasDurableVoter() || VoterIds.isDurable(self)));

@@ -46,13 +46,15 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * The part of one member in keeping the registers. Finds or forms the group, takes a seat where the
- * member votes, and carries operations to the leader. Used on one context.
+ * One member's part in replicating the registers. It wires the other classes together, dispatches
+ * packets to them, holds the member's seat, and forwards operations to the leader. The
+ * {@link GenerationPolicy} decides when to change the generation or the group. Used only on the
+ * coordination context.
  */
 public final class Consensus {
     private static final Logger LOG = System.getLogger(Consensus.class.getName());
 
-    /** How often a member tells the others what it knows, and looks at what there is to do. */
+    /** How often a member announces its generation, and runs its periodic checks. */
     private static final Duration TICK_INTERVAL = Duration.ofMillis(200);
 
     private final String self;
@@ -80,14 +82,19 @@ public final class Consensus {
     private final ForwardedCalls forwarded = new ForwardedCalls(this::send);
 
     private Optional<Seat> seat = Optional.empty();
+    /** The leader that the voters announce. Used only without a seat, which knows it from Raft. */
     private Optional<String> leader = Optional.empty();
+
+    /** When this member entered the generation. */
     private long begunNanos;
+    /** When it last knew of a leader. The leaderless timeout runs from then. */
     private long leaderNanos;
+
     private boolean closed;
 
     /**
-     * @param self the id of this life of the member, or {@code JournalHead.voter} if it has a journal
-     * @param bus carries packets to others; hand those that arrive to {@link #receive}
+     * @param self the id of this incarnation, or {@code JournalHead.voter} if it has a journal
+     * @param bus sends packets to other members; pass those that arrive to {@link #receive}
      * @param votes whether this member may vote
      */
     public Consensus(
@@ -130,22 +137,21 @@ public final class Consensus {
         tick();
     }
 
-    /** Has the leader carry out an operation. */
+    /** Sends an operation to the leader, and retries it while it is refused. */
     Future<Answer> call(Operation operation) {
         return operations.begin(operation);
     }
 
-    /** Returns one register. */
     public Register register(String name) {
         return new VersionedRegister(
                 name, operations, turns, this::proposeAsLeader, environment.tokens(), () -> seat.map(Seat::now));
     }
 
     /**
-     * Changes a counter, once. Fails if that cannot be known, or if there are too many counters.
+     * Changes a counter at most once. Fails without an outcome, or if there are too many counters.
      *
      * @param expected writes {@code value} if the counter has this value; empty: adds {@code value}
-     * @return the value afterwards; with an expected one 1 if it was written, else 0
+     * @return the new value; with {@code expected}, 1 if {@code value} was written, else 0
      */
     public Future<Long> count(String counter, OptionalLong expected, long value) {
         return counters.count(counter, expected, value, contacts.writtenFormat());
@@ -154,21 +160,21 @@ public final class Consensus {
     /**
      * Ends the present generation, if this member leads it.
      *
-     * @param voters of the next one; a majority of them should have a seat now
-     * @param first the voter that should lead it
+     * @param voters of the next generation; a majority of them should have a seat now
+     * @param first the preferred leader of the next generation
      */
     public Future<Answer> seal(List<String> voters, String first) {
         return proposeAsLeader(new Operation.Seal(voters, first));
     }
 
-    /** Appends an operation in the present term of this member. It is neither forwarded nor repeated. */
+    /** Appends an operation in this member's present term. It is neither forwarded nor retried. */
     private Future<Answer> proposeAsLeader(Operation operation) {
         return isLeader()
                 ? operations.once(operation)
                 : Future.succeededFuture(new Answer.Refused(Answer.Reason.NO_LEADER));
     }
 
-    /** Lets this member form its first group without others, unless it finds one. That group is parked until more come. */
+    /** Lets this member form a group alone if it finds none. It is parked until others join. */
     public void formAlone() {
         if (generation().isEmpty()) {
             joining.formAlone();
@@ -176,10 +182,10 @@ public final class Consensus {
     }
 
     /**
-     * Has a voter begin a new group with its registers, which may lack the last commits. That voter
-     * judges for itself too. {@link #generation} shows the outcome.
+     * Requests that a voter start a new group from its registers, which may lack the last commits.
+     * That voter checks the conditions again. {@link #generation} shows the outcome.
      *
-     * @return why this member refuses; empty if it has asked the voter
+     * @return why this member refuses; empty if it has passed the request on
      */
     public Optional<String> beginAnew(String voter) {
         return policy.beginAnew(voter, status(), now());
@@ -208,12 +214,11 @@ public final class Consensus {
         return seat.isPresent() ? seat.get().leader() : leader;
     }
 
-    /** Returns how the registers stand. */
     public ConsensusStatus status() {
         return statusReader.read(seat, leader());
     }
 
-    /** Takes a packet of another member. */
+    /** Decodes a packet of another member, and dispatches it. An unreadable one is dropped. */
     public void receive(String from, Buffer bytes) {
         assert environment.timers().isCurrent() : "not on the coordination context";
         if (closed) {
@@ -242,7 +247,7 @@ public final class Consensus {
         }
     }
 
-    /** Takes a packet that concerns who keeps the registers. */
+    /** Dispatches the packets for state transfer, forming, restarts and quorum loss, and pings. */
     private void onControlPacket(String from, Packet packet) {
         if (packet instanceof Packet.Ask ask) {
             transfer.asked(from, ask);
@@ -290,6 +295,7 @@ public final class Consensus {
         bus.send(to, PacketCodec.encode(packet, contacts.format()));
     }
 
+    /** Starts the first generation of a new group, with empty registers, at all its voters. */
     private void bootstrap(Generation first) {
         LOG.log(Level.DEBUG, "registers: {0} starts with the voters {1}", first, first.voters());
         Packet.Start start = new Packet.Start(first, self, new Registers());
@@ -297,6 +303,7 @@ public final class Consensus {
         startGeneration(start);
     }
 
+    /** Moves to a generation whose registers this member has, and takes a seat if it votes. */
     private void startGeneration(Packet.Start start) {
         if (closed || !generations.begins(start)) {
             return;
@@ -330,7 +337,7 @@ public final class Consensus {
         leader = Optional.empty();
     }
 
-    /** Ends this member's part in the generation before. */
+    /** Ends this member's part in the previous generation, and restarts the leaderless timeout. */
     private void enterGeneration(Generation generation) {
         joining.joined();
         transfer.reached(generation);
@@ -340,6 +347,7 @@ public final class Consensus {
         others.liveness().begins(generation.voters(), begunNanos);
     }
 
+    /** Members without a seat learn the leader here. The leader learns who should succeed it. */
     private void onAnnouncement(String from, Packet.News news) {
         Generation announced = news.generation();
         long now = now();
@@ -360,6 +368,7 @@ public final class Consensus {
         }
     }
 
+    /** Refuses the last operation of a leaving member that is still needed as a voter. */
     private void onForwardedCall(String from, Packet.Call call) {
         boolean needed = call.operation() instanceof Operation.Forget gone
                 && gone.member().equals(from)
@@ -368,7 +377,7 @@ public final class Consensus {
         forwarded.serve(from, call, seatIn(call.group(), call.generation()).filter(here -> !refused));
     }
 
-    /** Sends an operation to the leader. Returns where it went; empty if no leader is known. */
+    /** Sends one attempt to the leader, and returns that member; empty if it has to wait. */
     private Optional<String> forward(long id, Operation operation) {
         Optional<String> to = leader().filter(others::takesPackets);
         Optional<Generation> generation = generation();
@@ -377,7 +386,7 @@ public final class Consensus {
         }
         if (seat.isPresent() && to.get().equals(self)) {
             if (operation instanceof Operation.Forget gone && gone.member().equals(self)) {
-                return Optional.empty(); // A leader that stops hands over the lead first.
+                return Optional.empty(); // A leader that stops hands over the leadership first.
             }
             seat.get().propose(operation, answer -> operations.answered(self, id, answer));
         } else {
@@ -410,7 +419,7 @@ public final class Consensus {
                 .ifPresent(kept -> takeSeat(kept, ""));
         seat.ifPresent(here -> restart.look(here, now));
         List<String> voters = generation().stream().flatMap(Generation::members).toList();
-        // The time in which this member stood still says nothing about its leader.
+        // A stall of this member does not count as time without a leader.
         leaderNanos += Math.min(others.look(voters, now), now - leaderNanos);
         for (String id : voters) {
             if (!id.equals(self)) {
@@ -418,7 +427,7 @@ public final class Consensus {
             }
         }
         generation().ifPresent(this::storeNames);
-        // A member says that it is fresh only when a restart cannot bring its seat back.
+        // A member announces that it is fresh only when a restart cannot bring its seat back.
         if (storage.save(generations) && generation().isEmpty()) {
             joining.look(departure.intent(), generations);
         } else if (storage.isSound() && generation().isPresent()) {
@@ -431,7 +440,7 @@ public final class Consensus {
         departure.look(isLeaderless(now));
     }
 
-    /** After a restart, only their names can prove that voters without a directory are gone. */
+    /** After a restart, only their names can prove that voters without a directory have ended. */
     private void storeNames(Generation present) {
         List<String> voters =
                 present.members().filter(id -> !VoterIds.isDurable(id)).toList();
@@ -450,14 +459,14 @@ public final class Consensus {
         leader = leader.filter(known -> !isLeaderless(now));
     }
 
-    /** Lets this member give up its seat when it leaves. Otherwise a durable voter keeps it, if a quorum stays. */
+    /** Gives up the seat on leaving. Otherwise a durable voter keeps it, if a quorum stays. */
     public void giveUpSeat() {
         departure.giveUpSeat();
     }
 
     /**
-     * Tells the others that this member is about to leave, so that another one votes in its place.
-     * It can use the registers until {@link #leave}.
+     * Announces that this member is about to leave, so that the leader replaces it as a voter. It
+     * can use the registers until {@link #leave}.
      */
     public void prepareToLeave() {
         if (departure.prepare()) {
@@ -480,7 +489,7 @@ public final class Consensus {
         announcements.send(seat, leader());
     }
 
-    /** Ends the part of this member. Its calls are answered as unknown. */
+    /** Stops this member's part. Its operations end as unknown if they were sent, else refused. */
     public void close() {
         closed = true;
         seat.ifPresent(Seat::end);
@@ -536,7 +545,7 @@ public final class Consensus {
             others.leaveGroup();
             rival.end();
             generations.leave(served);
-            // Last, for it reads all values, and this member may be leaving for lack of memory.
+            // Last, because it reads all values, and this member may be leaving for lack of memory.
             left.ifPresent(last -> floor.left(last.group(), known));
         }
 
@@ -575,7 +584,7 @@ public final class Consensus {
         }
     }
 
-    /** Does for one seat what it cannot do itself. */
+    /** Connects one seat to the network, and reacts to its elections, commits and seal. */
     private final class SeatCallbacks implements SeatListener {
         private final Generation generation;
 
