@@ -368,7 +368,7 @@ public final class Consensus {
         }
     }
 
-    /** Refuses the last operation of a leaving member that is still needed as a voter. */
+    /** Serves a call, unless it is the leave of a voter that is needed, or a crossing probe. */
     private void onForwardedCall(String from, Packet.Call call) {
         boolean needed = call.operation() instanceof Operation.Forget gone
                 && gone.member().equals(from)

@@ -25,7 +25,7 @@ record StatusReader(
     ConsensusStatus read(Optional<Seat> seat, Optional<String> leader) {
         boolean led = leader.isPresent();
         List<String> survivors = others.survivors().ids();
-        // A voter whose own generation may go on sends no operator to the remains of another one.
+        // While this voter's generation may still serve, it names no survivor of another one.
         boolean mayServe = led || (seat.isPresent() && !survivors.contains(self));
         return new ConsensusStatus(
                 generations.present(),

@@ -83,7 +83,7 @@ final class Forming {
         }
     }
 
-    /** Drops what has timed out. Call this before {@link #look}, and also while none may form. */
+    /** Drops timed-out proposals. Call this before {@link #look}, even while forming is barred. */
     void expire(long nowNanos) {
         given = given.filter(mine -> mine.group().isEmpty() || nowNanos - mine.sinceNanos() < BEGIN_TIMEOUT.toNanos());
         if (proposal.filter(made -> nowNanos - made.sinceNanos() >= PROPOSAL_TIMEOUT.toNanos())

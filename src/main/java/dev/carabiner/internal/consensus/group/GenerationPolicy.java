@@ -44,7 +44,7 @@ public record GenerationPolicy(
         /** Leaves the group. The member may then join or form another one. */
         void leaveGroup(String reason);
 
-        /** Leaves the group, and sets its journal aside, because no other group gets its registers. */
+        /** Leaves the group, and sets the journal aside: no other group gets its registers. */
         void abandonGroup(String reason);
 
         /** Ends the group that it leads for all members, by a seal without voters. */
@@ -85,7 +85,7 @@ public record GenerationPolicy(
     private void catchUp(String from, Packet.News news, Optional<Seat> seat) {
         Generation announced = news.generation();
         boolean whole = announced.members().count() >= plan.seats();
-        // A former voter keeps registers until the new generation has committed: it may never do so.
+        // A former voter keeps registers until the new generation commits, which it may never do.
         boolean needed = announced.voters().contains(self)
                 || ((seat.isPresent() || storage.seat().isPresent()) && !news.committed());
         if (!plan.strict() || !whole || needed) {

@@ -97,8 +97,8 @@ public final class QuorumLossPolicy {
     }
 
     /**
-     * Whether a voter has given up its seat, and has no other group. If it has one, this member should
-     * join that one, and not serve beside it.
+     * Whether a voter has given up its seat, and has no other group. If it has one, this member
+     * should join that group, and not serve beside it.
      */
     private boolean hasAbandoned(View view, String id) {
         boolean homeless = others.fresh().contains(id) || (!plan.strict() && view.isLeaderless(DEATH_TIMEOUT));

@@ -22,7 +22,7 @@ public final class SeatEntry implements LogEntry, LogEntry.LogEntryBuilder {
     private long index;
     private int term;
 
-    /** The operation, or its bytes. MicroRaft calls entries serializable, but never serializes one. */
+    /** The operation, or its bytes. MicroRaft requires Serializable, but never uses it. */
     private transient Object operation = NOTHING;
 
     /** Returns about how much memory the operation of an entry takes, without unpacking it. */

@@ -51,8 +51,8 @@ public interface Contacts {
     boolean isFounder(String id);
 
     /**
-     * Whether a dial has reached this member at an entry of {@code cluster.join} that stands for one
-     * address. No two such members of one name may run at once.
+     * Whether a dial has reached this member at an entry of {@code cluster.join} that resolves to
+     * one address. No two such members of one name may run at once.
      */
     boolean isListed(String id);
 
