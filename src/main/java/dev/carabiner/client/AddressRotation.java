@@ -29,7 +29,7 @@ final class AddressRotation {
     private final Backoff backoff = new Backoff(FIRST_DELAY, MAX_DELAY);
     private final Map<Address, Host> hosts = new HashMap<>();
     private List<Address> addresses;
-    private int at;
+    private int index;
     /** How many times the client has moved on since its last good connection. */
     private int moves;
 
@@ -43,12 +43,12 @@ final class AddressRotation {
     AddressRotation(List<Address> addresses, RandomGenerator random) {
         this.addresses = List.copyOf(addresses);
         this.random = random;
-        this.at = random.nextInt(addresses.size());
+        this.index = random.nextInt(addresses.size());
     }
 
     /** The address to try now. */
-    Address here() {
-        return addresses.get(at);
+    Address current() {
+        return addresses.get(index);
     }
 
     /**
@@ -56,10 +56,10 @@ final class AddressRotation {
      * clients spread over the members. The preferred IP version comes first; the other may have no
      * route.
      *
-     * @param resolved the IP addresses of {@link #here}, the preferred one first
+     * @param resolved the IP addresses of {@link #current}, the preferred one first
      */
     String choose(List<String> resolved) {
-        Host host = hosts.computeIfAbsent(here(), address -> new Host());
+        Host host = hosts.computeIfAbsent(current(), address -> new Host());
         host.count = resolved.size();
         host.tried.retainAll(resolved);
         if (host.tried.containsAll(resolved)) {
@@ -82,49 +82,52 @@ final class AddressRotation {
         host.count = Math.max(1, host.count);
         host.last = ip;
         host.tried.add(ip);
-        at = addresses.indexOf(address);
+        index = addresses.indexOf(address);
     }
 
-    /** Replaces the addresses. The new ones must include {@link #here}. */
+    /** Replaces the addresses. The new ones must include {@link #current}. */
     void replace(List<Address> next) {
-        at = next.indexOf(here());
+        index = next.indexOf(current());
         addresses = List.copyOf(next);
         hosts.keySet().retainAll(addresses);
     }
 
     /** Whether there is more than one address. */
     boolean hasOthers() {
-        return addresses.size() > 1 || turns() > 1;
+        return addresses.size() > 1 || triesPerAddress() > 1;
     }
 
     /** How many tries each address gets in a round. */
-    private int turns() {
+    private int triesPerAddress() {
         return hosts.values().stream().mapToInt(host -> host.count).max().orElse(1);
     }
 
     /** Records that the current member works: the next move begins a new first round. */
     void restartRounds() {
         moves = 0;
-        hosts.forEach((address, host) -> host.tried.retainAll(address.equals(here()) ? Set.of(host.last) : Set.of()));
+        hosts.forEach(
+                (address, host) -> host.tried.retainAll(address.equals(current()) ? Set.of(host.last) : Set.of()));
     }
 
     /**
      * Moves on to the next address.
      *
-     * @param sentOn whether the current member closed the socket because it is leaving
+     * @param goingAway whether the current member closed the socket because it is leaving
      * @return how long to pause before trying it; zero in the first round if {@code sentOn} is true
      *     and there is another address
      */
-    Duration moveOn(boolean sentOn) {
-        int round = moves / (addresses.size() * turns());
+    Duration moveOn(boolean goingAway) {
+        int round = moves / (addresses.size() * triesPerAddress());
         moves = Math.min(moves + 1, Integer.MAX_VALUE - 1);
-        at = (at + 1) % addresses.size();
+        index = (index + 1) % addresses.size();
         if (round == 0) {
-            return sentOn && hasOthers() ? Duration.ZERO : Duration.ofMillis(random.nextLong(FIRST_DELAY.toMillis()));
+            return goingAway && hasOthers()
+                    ? Duration.ZERO
+                    : Duration.ofMillis(random.nextLong(FIRST_DELAY.toMillis()));
         }
         // The tries share the pause, or a host's only working IP address would be tried too rarely.
         long most =
-                Math.max(FIRST_DELAY.toMillis(), backoff.afterFailures(round).toMillis() / turns());
+                Math.max(FIRST_DELAY.toMillis(), backoff.afterFailures(round).toMillis() / triesPerAddress());
         return Duration.ofMillis(most / 2 + random.nextLong(most / 2 + 1));
     }
 }

@@ -16,9 +16,9 @@ import java.util.function.Predicate;
 
 /** The pending calls, oldest first. Pure; owned by the context of the link. */
 final class Calls {
-    private final int bound;
-    private final int boundOfAcquires;
-    private final Map<Long, Request> open = new LinkedHashMap<>();
+    private final int limit;
+    private final int acquireLimit;
+    private final Map<Long, Request> pending = new LinkedHashMap<>();
     /** The same calls by the end of their waits, so that timeout checks skip those that wait. */
     private final NavigableMap<WaitEnd, Request> byWaitEnd = new TreeMap<>();
 
@@ -36,13 +36,13 @@ final class Calls {
     }
 
     /**
-     * @param bound the most pending calls; a tenth is reserved for operations that do not acquire.
+     * @param limit the most pending calls; a tenth is reserved for operations that do not acquire.
      *     Cancels have their own count, because all waits may be cancelled at once. Renewals have
      *     their own too, so that no other call can crowd them out.
      */
-    Calls(int bound) {
-        this.bound = bound;
-        this.boundOfAcquires = bound - bound / 10;
+    Calls(int limit) {
+        this.limit = limit;
+        this.acquireLimit = limit - limit / 10;
     }
 
     /**
@@ -52,22 +52,22 @@ final class Calls {
      * @throws OperationFailure {@code too_many} if the limit is reached
      */
     long add(Request request) {
-        if (request.cancels() && cancels >= bound) {
-            throw tooMany("calls of lock.cancel", cancels, bound);
+        if (request.cancels() && cancels >= limit) {
+            throw tooMany("calls of lock.cancel", cancels, limit);
         }
-        int alike = request.renews() ? renewals : open.size() - cancels - renewals;
-        if (!request.cancels() && alike >= bound) {
-            throw tooMany("calls", alike, bound);
+        int alike = request.renews() ? renewals : pending.size() - cancels - renewals;
+        if (!request.cancels() && alike >= limit) {
+            throw tooMany("calls", alike, limit);
         }
-        if (request.acquires() && acquires >= boundOfAcquires) {
-            throw tooMany("calls of lock.acquire", acquires, boundOfAcquires);
+        if (request.acquires() && acquires >= acquireLimit) {
+            throw tooMany("calls of lock.acquire", acquires, acquireLimit);
         }
         return addUnbounded(request);
     }
 
     /** Adds one of the client's own requests, which the limit does not affect. */
     long addUnbounded(Request request) {
-        open.put(++lastId, request);
+        pending.put(++lastId, request);
         byWaitEnd.put(new WaitEnd(request.waitEndNanos(), lastId), request);
         window.add(lastId, request);
         acquires += request.acquires() ? 1 : 0;
@@ -76,14 +76,14 @@ final class Calls {
         return lastId;
     }
 
-    private static OperationFailure tooMany(String what, int count, int bound) {
+    private static OperationFailure tooMany(String what, int count, int limit) {
         return new OperationFailure(
-                ErrorCode.TOO_MANY, what + ": " + (count + 1) + " in flight (expected: at most " + bound + ")");
+                ErrorCode.TOO_MANY, what + ": " + (count + 1) + " in flight (expected: at most " + limit + ")");
     }
 
     /** Removes a call that has ended; empty if it was removed before. */
     Optional<Request> remove(long id) {
-        Optional<Request> removed = Optional.ofNullable(open.remove(id));
+        Optional<Request> removed = Optional.ofNullable(pending.remove(id));
         removed.ifPresent(request -> {
             byWaitEnd.remove(new WaitEnd(request.waitEndNanos(), id));
             window.remove(id);
@@ -142,12 +142,13 @@ final class Calls {
 
     /** Whether a call was sent over the current socket, and has no response yet. */
     boolean anyInFlight() {
-        return open.size() > window.backlog();
+        return pending.size() > window.backlog();
     }
 
     /** Whether the calls are few and were not sent before {@code nanos}, so likely to end soon. */
     boolean areFewAndNewerThan(long nanos) {
-        return open.size() <= SendWindow.SIZE && open.values().stream().noneMatch(call -> call.wasSentBefore(nanos));
+        return pending.size() <= SendWindow.SIZE
+                && pending.values().stream().noneMatch(call -> call.wasSentBefore(nanos));
     }
 
     /** Whether the next call to send is a renewal, release or downgrade. */
@@ -158,12 +159,12 @@ final class Calls {
     /** Puts all calls back into the backlog, for a new socket. */
     void startOver() {
         window.clear();
-        open.forEach(window::add);
+        pending.forEach(window::add);
     }
 
     /** The call to send now, with its id; see {@link SendWindow#takeNext}. */
     Optional<Map.Entry<Long, Request>> takeNext() {
-        return window.takeNext().map(id -> Map.entry(id, Objects.requireNonNull(open.get(id))));
+        return window.takeNext().map(id -> Map.entry(id, Objects.requireNonNull(pending.get(id))));
     }
 
     /** See {@link SendWindow#takePing}. */
@@ -171,17 +172,17 @@ final class Calls {
         return window.takePing();
     }
 
-    void pingAnswered() {
-        window.pingAnswered();
+    void onPingResponse() {
+        window.onPingResponse();
     }
 
     /** Whether the backlog still has calls that an earlier socket has carried. */
     boolean holdsBackRetries() {
-        return window.oldest().map(open::get).filter(Request::isSent).isPresent();
+        return window.oldest().map(pending::get).filter(Request::isSent).isPresent();
     }
 
     /** A copy of all calls with their ids, in order. */
     List<Map.Entry<Long, Request>> all() {
-        return List.copyOf(open.entrySet());
+        return List.copyOf(pending.entrySet());
     }
 }

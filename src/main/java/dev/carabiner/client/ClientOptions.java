@@ -56,11 +56,11 @@ public record ClientOptions(
         boolean discovering) {
     private static final Duration MIN_SILENCE = Duration.ofMillis(500);
     private static final Duration MAX_SILENCE = Duration.ofMinutes(1);
-    private static final int LEAST_IN_FLIGHT = 10;
+    private static final int MIN_IN_FLIGHT = 10;
     /** A member accepts this many waits on one socket. */
-    private static final int MOST_IN_FLIGHT = 20_000;
+    private static final int MAX_IN_FLIGHT = 20_000;
 
-    private static final int LEAST_FRAME = 1024;
+    private static final int MIN_FRAME = 1024;
     private static final Pattern TOKEN = Pattern.compile("[\\x21-\\x7e]+");
 
     public ClientOptions {
@@ -82,13 +82,13 @@ public record ClientOptions(
                 silence,
                 MIN_SILENCE + " to " + MAX_SILENCE);
         require(
-                inFlight >= LEAST_IN_FLIGHT && inFlight <= MOST_IN_FLIGHT,
+                inFlight >= MIN_IN_FLIGHT && inFlight <= MAX_IN_FLIGHT,
                 "inFlight",
                 inFlight,
-                LEAST_IN_FLIGHT + " to " + MOST_IN_FLIGHT);
+                MIN_IN_FLIGHT + " to " + MAX_IN_FLIGHT);
         trust = trust.map(TrustOptions::copy);
         certificate = certificate.map(KeyCertOptions::copy);
-        require(frame >= LEAST_FRAME, "frame", frame, "at least " + LEAST_FRAME + " bytes");
+        require(frame >= MIN_FRAME, "frame", frame, "at least " + MIN_FRAME + " bytes");
     }
 
     /** Options without discovery of members. */
@@ -132,7 +132,7 @@ public record ClientOptions(
                 "",
                 Duration.ofSeconds(10),
                 Duration.ofSeconds(3),
-                MOST_IN_FLIGHT,
+                MAX_IN_FLIGHT,
                 64 << 10,
                 Optional.empty(),
                 Optional.empty());

@@ -62,7 +62,7 @@ record CloseReason(int code, String text) {
     }
 
     /** Whether the member is leaving, so that the client should use another one. */
-    boolean isSentOn() {
+    boolean isGoingAway() {
         return code == GOING_AWAY;
     }
 

@@ -34,7 +34,7 @@ final class Connection implements MemberSocket.Listener {
     private static final long CUT_DELAY_MILLIS = 1_000;
 
     /** The least time between two rounds of reconnects that calls trigger during an outage. */
-    private static final Duration HURRY_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration RECONNECT_SOON_INTERVAL = Duration.ofSeconds(2);
 
     /** The size of a {@code lock.renewAll} request without its leases. */
     private static final int ENVELOPE_BYTES = 128;
@@ -58,7 +58,7 @@ final class Connection implements MemberSocket.Listener {
     private JsonObject lastWelcome = JsonObject.of();
 
     /** The options with the credential of the current socket. */
-    private ClientOptions shown;
+    private ClientOptions currentOptions;
 
     private Optional<OwnerSearch> search = Optional.empty();
     /**
@@ -73,7 +73,7 @@ final class Connection implements MemberSocket.Listener {
 
     private Optional<CloseReason> lastCloseReason = Optional.empty();
     private Optional<Long> retryTimer = Optional.empty();
-    private long hurriedNanos = System.nanoTime();
+    private long reconnectSoonNanos = System.nanoTime();
 
     /** Receives the events of a connection. */
     interface User {
@@ -84,7 +84,7 @@ final class Connection implements MemberSocket.Listener {
         void welcomed();
 
         /** A message has arrived. */
-        void heard(ServerMessage message);
+        void onMessage(ServerMessage message);
 
         /** The socket is gone. Its calls get no response, and may have been carried out. */
         void down(CloseReason closeReason);
@@ -99,7 +99,7 @@ final class Connection implements MemberSocket.Listener {
     Connection(Vertx vertx, ClientOptions options, Credentials credentials, AddressRotation rotation, User user) {
         this.vertx = vertx;
         this.options = options;
-        this.shown = options;
+        this.currentOptions = options;
         this.credentials = credentials;
         this.rotation = rotation;
         this.user = user;
@@ -120,7 +120,7 @@ final class Connection implements MemberSocket.Listener {
         } catch (RuntimeException | Error thrown) {
             Optional<CloseReason> reason = Optional.of(CloseReason.broken(thrown.toString()));
             if (!reason.equals(lastCloseReason)) {
-                LOG.log(Level.WARNING, "connecting to " + rotation.here() + " has failed", thrown);
+                LOG.log(Level.WARNING, "connecting to " + rotation.current() + " has failed", thrown);
             }
             current.ifPresent(MemberSocket::cut);
             current = Optional.empty();
@@ -132,7 +132,7 @@ final class Connection implements MemberSocket.Listener {
 
     private void attempt() {
         try {
-            shown = credentials.next();
+            currentOptions = credentials.next();
         } catch (RuntimeException none) {
             if (options.connecting().isZero()) {
                 throw none; // The source of the credential may be down too.
@@ -141,8 +141,8 @@ final class Connection implements MemberSocket.Listener {
                     ErrorCode.UNAUTHENTICATED, "credential: missing or unusable (expected: visible ASCII characters)"));
             return;
         }
-        Address address = rotation.here();
-        MemberSocket socket = MemberSocket.begin(sockets.of(address), address, shown, this);
+        Address address = rotation.current();
+        MemberSocket socket = MemberSocket.begin(sockets.of(address), address, currentOptions, this);
         current = Optional.of(socket);
         // Resolved for each try, because the members behind a name change.
         HostNames.resolveAll(vertx.getOrCreateContext(), address.host())
@@ -150,7 +150,7 @@ final class Connection implements MemberSocket.Listener {
                     if (isCurrent(socket)) {
                         guarded(() -> socket.connect(
                                 rotation.choose(resolved),
-                                shown,
+                                currentOptions,
                                 offersSubprotocol ? List.of(Discovery.SUBPROTOCOL) : List.of()));
                     }
                 })
@@ -226,7 +226,7 @@ final class Connection implements MemberSocket.Listener {
     }
 
     @Override
-    public void heard(MemberSocket from, String text) {
+    public void onMessage(MemberSocket from, String text) {
         if (!isCurrent(from)) {
             return;
         }
@@ -245,7 +245,7 @@ final class Connection implements MemberSocket.Listener {
                 welcomed(from, event.data());
             }
         } else if (up) {
-            user.heard(message);
+            user.onMessage(message);
         }
     }
 
@@ -288,16 +288,16 @@ final class Connection implements MemberSocket.Listener {
         // A discovered address that refuses the handshake may belong to anyone, or reject the name.
         Optional<OperationFailure> refusal =
                 closeReason.refusal(gone.address()).filter(refused -> wasUp || discovery.isGiven(gone.address()));
-        if (refusal.isPresent() && !mayShowAnother(refusal.get())) {
+        if (refusal.isPresent() && !canTryAnotherCredential(refusal.get())) {
             user.refused(refusal.get());
             return;
         }
         if (wasUp && gone.age(System.nanoTime()).compareTo(STABLE_PERIOD) > 0) {
             rotation.restartRounds();
         }
-        connectAfter(rotation.moveOn(wasUp && closeReason.isSentOn()));
+        connectAfter(rotation.moveOn(wasUp && closeReason.isGoingAway()));
         if (wasUp) {
-            hurriedNanos = System.nanoTime();
+            reconnectSoonNanos = System.nanoTime();
             user.down(closeReason);
         }
     }
@@ -310,26 +310,26 @@ final class Connection implements MemberSocket.Listener {
     }
 
     /** Ends a long pause for an urgent call, and tries all members: the cluster may be back. */
-    void hurry(long nowNanos) {
-        if (retryTimer.isPresent() && nowNanos - hurriedNanos >= HURRY_INTERVAL.toNanos()) {
-            hurriedNanos = nowNanos;
+    void reconnectSoon(long nowNanos) {
+        if (retryTimer.isPresent() && nowNanos - reconnectSoonNanos >= RECONNECT_SOON_INTERVAL.toNanos()) {
+            reconnectSoonNanos = nowNanos;
             retryTimer.ifPresent(vertx::cancelTimer);
             rotation.restartRounds();
             connectAfter(Duration.ZERO);
         }
     }
 
-    private boolean mayShowAnother(OperationFailure refusal) {
+    private boolean canTryAnotherCredential(OperationFailure refusal) {
         return refusal.code() == ErrorCode.UNAUTHENTICATED && credentials.isThereAnother();
     }
 
     /** Records a response, and leaves a member that responds only with {@code unavailable}. */
-    void answered(boolean unavailable) {
+    void onResponse(boolean unavailable) {
         long now = System.nanoTime();
-        current.ifPresent(socket -> socket.answered(unavailable, now));
+        current.ifPresent(socket -> socket.onResponse(unavailable, now));
         if (unavailable
                 && rotation.hasOthers()
-                && current.filter(socket -> socket.isUseless(REFUSAL_LIMIT, REFUSAL_PERIOD, now))
+                && current.filter(socket -> socket.keepsRefusing(REFUSAL_LIMIT, REFUSAL_PERIOD, now))
                         .isPresent()) {
             leave("it keeps refusing requests");
         }
@@ -339,7 +339,8 @@ final class Connection implements MemberSocket.Listener {
     void searchOwner(Runnable onFound) {
         endSearch();
         if (offers(WelcomeDocument.OWNER) && rotation.hasOthers()) {
-            search = Optional.of(new OwnerSearch(vertx.getOrCreateContext(), sockets, shown, lastWelcome, onFound));
+            search = Optional.of(
+                    new OwnerSearch(vertx.getOrCreateContext(), sockets, currentOptions, lastWelcome, onFound));
         }
     }
 
@@ -357,7 +358,7 @@ final class Connection implements MemberSocket.Listener {
             current = Optional.of(socket);
             rotation.moveTo(socket.address(), socket.ip());
             socket.reportTo(this);
-            greetings.forEach(text -> heard(socket, text));
+            greetings.forEach(text -> onMessage(socket, text));
             use(socket);
         }));
     }

@@ -10,12 +10,12 @@ import java.util.function.Supplier;
 final class Credentials {
     private final ClientOptions options;
     private final Optional<Supplier<String>> source;
-    private ClientOptions shown;
+    private ClientOptions lastSent;
 
     Credentials(ClientOptions options, Optional<Supplier<String>> source) {
         this.options = options;
         this.source = source;
-        this.shown = options;
+        this.lastSent = options;
     }
 
     /**
@@ -24,19 +24,19 @@ final class Credentials {
      * @throws IllegalArgumentException if a header cannot carry the credential
      */
     ClientOptions next() {
-        shown = current();
-        return shown;
+        lastSent = current();
+        return lastSent;
     }
 
     /** Whether handshakes carry a credential. */
     boolean isSent() {
-        return shown.credential().isPresent();
+        return lastSent.credential().isPresent();
     }
 
     /** Whether the current credential differs from the one sent last. */
     boolean isThereAnother() {
         try {
-            return !current().credential().equals(shown.credential());
+            return !current().credential().equals(lastSent.credential());
         } catch (RuntimeException none) {
             return false;
         }

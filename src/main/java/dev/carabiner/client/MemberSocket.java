@@ -40,7 +40,7 @@ final class MemberSocket {
         /** The handshake is done. */
         void opened(MemberSocket socket);
 
-        void heard(MemberSocket socket, String text);
+        void onMessage(MemberSocket socket, String text);
 
         /** The socket has ended, or could not be opened. Called once. */
         void ended(MemberSocket socket, CloseReason closeReason);
@@ -144,7 +144,7 @@ final class MemberSocket {
     private void onText(String text) {
         onOpen(); // A message right behind the handshake may arrive before the handshake is reported.
         if (!over) {
-            listener.heard(this, text);
+            listener.onMessage(this, text);
         }
     }
 
@@ -192,7 +192,7 @@ final class MemberSocket {
     }
 
     /** Records a response, and whether it was {@code unavailable}. */
-    void answered(boolean unavailable, long nowNanos) {
+    void onResponse(boolean unavailable, long nowNanos) {
         if (!unavailable) {
             refusals = 0;
         } else if (refusals++ == 0) {
@@ -204,7 +204,7 @@ final class MemberSocket {
      * Whether at least {@code times} responses in a row were {@code unavailable}, for longer than
      * {@code since}.
      */
-    boolean isUseless(int times, Duration since, long nowNanos) {
+    boolean keepsRefusing(int times, Duration since, long nowNanos) {
         return refusals >= times && nowNanos - refusedSinceNanos > since.toNanos();
     }
 

@@ -22,7 +22,7 @@ final class OwnerSearch implements MemberSocket.Listener {
     private final Context context;
     private final SocketClients sockets;
     private final ClientOptions options;
-    private final JsonObject home;
+    private final JsonObject currentWelcome;
     private final Runnable onFound;
     private final Deque<Address> addresses;
 
@@ -35,13 +35,18 @@ final class OwnerSearch implements MemberSocket.Listener {
 
     /**
      * @param options with the credential of the current socket
-     * @param home the welcome of that socket
+     * @param currentWelcome the welcome of that socket
      */
-    OwnerSearch(Context context, SocketClients sockets, ClientOptions options, JsonObject home, Runnable onFound) {
+    OwnerSearch(
+            Context context,
+            SocketClients sockets,
+            ClientOptions options,
+            JsonObject currentWelcome,
+            Runnable onFound) {
         this.context = context;
         this.sockets = sockets;
         this.options = options;
-        this.home = home;
+        this.currentWelcome = currentWelcome;
         this.onFound = onFound;
         this.addresses = new ArrayDeque<>(
                 options.addresses().stream().map(Address::parse).toList());
@@ -75,7 +80,7 @@ final class OwnerSearch implements MemberSocket.Listener {
     public void opened(MemberSocket socket) {}
 
     @Override
-    public void heard(MemberSocket socket, String text) {
+    public void onMessage(MemberSocket socket, String text) {
         if (found) {
             return;
         }
@@ -96,9 +101,9 @@ final class OwnerSearch implements MemberSocket.Listener {
 
     private void welcomed(JsonObject welcome) {
         Object owner = welcome.getValue(WelcomeDocument.OWNER);
-        if (!Objects.equals(welcome.getValue("cluster"), home.getValue("cluster"))) {
+        if (!Objects.equals(welcome.getValue("cluster"), currentWelcome.getValue("cluster"))) {
             next();
-        } else if (owner == null || owner.equals(home.getValue("member"))) {
+        } else if (owner == null || owner.equals(currentWelcome.getValue("member"))) {
             close();
         } else if (owner.equals(welcome.getValue("member"))) {
             found = true;
@@ -124,10 +129,10 @@ final class OwnerSearch implements MemberSocket.Listener {
     /** Ends the search, and passes on the owner's socket and its messages, if it is still open. */
     void take(BiConsumer<MemberSocket, List<String>> taker) {
         Optional<MemberSocket> taken = spare.filter(socket -> found);
-        List<String> said = List.copyOf(greetings);
+        List<String> messages = List.copyOf(greetings);
         spare = spare.filter(socket -> !found);
         close();
-        taken.ifPresent(socket -> taker.accept(socket, said));
+        taken.ifPresent(socket -> taker.accept(socket, messages));
     }
 
     void close() {

@@ -17,11 +17,11 @@ import java.util.stream.Collectors;
 
 /**
  * One pending call. The client may send it to several members: retries with the same lease id have
- * the effect of one request. The call fails {@link #ANSWER_TIMEOUT} after its wait ends.
+ * the effect of one request. The call fails {@link #RESPONSE_TIMEOUT} after its wait ends.
  */
 final class Request {
     /** How long after the end of its wait a call may remain pending, over all members. */
-    static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(10);
+    static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(10);
     /**
      * How long after the end of the wait one member may take to respond before the client leaves
      * it. Members respond within 2 s or never; the rest is for slow networks and busy machines.
@@ -38,7 +38,7 @@ final class Request {
     private static final String WAITED = "waited";
 
     /** Ignores the result. */
-    static final Outcome UNHEARD = new Outcome() {
+    static final Outcome IGNORED = new Outcome() {
         @Override
         public void succeeded(JsonObject result) {}
 
@@ -48,7 +48,7 @@ final class Request {
 
     private final String op;
     private final JsonObject args;
-    private final boolean named;
+    private final boolean hasCallersLeaseId;
     private final long calledNanos;
     private final long waitMillis;
     private final long afterMillis;
@@ -56,7 +56,7 @@ final class Request {
 
     // Owned by the context of the link.
     private Optional<Long> sentNanos = Optional.empty();
-    private boolean repeated;
+    private boolean retried;
     private int length;
 
     /** Receives the outcome of a call, once. */
@@ -79,8 +79,8 @@ final class Request {
         this.args = args;
         boolean acquires = op.equals(Op.LOCK_ACQUIRE.label());
         // Without a lease id, a retry would create another lease.
-        this.named = !acquires || args.getValue("leaseId") != null;
-        if (!named) {
+        this.hasCallersLeaseId = !acquires || args.getValue("leaseId") != null;
+        if (!hasCallersLeaseId) {
             args.put("leaseId", UUID.randomUUID().toString());
         }
         this.waitMillis = acquires ? millisOf(args, WAIT) : 0;
@@ -127,7 +127,7 @@ final class Request {
      * operations name a lease or only read. But a retried break of "the current leases" could end a
      * later lease, and a retried drain could stop the member's next incarnation.
      */
-    boolean isRepeatable() {
+    boolean isRetryable() {
         return KNOWN.contains(op)
                 && !op.equals(Op.MEMBERS_DRAIN.label())
                 && !op.equals(Op.CLUSTER_BEGIN_ANEW.label())
@@ -183,7 +183,7 @@ final class Request {
 
     /** Records that the call is sent to a member now. */
     void sent(long nowNanos) {
-        repeated = sentNanos.isPresent();
+        retried = sentNanos.isPresent();
         sentNanos = Optional.of(nowNanos);
     }
 
@@ -194,7 +194,7 @@ final class Request {
     /** Whether the member to which it was sent last should have responded by now. */
     boolean isOverdueAt(long nowNanos) {
         return sentNanos.isPresent()
-                && isRepeatable()
+                && isRetryable()
                 && nowNanos - sentNanos.get() > SILENCE_TIMEOUT.toNanos()
                 && isLateAt(nowNanos);
     }
@@ -207,7 +207,7 @@ final class Request {
 
     /** Whether the client gives up waiting for a response. */
     boolean isOverAt(long nowNanos) {
-        return nowNanos - waitEndNanos() > ANSWER_TIMEOUT.toNanos();
+        return nowNanos - waitEndNanos() > RESPONSE_TIMEOUT.toNanos();
     }
 
     /** When the wait ends; for a call that does not wait, when it was made. */
@@ -231,7 +231,7 @@ final class Request {
     /** Fails with a member's error. Marks a retry, since an earlier attempt may have had effect. */
     void refuse(OperationFailure failure) {
         fail(
-                repeated
+                retried
                         ? new OperationFailure(
                                 failure.code(),
                                 String.valueOf(failure.getMessage()),
@@ -244,8 +244,8 @@ final class Request {
      * If the client chose the lease id, the caller does not know it, and a lease granted under it
      * would last until the end of its time to live.
      */
-    Optional<JsonObject> undoing() {
-        if (named || !isSent() || !(args.getValue("lock") instanceof String lock)) {
+    Optional<JsonObject> cancelArgs() {
+        if (hasCallersLeaseId || !isSent() || !(args.getValue("lock") instanceof String lock)) {
             return Optional.empty();
         }
         return Optional.of(new JsonObject().put("lock", lock).put("leaseId", args.getString("leaseId")));

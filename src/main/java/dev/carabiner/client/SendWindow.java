@@ -23,7 +23,7 @@ final class SendWindow {
     static final int SIZE = 200;
 
     /** A member stops reading at 1,000 pending releases and cancels, and then misses renewals. */
-    static final int ENDING_LIMIT = 400;
+    static final int RELEASE_LIMIT = 400;
 
     private final Set<Long> renewals = new LinkedHashSet<>();
     private final Set<Long> urgent = new LinkedHashSet<>();
@@ -31,8 +31,8 @@ final class SendWindow {
     // The calls that were sent and may be unread: those that the open ping will confirm, and the rest.
     private final Set<Long> beforePing = new HashSet<>();
     private final Set<Long> afterPing = new HashSet<>();
-    private final Set<Long> unsentEndings = new HashSet<>();
-    private final Set<Long> sentEndings = new HashSet<>();
+    private final Set<Long> unsentReleases = new HashSet<>();
+    private final Set<Long> sentReleases = new HashSet<>();
     private boolean pinging;
 
     /** Adds a call to the backlog. */
@@ -43,15 +43,15 @@ final class SendWindow {
         }
         (request.isUrgent() ? urgent : ordinary).add(id);
         if (request.isUrgent() || request.cancels()) {
-            unsentEndings.add(id);
+            unsentReleases.add(id);
         }
     }
 
     /** Forgets a call that has ended. */
     void remove(long id) {
         renewals.remove(id);
-        unsentEndings.remove(id);
-        sentEndings.remove(id);
+        unsentReleases.remove(id);
+        sentReleases.remove(id);
         urgent.remove(id);
         ordinary.remove(id);
         beforePing.remove(id);
@@ -61,8 +61,8 @@ final class SendWindow {
     /** Forgets everything, because the socket has ended. */
     void clear() {
         renewals.clear();
-        unsentEndings.clear();
-        sentEndings.clear();
+        unsentReleases.clear();
+        sentReleases.clear();
         urgent.clear();
         ordinary.clear();
         beforePing.clear();
@@ -96,12 +96,12 @@ final class SendWindow {
     Optional<Long> takeNext() {
         Set<Long> from = front();
         Optional<Long> next = first(from)
-                .filter(id -> !isFull() && (sentEndings.size() < ENDING_LIMIT || !unsentEndings.contains(id)));
+                .filter(id -> !isFull() && (sentReleases.size() < RELEASE_LIMIT || !unsentReleases.contains(id)));
         next.ifPresent(id -> {
             from.remove(id);
             afterPing.add(id);
-            if (unsentEndings.remove(id)) {
-                sentEndings.add(id);
+            if (unsentReleases.remove(id)) {
+                sentReleases.add(id);
             }
         });
         return next;
@@ -118,7 +118,7 @@ final class SendWindow {
         return true;
     }
 
-    void pingAnswered() {
+    void onPingResponse() {
         pinging = false;
         beforePing.clear();
     }

@@ -14,7 +14,7 @@ sealed interface ServerMessage {
     <R> R match(Cases<R> cases);
 
     /** Whether this is the result or the failure of the request with this id. */
-    default boolean answers(long id) {
+    default boolean respondsTo(long id) {
         return (this instanceof Result result && result.id() == id)
                 || (this instanceof Failure failure && failure.id().equals(Optional.of(id)));
     }

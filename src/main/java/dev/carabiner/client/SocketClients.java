@@ -14,7 +14,7 @@ import java.util.Map;
  */
 final class SocketClients {
     /** The longest response, in bytes: one page may have a thousand locks with their waiters. */
-    private static final int LONGEST_ANSWER = 32 << 20;
+    private static final int RESPONSE_BYTES_LIMIT = 32 << 20;
 
     private final Vertx vertx;
     private final ClientOptions options;
@@ -44,8 +44,8 @@ final class SocketClients {
                 .setSslEngineOptions(new NamedTlsEngine(host))
                 .setConnectTimeout((int) options.silence().toMillis())
                 .setClosingTimeout(1)
-                .setMaxFrameSize(LONGEST_ANSWER)
-                .setMaxMessageSize(LONGEST_ANSWER);
+                .setMaxFrameSize(RESPONSE_BYTES_LIMIT)
+                .setMaxMessageSize(RESPONSE_BYTES_LIMIT);
         options.trust().ifPresent(sockets::setTrustOptions);
         options.certificate().ifPresent(sockets::setKeyCertOptions);
         return vertx.createWebSocketClient(sockets);

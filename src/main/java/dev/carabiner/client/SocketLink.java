@@ -93,7 +93,7 @@ final class SocketLink {
         this.watcher = new Watcher(
                 vertx,
                 (op, args, outcome) -> admit(new Request(op, args, System.nanoTime(), outcome), false),
-                this::tell);
+                this::dispatch);
         this.rotation = new AddressRotation(
                 options.addresses().stream().map(Address::parse).toList(), random);
     }
@@ -107,7 +107,7 @@ final class SocketLink {
             if (over.isEmpty()) {
                 downNanos = System.nanoTime();
                 // Created on this context, so that its sockets belong to it too.
-                connection = Optional.of(new Connection(vertx, options, credentials, rotation, new Use()));
+                connection = Optional.of(new Connection(vertx, options, credentials, rotation, new ConnectionEvents()));
                 if (over.isEmpty()) {
                     tickTimer = vertx.setPeriodic(TICK_INTERVAL_MILLIS, tick -> tick(System.nanoTime()));
                 } else {
@@ -180,8 +180,8 @@ final class SocketLink {
         return listener;
     }
 
-    private void tell(String event, JsonObject data) {
-        listeners.forEach(listener -> listener.tell(event, data));
+    private void dispatch(String event, JsonObject data) {
+        listeners.forEach(listener -> listener.dispatch(event, data));
     }
 
     private final class Listener implements Registration {
@@ -193,7 +193,7 @@ final class SocketLink {
             this.handler = handler;
         }
 
-        void tell(String event, JsonObject data) {
+        void dispatch(String event, JsonObject data) {
             try {
                 caller.runOnContext(there -> {
                     if (listeners.contains(this)) {
@@ -213,7 +213,7 @@ final class SocketLink {
     }
 
     Future<JsonObject> call(String op, JsonObject args) {
-        CallerPromise<JsonObject> answer = CallerPromise.here(vertx);
+        CallerPromise<JsonObject> response = CallerPromise.here(vertx);
         long now = System.nanoTime();
         JsonObject own;
         try {
@@ -221,13 +221,13 @@ final class SocketLink {
         } catch (OperationFailure refused) {
             return Future.failedFuture(refused);
         }
-        return answer.completedBy(context, () -> {
-            Request.Outcome outcome = watcher.following(op, own, new Answer(answer));
+        return response.completedBy(context, () -> {
+            Request.Outcome outcome = watcher.following(op, own, new CallerOutcome(response));
             admit(new Request(op, own, now, outcome), true);
         });
     }
 
-    private record Answer(CallerPromise<JsonObject> caller) implements Request.Outcome {
+    private record CallerOutcome(CallerPromise<JsonObject> caller) implements Request.Outcome {
         @Override
         public void succeeded(JsonObject result) {
             caller.succeed(result);
@@ -262,7 +262,7 @@ final class SocketLink {
             // A call that can never be sent fails now, and not when there is a socket.
             Optional<String> unused = messageOrRefuse(id, request, System.nanoTime());
             if (request.acquires() || request.renews()) {
-                connection.ifPresent(down -> down.hurry(System.nanoTime()));
+                connection.ifPresent(down -> down.reconnectSoon(System.nanoTime()));
             }
         }
     }
@@ -330,7 +330,7 @@ final class SocketLink {
     }
 
     /** Handles the events of the connection. */
-    private final class Use implements Connection.User, ServerMessage.Cases<Boolean> {
+    private final class ConnectionEvents implements Connection.User, ServerMessage.Cases<Boolean> {
         @Override
         public void up() {
             member = connection.flatMap(Connection::member);
@@ -340,7 +340,7 @@ final class SocketLink {
             if (!opened.tryComplete()) {
                 reconnectedNanos = Optional.of(System.nanoTime());
                 if (!expectsWelcome || connection.filter(Connection::isWelcomed).isPresent()) {
-                    tellReconnect();
+                    notifyReconnect();
                 }
             }
         }
@@ -348,7 +348,7 @@ final class SocketLink {
         @Override
         public void welcomed() {
             expectsWelcome = true;
-            tellReconnect();
+            notifyReconnect();
         }
 
         @Override
@@ -356,7 +356,7 @@ final class SocketLink {
             member = Optional.empty();
             downNanos = System.nanoTime();
             disconnectListeners.forEach(Runnable::run);
-            calls.removeIf(call -> call.isSent() && !call.isRepeatable())
+            calls.removeIf(call -> call.isSent() && !call.isRetryable())
                     .forEach(call ->
                             call.fail(unavailable(call.op() + " may or may not have been executed: " + closeReason)));
             if (closeReason.isTooBig()) {
@@ -381,12 +381,12 @@ final class SocketLink {
         }
 
         @Override
-        public void heard(ServerMessage message) {
-            if (message.answers(PING_ID)) {
-                calls.pingAnswered(); // A member responds to it even if it can do nothing else.
+        public void onMessage(ServerMessage message) {
+            if (message.respondsTo(PING_ID)) {
+                calls.onPingResponse(); // A member responds to it even if it can do nothing else.
             } else {
                 boolean unavailable = message.match(this);
-                connection.ifPresent(current -> current.answered(unavailable));
+                connection.ifPresent(current -> current.onResponse(unavailable));
             }
             sendBacklog();
         }
@@ -405,13 +405,13 @@ final class SocketLink {
 
         @Override
         public Boolean event(ServerMessage.Event message) {
-            watcher.heard(message.name(), message.data());
-            tell(message.name(), message.data());
+            watcher.onEvent(message.name(), message.data());
+            dispatch(message.name(), message.data());
             return false;
         }
     }
 
-    private void tellReconnect() {
+    private void notifyReconnect() {
         if (reconnectedNanos.isPresent() && isUp()) {
             reconnectedNanos = Optional.empty();
             reconnectListeners.forEach(Runnable::run);
@@ -422,7 +422,7 @@ final class SocketLink {
         if (reconnectedNanos
                 .filter(since -> nowNanos - since > WELCOME_TIMEOUT.toNanos())
                 .isPresent()) {
-            tellReconnect();
+            notifyReconnect();
         }
         connection.ifPresent(current -> {
             current.tick(nowNanos);
@@ -441,7 +441,7 @@ final class SocketLink {
 
     private void giveUp(Request call) {
         call.fail(unavailable(noResponse()));
-        call.undoing().ifPresent(this::undo);
+        call.cancelArgs().ifPresent(this::undo);
     }
 
     private void checkConnecting(long nowNanos) {
@@ -468,7 +468,7 @@ final class SocketLink {
     }
 
     private void undo(JsonObject lease) {
-        admit(new Request(Op.LOCK_CANCEL.label(), lease, System.nanoTime(), Request.UNHEARD), false);
+        admit(new Request(Op.LOCK_CANCEL.label(), lease, System.nanoTime(), Request.IGNORED), false);
     }
 
     /**

@@ -37,7 +37,7 @@ final class Watcher {
     private static final Set<ErrorCode> RETRIED = Set.of(ErrorCode.UNAVAILABLE, ErrorCode.INTERNAL, ErrorCode.TOO_MANY);
 
     private final Vertx vertx;
-    private final Asking asking;
+    private final RequestSender sender;
     private final BiConsumer<String, JsonObject> events;
 
     private final Map<String, WatchedState> topics = new LinkedHashMap<>();
@@ -49,13 +49,13 @@ final class Watcher {
     private long socket;
 
     /** Sends a request to the member. */
-    interface Asking {
-        void ask(String op, JsonObject args, Request.Outcome outcome);
+    interface RequestSender {
+        void send(String op, JsonObject args, Request.Outcome outcome);
     }
 
-    Watcher(Vertx vertx, Asking asking, BiConsumer<String, JsonObject> events) {
+    Watcher(Vertx vertx, RequestSender sender, BiConsumer<String, JsonObject> events) {
         this.vertx = vertx;
-        this.asking = asking;
+        this.sender = sender;
         this.events = events;
     }
 
@@ -115,8 +115,8 @@ final class Watcher {
     }
 
     /** Applies an event that the listeners receive. */
-    void heard(String event, JsonObject data) {
-        topics.values().forEach(told -> told.apply(event, data));
+    void onEvent(String event, JsonObject data) {
+        topics.values().forEach(known -> known.apply(event, data));
     }
 
     /** Watches all topics again over a new socket. */
@@ -144,18 +144,18 @@ final class Watcher {
         if (wanted.isEmpty()) {
             return;
         }
-        long over = socket;
-        asking.ask(Op.WATCH_START.label(), new JsonObject().put("topics", array(wanted)), new Request.Outcome() {
+        long sentOver = socket;
+        sender.send(Op.WATCH_START.label(), new JsonObject().put("topics", array(wanted)), new Request.Outcome() {
             @Override
             public void succeeded(JsonObject result) {
-                if (over == socket) {
+                if (sentOver == socket) {
                     resumed(wanted, result);
                 }
             }
 
             @Override
             public void failed(OperationFailure failure) {
-                if (over == socket) {
+                if (sentOver == socket) {
                     refused(wanted, failure);
                 }
             }
@@ -166,8 +166,8 @@ final class Watcher {
         List<String> missed = new ArrayList<>();
         for (String topic : stillWatched(part)) {
             WatchedState now = new WatchedState(topic, result);
-            WatchedState told = topics.put(topic, now);
-            if (interrupted.remove(topic) || told == null || !told.matches(now)) {
+            WatchedState known = topics.put(topic, now);
+            if (interrupted.remove(topic) || known == null || !known.matches(now)) {
                 missed.add(topic);
             }
         }
@@ -181,9 +181,9 @@ final class Watcher {
 
     private void refused(List<String> part, OperationFailure failure) {
         if (RETRIED.contains(failure.code())) {
-            long over = socket;
+            long sentOver = socket;
             long unused = vertx.setTimer(RETRY_DELAY_MILLIS, again -> {
-                if (over == socket) {
+                if (sentOver == socket) {
                     // The others wait for the next read: a member holds back events while it reads.
                     startAgain(part.stream().filter(interrupted::contains).toList());
                 }

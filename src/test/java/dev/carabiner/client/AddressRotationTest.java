@@ -27,20 +27,20 @@ final class AddressRotationTest {
     @Test
     void moveOn_afterBeingSentOn_takesNoTime() {
         AddressRotation rotation = of(3, 1);
-        Address before = rotation.here();
+        Address before = rotation.current();
 
         assertThat(rotation.moveOn(true)).isZero();
-        assertThat(rotation.here()).isNotEqualTo(before);
+        assertThat(rotation.current()).isNotEqualTo(before);
     }
 
     @Test
     void moveOn_withOneAddress_staysThereAndPauses() {
         AddressRotation rotation = of(1, 1);
-        Address only = rotation.here();
+        Address only = rotation.current();
 
         assertThat(rotation.moveOn(true)).isPositive().isLessThan(AddressRotation.FIRST_DELAY);
         assertThat(rotation.moveOn(true)).isBetween(Duration.ofMillis(100), Duration.ofMillis(200));
-        assertThat(rotation.here()).isEqualTo(only);
+        assertThat(rotation.current()).isEqualTo(only);
     }
 
     @Property(tries = 200)
@@ -53,7 +53,7 @@ final class AddressRotationTest {
             for (int i = 0; i < addresses; i++) {
                 long pause = rotation.moveOn(false).toMillis();
                 assertThat(pause).isBetween(round == 0 ? 0 : most / 2, most);
-                asked.add(rotation.here());
+                asked.add(rotation.current());
             }
             assertThat(asked).hasSize(addresses);
         }
@@ -87,7 +87,7 @@ final class AddressRotationTest {
         Set<String> tried = new HashSet<>();
         for (int i = 0; i < names * IPS.size(); i++) {
             String ip = rotation.choose(IPS);
-            tried.add(rotation.here() + ip);
+            tried.add(rotation.current() + ip);
             assertThat(ip.contains(":")).as("the other version comes last").isEqualTo(i >= names * 3);
             assertThat(rotation.moveOn(false)).isLessThan(AddressRotation.FIRST_DELAY);
         }
@@ -115,7 +115,7 @@ final class AddressRotationTest {
     void here_ofManyClients_spreads() {
         Set<Address> first = new HashSet<>();
         for (int seed = 0; seed < 100; seed++) {
-            first.add(of(3, seed).here());
+            first.add(of(3, seed).current());
         }
 
         assertThat(first).hasSize(3);

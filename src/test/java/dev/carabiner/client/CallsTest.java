@@ -18,7 +18,7 @@ final class CallsTest {
     }
 
     private static Request request(String op, String lock) {
-        return new Request(op, new JsonObject().put("lock", lock), 0, Request.UNHEARD);
+        return new Request(op, new JsonObject().put("lock", lock), 0, Request.IGNORED);
     }
 
     private void fill(String op, int count) {
@@ -59,12 +59,12 @@ final class CallsTest {
 
     @Test
     void removeOverAt_takesOnlyThoseWhoseWaitEndedLongAgo() {
-        Request endless = new Request("lock.acquire", JsonObject.of("wait", Long.MAX_VALUE), 0, Request.UNHEARD);
+        Request endless = new Request("lock.acquire", JsonObject.of("wait", Long.MAX_VALUE), 0, Request.IGNORED);
         Request brief = request("lock.get");
         assertThat(List.of(calls.add(endless), calls.add(brief))).containsExactly(1L, 2L);
 
-        assertThat(calls.removeOverAt(Request.ANSWER_TIMEOUT.toNanos())).isEmpty();
-        assertThat(calls.removeOverAt(Request.ANSWER_TIMEOUT.toNanos() + 1)).containsExactly(brief);
+        assertThat(calls.removeOverAt(Request.RESPONSE_TIMEOUT.toNanos())).isEmpty();
+        assertThat(calls.removeOverAt(Request.RESPONSE_TIMEOUT.toNanos() + 1)).containsExactly(brief);
     }
 
     @Test
@@ -137,11 +137,11 @@ final class CallsTest {
             assertThat(many.add(request("lock.release"))).isPositive();
             sent += many.takeNext().isPresent() ? 1 : 0;
             if (many.takePing()) {
-                many.pingAnswered();
+                many.onPingResponse();
             }
         }
 
-        assertThat(sent).isEqualTo(SendWindow.ENDING_LIMIT);
+        assertThat(sent).isEqualTo(SendWindow.RELEASE_LIMIT);
         assertThat(many.add(request("lock.renew")))
                 .isEqualTo(many.takeNext().orElseThrow().getKey());
     }
@@ -149,11 +149,11 @@ final class CallsTest {
     @Test
     void outage_endsOnlyTheAcquiresThatItHasOutlasted() {
         Calls open = new Calls(10);
-        Request tried = new Request("lock.acquire", new JsonObject(), 0, Request.UNHEARD);
+        Request tried = new Request("lock.acquire", new JsonObject(), 0, Request.IGNORED);
         for (Request call : List.of(
                 tried,
-                new Request("lock.acquire", JsonObject.of("wait", 5_000), 0, Request.UNHEARD),
-                new Request("lock.release", new JsonObject(), 0, Request.UNHEARD))) {
+                new Request("lock.acquire", JsonObject.of("wait", 5_000), 0, Request.IGNORED),
+                new Request("lock.release", new JsonObject(), 0, Request.IGNORED))) {
             long unused = open.add(call);
         }
         Outage outage = new Outage(1_000_000_000L, "");

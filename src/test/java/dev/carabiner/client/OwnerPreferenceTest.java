@@ -8,7 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 final class OwnerPreferenceTest {
-    private static final Request RELEASE = new Request("lock.release", JsonObject.of(), 0, Request.UNHEARD);
+    private static final Request RELEASE = new Request("lock.release", JsonObject.of(), 0, Request.IGNORED);
 
     private final OwnerPreference preference = new OwnerPreference(0);
 

@@ -103,17 +103,17 @@ final class RequestTest {
 
     @Test
     void isRepeatable_exceptWhatMayHitASuccessor() {
-        assertThat(acquire(0).isRepeatable()).isTrue();
+        assertThat(acquire(0).isRetryable()).isTrue();
         for (String op :
                 List.of("lock.renew", "lock.release", "lock.cancel", "lock.check", "lock.get", "watch.start")) {
-            assertThat(request(op, lock()).isRepeatable()).as(op).isTrue();
+            assertThat(request(op, lock()).isRetryable()).as(op).isTrue();
         }
-        assertThat(request("lock.break", lock().put("leaseId", "x")).isRepeatable())
+        assertThat(request("lock.break", lock().put("leaseId", "x")).isRetryable())
                 .isTrue();
-        assertThat(request("lock.break", lock()).isRepeatable()).isFalse();
-        assertThat(request("members.drain", new JsonObject().put("name", "b")).isRepeatable())
+        assertThat(request("lock.break", lock()).isRetryable()).isFalse();
+        assertThat(request("members.drain", new JsonObject().put("name", "b")).isRetryable())
                 .isFalse();
-        assertThat(request("lock.steal", lock()).isRepeatable()).isFalse();
+        assertThat(request("lock.steal", lock()).isRetryable()).isFalse();
     }
 
     @Test
@@ -144,14 +144,14 @@ final class RequestTest {
     @Test
     void undoing_isForThoseWhoDoNotKnowTheirLeaseId() {
         Request nameless = request("lock.acquire", lock());
-        assertThat(nameless.undoing()).as("never sent").isEmpty();
+        assertThat(nameless.cancelArgs()).as("never sent").isEmpty();
         nameless.sent(at(0));
 
-        assertThat(nameless.undoing().orElseThrow().getString("leaseId"))
+        assertThat(nameless.cancelArgs().orElseThrow().getString("leaseId"))
                 .isEqualTo(args(nameless.message(1, at(0), 0)).getString("leaseId"));
         Request named = acquire(0);
         named.sent(at(0));
-        assertThat(named.undoing()).isEmpty();
+        assertThat(named.cancelArgs()).isEmpty();
     }
 
     @Test

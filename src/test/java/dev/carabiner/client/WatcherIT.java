@@ -40,7 +40,7 @@ final class WatcherIT {
         hold(topic);
         state.put("ring", version(1));
         start(topic, "ring");
-        watcher.heard("lock.changed", change("orders/1", 7, "granted"));
+        watcher.onEvent("lock.changed", change("orders/1", 7, "granted"));
 
         watcher.readAgain(); // The lock is free, as it was at the start.
         watcher.readAgain();
@@ -54,10 +54,10 @@ final class WatcherIT {
         hold(topic, 6);
         state.put("ring", version(1));
         start(topic, "ring");
-        watcher.heard("lock.changed", change("orders/1", 6, "expired"));
-        watcher.heard("lock.changed", change("orders/1", 7, "granted"));
-        watcher.heard("lock.changed", change("other", 8, "granted"));
-        watcher.heard("ring.changed", version(2));
+        watcher.onEvent("lock.changed", change("orders/1", 6, "expired"));
+        watcher.onEvent("lock.changed", change("orders/1", 7, "granted"));
+        watcher.onEvent("lock.changed", change("other", 8, "granted"));
+        watcher.onEvent("ring.changed", version(2));
         hold(topic, 7);
         state.put("ring", version(2));
 
@@ -94,7 +94,7 @@ final class WatcherIT {
 
     private void start(String... topics) {
         JsonObject args = new JsonObject().put("topics", new JsonArray(List.of(topics)));
-        answer(watcher.following("watch.start", args, Request.UNHEARD));
+        answer(watcher.following("watch.start", args, Request.IGNORED));
     }
 
     private void answer(Request.Outcome outcome) {
