@@ -17,7 +17,7 @@ import java.util.Optional;
 record Announcements(
         String self,
         MemberBus bus,
-        Contacts contacts,
+        Contacts peers,
         GenerationTracker generations,
         OtherMembers others,
         Departure departure) {
@@ -25,10 +25,10 @@ record Announcements(
     /** Sends an announcement, if this member knows a generation. */
     void send(Optional<Seat> seat, Optional<String> leader) {
         generations.present().ifPresent(present -> {
-            Packet.News news = new Packet.News(
+            Packet.News announcement = new Packet.News(
                     present,
                     generations.hasCommitted()
-                            && seat.filter(here -> here.isLeader() && !here.isConfirmed())
+                            && seat.filter(ownSeat -> ownSeat.isLeader() && !ownSeat.isConfirmed())
                                     .isEmpty(),
                     leader.orElse(""),
                     departure.intent(),
@@ -42,9 +42,8 @@ record Announcements(
             boolean all = seat.isPresent()
                     || !generations.hasCommitted()
                     || (leader.isEmpty() && (present.hasDurableVoter() || VoterIds.isDurable(self)));
-            Collection<String> to =
-                    all ? contacts.connected() : present.members().toList();
-            Buffer bytes = PacketCodec.encode(news, contacts.format());
+            Collection<String> to = all ? peers.connected() : present.members().toList();
+            Buffer bytes = PacketCodec.encode(announcement, peers.format());
             for (String id : to) {
                 if (!id.equals(self)) {
                     bus.send(id, bytes);

@@ -59,12 +59,12 @@ public final class Consensus {
 
     private final String self;
     private final MemberBus bus;
-    private final Contacts contacts;
+    private final Contacts peers;
     private final ConsensusEnvironment environment;
     private final VoterPlan plan;
     private final GenerationTracker generations;
     private final PendingOperations operations;
-    private final Turns turns;
+    private final Turns batcher;
     private final CounterSession counters;
     private final OtherMembers others;
     private final GenerationPolicy policy;
@@ -83,12 +83,12 @@ public final class Consensus {
 
     private Optional<Seat> seat = Optional.empty();
     /** The leader that the voters announce. Used only without a seat, which knows it from Raft. */
-    private Optional<String> leader = Optional.empty();
+    private Optional<String> announcedLeader = Optional.empty();
 
     /** When this member entered the generation. */
-    private long begunNanos;
+    private long enteredNanos;
     /** When it last knew of a leader. The leaderless timeout runs from then. */
-    private long leaderNanos;
+    private long leaderSeenNanos;
 
     private boolean closed;
 
@@ -100,40 +100,40 @@ public final class Consensus {
     public Consensus(
             String self,
             MemberBus bus,
-            Contacts contacts,
+            Contacts peers,
             ConsensusEnvironment environment,
             VoterPlan plan,
             boolean votes) {
         this.self = self;
         this.bus = bus;
-        this.contacts = contacts;
+        this.peers = peers;
         this.environment = environment;
         this.plan = plan;
         this.storage = environment.storage();
         this.generations = new GenerationTracker(self);
         storage.restore(generations, plan::parks, this::endSeat);
         this.operations = new PendingOperations(environment.timers(), this::forward, storage.firstNumber());
-        this.turns = new Turns(environment.timers(), operations);
+        this.batcher = new Turns(environment.timers(), operations);
         this.counters = new CounterSession(self, operations, storage.firstNumber());
-        this.others = new OtherMembers(self, contacts, this::send);
+        this.others = new OtherMembers(self, peers, this::send);
         others.namesakes().note(storage.names(), now());
-        this.joining = new Joining(self, plan, contacts, others, environment.ticker(), this::send, this::bootstrap);
+        this.joining = new Joining(self, plan, peers, others, environment.ticker(), this::send, this::bootstrap);
         QuorumLossPolicy quorum = new QuorumLossPolicy(self, plan, others);
         this.policy = new GenerationPolicy(
-                self, plan, contacts, storage, generations, others, joining, quorum, rival, this::send, transitions);
+                self, plan, peers, storage, generations, others, joining, quorum, rival, this::send, transitions);
         this.duties = new LeaderDuties(self, plan, others, operations, this::send);
         this.transfer = new StateTransfer(generations, environment, this::send);
         this.floor = new TokenFloor(operations, environment.tokens(), environment.ticker());
-        Intent intent = votes ? Intent.STAYS : Intent.WATCHES;
-        this.departure = new Departure(self, intent, generations, operations, counters, others, storage);
+        Intent votingStatus = votes ? Intent.STAYS : Intent.WATCHES;
+        this.departure = new Departure(self, votingStatus, generations, operations, counters, others, storage);
         if (!plan.strict()) {
             departure.giveUpSeat();
         }
         this.restart = new RestartCheck(self, others, this::send, generation().isPresent(), now());
-        this.announcements = new Announcements(self, bus, contacts, generations, others, departure);
-        this.statusReader = new StatusReader(self, plan, contacts, generations, others, joining);
+        this.announcements = new Announcements(self, bus, peers, generations, others, departure);
+        this.statusReader = new StatusReader(self, plan, peers, generations, others, joining);
         generation().ifPresent(this::enterGeneration);
-        bus.onClosed(this::onConnectionClosed);
+        bus.onClosed(this::onDisconnected);
         tick();
     }
 
@@ -144,7 +144,7 @@ public final class Consensus {
 
     public Register register(String name) {
         return new VersionedRegister(
-                name, operations, turns, this::proposeAsLeader, environment.tokens(), () -> seat.map(Seat::now));
+                name, operations, batcher, this::proposeAsLeader, environment.tokens(), () -> seat.map(Seat::now));
     }
 
     /**
@@ -154,17 +154,17 @@ public final class Consensus {
      * @return the new value; with {@code expected}, 1 if {@code value} was written, else 0
      */
     public Future<Long> count(String counter, OptionalLong expected, long value) {
-        return counters.count(counter, expected, value, contacts.writtenFormat());
+        return counters.count(counter, expected, value, peers.writtenFormat());
     }
 
     /**
      * Ends the present generation, if this member leads it.
      *
      * @param voters of the next generation; a majority of them should have a seat now
-     * @param first the preferred leader of the next generation
+     * @param preferredLeader the preferred leader of the next generation
      */
-    public Future<Answer> seal(List<String> voters, String first) {
-        return proposeAsLeader(new Operation.Seal(voters, first));
+    public Future<Answer> seal(List<String> voters, String preferredLeader) {
+        return proposeAsLeader(new Operation.Seal(voters, preferredLeader));
     }
 
     /** Appends an operation in this member's present term. It is neither forwarded nor retried. */
@@ -202,7 +202,7 @@ public final class Consensus {
     }
 
     public long registerBytes() {
-        return seat.map(here -> here.now().bytes()).orElse(0L);
+        return seat.map(ownSeat -> ownSeat.now().bytes()).orElse(0L);
     }
 
     boolean hasSeat() {
@@ -211,7 +211,7 @@ public final class Consensus {
 
     /** Returns the member that leads the registers, as far as this one knows. */
     public Optional<String> leader() {
-        return seat.isPresent() ? seat.get().leader() : leader;
+        return seat.isPresent() ? seat.get().leader() : announcedLeader;
     }
 
     public ConsensusStatus status() {
@@ -232,16 +232,16 @@ public final class Consensus {
             return;
         }
         if (packet instanceof Packet.Raft raft) {
-            seatIn(raft.group(), raft.generation()).ifPresent(here -> here.receive(from, raft.message()));
+            seatIn(raft.group(), raft.generation()).ifPresent(ownSeat -> ownSeat.receive(from, raft.message()));
         } else if (packet instanceof Packet.Silence silence) {
-            seatIn(silence.group(), silence.generation()).ifPresent(here -> here.heardSilence(from));
+            seatIn(silence.group(), silence.generation()).ifPresent(ownSeat -> ownSeat.heardSilence(from));
         } else if (packet instanceof Packet.Call call) {
             onForwardedCall(from, call);
         } else if (packet instanceof Packet.Reply reply) {
             operations.answered(from, reply.id(), reply.answer());
             policy.onReply(from, reply, now());
-        } else if (packet instanceof Packet.News news) {
-            onAnnouncement(from, news);
+        } else if (packet instanceof Packet.News announcement) {
+            onAnnouncement(from, announcement);
         } else {
             onControlPacket(from, packet);
         }
@@ -249,10 +249,10 @@ public final class Consensus {
 
     /** Dispatches the packets for state transfer, forming, restarts and quorum loss, and pings. */
     private void onControlPacket(String from, Packet packet) {
-        if (packet instanceof Packet.Ask ask) {
-            transfer.asked(from, ask);
-        } else if (packet instanceof Packet.More more) {
-            transfer.asked(from, more);
+        if (packet instanceof Packet.Ask request) {
+            transfer.asked(from, request);
+        } else if (packet instanceof Packet.More request) {
+            transfer.asked(from, request);
         } else if (packet instanceof Packet.Piece piece) {
             transfer.received(from, piece).ifPresent(whole -> onControlPacket(from, whole));
         } else if (packet instanceof Packet.Start start) {
@@ -287,12 +287,12 @@ public final class Consensus {
     }
 
     private Optional<Seat> seatIn(String group, long generation) {
-        return seat.filter(here ->
-                here.generation().group().equals(group) && here.generation().number() == generation);
+        return seat.filter(ownSeat -> ownSeat.generation().group().equals(group)
+                && ownSeat.generation().number() == generation);
     }
 
     private void send(String to, Packet packet) {
-        bus.send(to, PacketCodec.encode(packet, contacts.format()));
+        bus.send(to, PacketCodec.encode(packet, peers.format()));
     }
 
     /** Starts the first generation of a new group, with empty registers, at all its voters. */
@@ -321,20 +321,20 @@ public final class Consensus {
         operations.retry();
     }
 
-    private void takeSeat(SeatState state, String first) {
+    private void takeSeat(SeatState state, String preferredLeader) {
         if (storage.isSound()) {
             Generation generation = state.generation();
             Seat next = new Seat(state, self, environment, plan.parks(generation), new SeatCallbacks(generation));
             seat = Optional.of(next);
             restart.look(next, now());
-            next.start(first);
+            next.start(preferredLeader);
         }
     }
 
     private void endSeat() {
         seat.ifPresent(Seat::end);
         seat = Optional.empty();
-        leader = Optional.empty();
+        announcedLeader = Optional.empty();
     }
 
     /** Ends this member's part in the previous generation, and restarts the leaderless timeout. */
@@ -342,39 +342,39 @@ public final class Consensus {
         joining.joined();
         transfer.reached(generation);
         endSeat();
-        begunNanos = now();
-        leaderNanos = begunNanos;
-        others.liveness().begins(generation.voters(), begunNanos);
+        enteredNanos = now();
+        leaderSeenNanos = enteredNanos;
+        others.liveness().begins(generation.voters(), enteredNanos);
     }
 
     /** Members without a seat learn the leader here. The leader learns who should succeed it. */
-    private void onAnnouncement(String from, Packet.News news) {
-        Generation announced = news.generation();
+    private void onAnnouncement(String from, Packet.News announcement) {
+        Generation announced = announcement.generation();
         long now = now();
-        others.hears(from, news, generations, now);
+        others.hears(from, announcement, generations, now);
         if (!generations.isPresent(announced)) {
-            policy.onOtherGeneration(from, news, seat, now);
+            policy.onOtherGeneration(from, announcement, seat, now);
             return;
         }
-        restart.hears(from, news);
-        boolean unused = generations.hears(announced, news.committed());
+        restart.hears(from, announcement);
+        boolean unused = generations.hears(announced, announcement.committed());
         boolean fromVoter = announced.voters().contains(from);
         if (fromVoter && isLeader()) {
-            duties.hears(from, news, now);
-        } else if (fromVoter && seat.isEmpty() && !news.leader().isEmpty()) {
-            leader = Optional.of(news.leader());
-            leaderNanos = now;
+            duties.hears(from, announcement, now);
+        } else if (fromVoter && seat.isEmpty() && !announcement.leader().isEmpty()) {
+            announcedLeader = Optional.of(announcement.leader());
+            leaderSeenNanos = now;
             operations.retry();
         }
     }
 
     /** Serves a call, unless it is the leave of a voter that is needed, or a crossing probe. */
     private void onForwardedCall(String from, Packet.Call call) {
-        boolean needed = call.operation() instanceof Operation.Forget gone
-                && gone.member().equals(from)
+        boolean needed = call.operation() instanceof Operation.Forget forget
+                && forget.member().equals(from)
                 && !duties.letsGo(from, seat, now());
         boolean refused = rival.refuses(call, now()) || needed;
-        forwarded.serve(from, call, seatIn(call.group(), call.generation()).filter(here -> !refused));
+        forwarded.serve(from, call, seatIn(call.group(), call.generation()).filter(ownSeat -> !refused));
     }
 
     /** Sends one attempt to the leader, and returns that member; empty if it has to wait. */
@@ -385,10 +385,10 @@ public final class Consensus {
             return Optional.empty();
         }
         if (seat.isPresent() && to.get().equals(self)) {
-            if (operation instanceof Operation.Forget gone && gone.member().equals(self)) {
+            if (operation instanceof Operation.Forget forget && forget.member().equals(self)) {
                 return Optional.empty(); // A leader that stops hands over the leadership first.
             }
-            seat.get().propose(operation, answer -> operations.answered(self, id, answer));
+            seat.get().propose(operation, result -> operations.answered(self, id, result));
         } else {
             send(
                     to.get(),
@@ -398,12 +398,12 @@ public final class Consensus {
         return to;
     }
 
-    private void onConnectionClosed(String peer) {
+    private void onDisconnected(String peer) {
         transfer.closed(peer);
         joining.closed(peer);
         others.closed(peer, now());
-        leader = leader.filter(id -> !id.equals(peer));
-        seat.ifPresent(here -> here.lost(peer));
+        announcedLeader = announcedLeader.filter(id -> !id.equals(peer));
+        seat.ifPresent(ownSeat -> ownSeat.lost(peer));
         operations.closed(peer);
     }
 
@@ -415,15 +415,15 @@ public final class Consensus {
         long now = now();
         others.liveness().heard(self, departure.intent(), true, now);
         storage.seat()
-                .filter(kept -> seat.isEmpty() && generations.isPresent(kept.generation()))
-                .ifPresent(kept -> takeSeat(kept, ""));
-        seat.ifPresent(here -> restart.look(here, now));
+                .filter(stored -> seat.isEmpty() && generations.isPresent(stored.generation()))
+                .ifPresent(stored -> takeSeat(stored, ""));
+        seat.ifPresent(ownSeat -> restart.look(ownSeat, now));
         List<String> voters = generation().stream().flatMap(Generation::members).toList();
         // A stall of this member does not count as time without a leader.
-        leaderNanos += Math.min(others.look(voters, now), now - leaderNanos);
+        leaderSeenNanos += Math.min(others.look(voters, now), now - leaderSeenNanos);
         for (String id : voters) {
             if (!id.equals(self)) {
-                contacts.meet(id);
+                peers.meet(id);
             }
         }
         generation().ifPresent(this::storeNames);
@@ -444,19 +444,19 @@ public final class Consensus {
     private void storeNames(Generation present) {
         List<String> voters =
                 present.members().filter(id -> !VoterIds.isDurable(id)).toList();
-        storage.name(others.namesakes().namesOf(voters), contacts.writtenFormat());
+        storage.name(others.namesakes().namesOf(voters), peers.writtenFormat());
     }
 
     private boolean isLeaderless(long now) {
-        return now - leaderNanos >= QuorumLossPolicy.LEADERLESS_TIMEOUT.toNanos();
+        return now - leaderSeenNanos >= QuorumLossPolicy.LEADERLESS_TIMEOUT.toNanos();
     }
 
     /** @param now when the tick began. A later time would count a pause as the leader's silence */
     private void checkLeader(long now) {
         if (leader().isPresent() && seat.isPresent()) {
-            leaderNanos = now;
+            leaderSeenNanos = now;
         }
-        leader = leader.filter(known -> !isLeaderless(now));
+        announcedLeader = announcedLeader.filter(known -> !isLeaderless(now));
     }
 
     /** Gives up the seat on leaving. Otherwise a durable voter keeps it, if a quorum stays. */
@@ -507,22 +507,28 @@ public final class Consensus {
     private final class Transitions implements GenerationPolicy.Participant {
         @Override
         public QuorumLossPolicy.View view(long now) {
-            Optional<Packet.Start> copy = storage.copy().filter(kept -> generations.isPresent(kept.generation()));
+            Optional<Packet.Start> copy = storage.copy().filter(stored -> generations.isPresent(stored.generation()));
             return new QuorumLossPolicy.View(
-                    generation().orElseThrow(), generations.holdsLatest(), copy, seat, begunNanos, leaderNanos, now);
+                    generation().orElseThrow(),
+                    generations.holdsLatest(),
+                    copy,
+                    seat,
+                    enteredNanos,
+                    leaderSeenNanos,
+                    now);
         }
 
         @Override
         public void download(String source, Generation generation) {
-            leaderNanos = now(); // The group has reached a later generation, so it is not lost.
+            leaderSeenNanos = now(); // The group has reached a later generation, so it is not lost.
             transfer.ask(source, generation);
         }
 
         @Override
-        public void follow(Packet.News news) {
-            enterGeneration(news.generation());
-            boolean unused = generations.hears(news.generation(), news.committed());
-            leader = Optional.of(news.leader()).filter(id -> !id.isEmpty());
+        public void follow(Packet.News announcement) {
+            enterGeneration(announcement.generation());
+            boolean unused = generations.hears(announcement.generation(), announcement.committed());
+            announcedLeader = Optional.of(announcement.leader()).filter(id -> !id.isEmpty());
             announce();
             operations.retry();
         }
@@ -603,8 +609,8 @@ public final class Consensus {
         }
 
         @Override
-        public void answered(long call, Answer answer) {
-            operations.ended(call, answer);
+        public void answered(long call, Answer result) {
+            operations.ended(call, result);
         }
 
         @Override

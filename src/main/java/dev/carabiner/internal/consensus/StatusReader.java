@@ -17,33 +17,33 @@ import java.util.function.BiPredicate;
 record StatusReader(
         String self,
         VoterPlan plan,
-        Contacts contacts,
+        Contacts peers,
         GenerationTracker generations,
         OtherMembers others,
         Joining joining) {
 
     ConsensusStatus read(Optional<Seat> seat, Optional<String> leader) {
-        boolean led = leader.isPresent();
+        boolean hasLeader = leader.isPresent();
         List<String> survivors = others.survivors().ids();
         // While this voter's generation may still serve, it names no survivor of another one.
-        boolean mayServe = led || (seat.isPresent() && !survivors.contains(self));
+        boolean mayServe = hasLeader || (seat.isPresent() && !survivors.contains(self));
         return new ConsensusStatus(
                 generations.present(),
                 leader,
                 voters((present, id) -> id.equals(self)
                         ? seat.isPresent()
                         : others.liveness().isHere(id) && !others.hasLeft(present, id) && !hasFailedDisk(id)),
-                voters((present, id) -> !led && others.isOut(present, id)),
+                voters((present, id) -> !hasLeader && others.isOut(present, id)),
                 others.partners().size() + 1,
-                plan.founding(contacts.founders()),
+                plan.founding(peers.founders()),
                 others.fresh().size() - others.partners().size(),
                 joining.lastVoter(),
                 mayServe ? List.of() : survivors);
     }
 
-    private List<String> voters(BiPredicate<Generation, String> isSo) {
+    private List<String> voters(BiPredicate<Generation, String> filter) {
         return generations.present().stream()
-                .flatMap(present -> present.members().filter(id -> isSo.test(present, id)))
+                .flatMap(present -> present.members().filter(id -> filter.test(present, id)))
                 .toList();
     }
 

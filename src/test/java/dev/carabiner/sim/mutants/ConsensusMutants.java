@@ -118,7 +118,7 @@ final class ConsensusMutants {
             Mutant.of(
                     "messages reach a seat of another generation",
                     "A message is for one seat.",
-                    edit(CONSENSUS, "&& here.generation().number() == generation", "")),
+                    edit(CONSENSUS, "&& ownSeat.generation().number() == generation", "")),
             Mutant.of(
                     "a sealed generation goes on",
                     "Nothing changes after the seal.",
@@ -144,10 +144,10 @@ final class ConsensusMutants {
                     "A member needs the registers, and asks for them.",
                     edit(
                             CONSENSUS,
-                            "policy.onOtherGeneration(from, news, seat, now);",
+                            "policy.onOtherGeneration(from, announcement, seat, now);",
                             "if (generation().isPresent() && generations.isLater(announced)) {"
                                     + " startGeneration(new Packet.Start(announced, \"\", new Registers())); }"
-                                    + " policy.onOtherGeneration(from, news, seat, now);")),
+                                    + " policy.onOtherGeneration(from, announcement, seat, now);")),
             Mutant.of(
                     "a member goes back to an earlier generation",
                     "A seat is never used again.",

@@ -60,7 +60,7 @@ final class GroupMutants {
                     "a leader stays out of a member's reach",
                     "The voter that hears most members leads.",
                     failing("LeadershipTest#leader_thatOneMemberCannotReach_givesWayToAVoterThatAllReach"),
-                    edit("Consensus", "duties.hears(from, news, now);", "")),
+                    edit("Consensus", "duties.hears(from, announcement, now);", "")),
             Mutant.of(
                     "a leader gives way at once",
                     "Voters miss a dead member at different times.",

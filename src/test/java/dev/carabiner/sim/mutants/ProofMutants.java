@@ -88,7 +88,7 @@ final class ProofMutants {
                     "a member without a seat believes in its leader for ever",
                     "It would report a cluster that serves.",
                     failing("ConsensusTest#leader_ofWhichNoVoterSpeaksAnyMore_isForgotten"),
-                    edit(CONSENSUS, "leader = leader.filter(known -> !isLeaderless(now));", "")),
+                    edit(CONSENSUS, "announcedLeader = announcedLeader.filter(known -> !isLeaderless(now));", "")),
             Mutant.of(
                     "a member is forgotten while it counts",
                     "A count that is sent again would be applied twice.",
