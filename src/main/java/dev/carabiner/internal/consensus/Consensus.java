@@ -1,9 +1,9 @@
 package dev.carabiner.internal.consensus;
 
 import dev.carabiner.internal.consensus.calls.CounterSession;
+import dev.carabiner.internal.consensus.calls.OperationBatcher;
 import dev.carabiner.internal.consensus.calls.PendingOperations;
 import dev.carabiner.internal.consensus.calls.TokenFloor;
-import dev.carabiner.internal.consensus.calls.Turns;
 import dev.carabiner.internal.consensus.calls.VersionedRegister;
 import dev.carabiner.internal.consensus.group.ConsensusStatus;
 import dev.carabiner.internal.consensus.group.Departure;
@@ -64,7 +64,7 @@ public final class Consensus {
     private final VoterPlan plan;
     private final GenerationTracker generations;
     private final PendingOperations operations;
-    private final Turns batcher;
+    private final OperationBatcher batcher;
     private final CounterSession counters;
     private final OtherMembers others;
     private final GenerationPolicy policy;
@@ -113,7 +113,7 @@ public final class Consensus {
         this.generations = new GenerationTracker(self);
         storage.restore(generations, plan::parks, this::endSeat);
         this.operations = new PendingOperations(environment.timers(), this::forward, storage.firstNumber());
-        this.batcher = new Turns(environment.timers(), operations);
+        this.batcher = new OperationBatcher(environment.timers(), operations);
         this.counters = new CounterSession(self, operations, storage.firstNumber());
         this.others = new OtherMembers(self, peers, this::send);
         others.namesakes().note(storage.names(), now());
@@ -238,7 +238,7 @@ public final class Consensus {
         } else if (packet instanceof Packet.Call call) {
             onForwardedCall(from, call);
         } else if (packet instanceof Packet.Reply reply) {
-            operations.answered(from, reply.id(), reply.answer());
+            operations.onReply(from, reply.id(), reply.answer());
             policy.onReply(from, reply, now());
         } else if (packet instanceof Packet.News announcement) {
             onAnnouncement(from, announcement);
@@ -388,7 +388,7 @@ public final class Consensus {
             if (operation instanceof Operation.Forget forget && forget.member().equals(self)) {
                 return Optional.empty(); // A leader that stops hands over the leadership first.
             }
-            seat.get().propose(operation, result -> operations.answered(self, id, result));
+            seat.get().propose(operation, result -> operations.onReply(self, id, result));
         } else {
             send(
                     to.get(),
@@ -404,7 +404,7 @@ public final class Consensus {
         others.closed(peer, now());
         announcedLeader = announcedLeader.filter(id -> !id.equals(peer));
         seat.ifPresent(ownSeat -> ownSeat.lost(peer));
-        operations.closed(peer);
+        operations.onDisconnected(peer);
     }
 
     private void tick() {
@@ -434,7 +434,7 @@ public final class Consensus {
             checkLeader(now);
             policy.checkQuorum(now);
         }
-        generation().ifPresent(floor::look);
+        generation().ifPresent(floor::raiseIfDue);
         duties.look(seat, now);
         announce();
         departure.look(isLeaderless(now));
@@ -552,7 +552,7 @@ public final class Consensus {
             rival.end();
             generations.leave(served);
             // Last, because it reads all values, and this member may be leaving for lack of memory.
-            left.ifPresent(last -> floor.left(last.group(), known));
+            left.ifPresent(last -> floor.onGroupLeft(last.group(), known));
         }
 
         @Override
@@ -610,7 +610,7 @@ public final class Consensus {
 
         @Override
         public void answered(long call, Answer result) {
-            operations.ended(call, result);
+            operations.onResult(call, result);
         }
 
         @Override
@@ -628,8 +628,8 @@ public final class Consensus {
             LOG.log(Level.DEBUG, "registers: this member leads {0}", generation);
             duties.begin(now());
             if (restart.leadsUnconfirmed()) {
-                floor.left("", new Registers());
-                floor.look(generation);
+                floor.onGroupLeft("", new Registers());
+                floor.raiseIfDue(generation);
             }
             announce();
             operations.retry();

@@ -38,13 +38,13 @@ final class ConsensusMutants {
             Mutant.of(
                     "a turn confirms a shard that was lost",
                     "Each part of a turn has a result of its own.",
-                    failing("TurnsTest#write_ofALostShard_failsNoOther"),
-                    edit("Turns", "held ? at : Version.NONE", "at")),
+                    failing("OperationBatcherTest#write_ofALostShard_failsNoOther"),
+                    edit("OperationBatcher", "matched ? at : Version.NONE", "at")),
             Mutant.of(
                     "a turn takes any value for the known one",
                     "A read confirms a batch only if it shows the same value.",
-                    failing("TurnsTest#read_ofALostShard_showsTheOtherValue"),
-                    edit("Turns", "else if (held)", "else if (true)")),
+                    failing("OperationBatcherTest#read_ofALostShard_showsTheOtherValue"),
+                    edit("OperationBatcher", "else if (matched)", "else if (true)")),
             Mutant.of(
                     "a second continuation overwrites the first",
                     "A value never changes, whatever is written behind it.",

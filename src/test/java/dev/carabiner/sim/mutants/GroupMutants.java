@@ -12,7 +12,7 @@ final class GroupMutants {
                     "a group that ends takes its tokens with it",
                     "Its members raise the tokens of the group that they join.",
                     failing("GroupChangeTest#groups_thatMeet_goOnInTheOlderOne_aboveTheTokensOfBoth"),
-                    edit("TokenFloor", "new Operation.Raise(asked.floor())", "new Operation.Raise(0)")),
+                    edit("TokenFloor", "new Operation.Raise(requested.floor())", "new Operation.Raise(0)")),
             Mutant.of(
                     "a member uses the registers before it has raised them",
                     "Its clients never get a lower token than before.",

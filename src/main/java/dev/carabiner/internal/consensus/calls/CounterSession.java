@@ -12,7 +12,7 @@ public final class CounterSession {
     private final String self;
     private final PendingOperations operations;
     /** The numbers of the operations that this member may still retry. */
-    private final TreeSet<Long> open = new TreeSet<>();
+    private final TreeSet<Long> inFlight = new TreeSet<>();
 
     private long lastNumber;
     private boolean closed;
@@ -26,7 +26,7 @@ public final class CounterSession {
 
     /** Whether no operation can still be retried. Until then, the group must keep the results. */
     public boolean isIdle() {
-        return open.isEmpty();
+        return inFlight.isEmpty();
     }
 
     /** Refuses all further operations, because this member is leaving. */
@@ -41,18 +41,21 @@ public final class CounterSession {
                     + ": this member is leaving; nothing was changed (expected: a member that stays)"));
         }
         long number = ++lastNumber;
-        open.add(number);
+        inFlight.add(number);
         Operation.Count count = new Operation.Count(
-                counter, expected, value, self, number, open.first(), format >= Counters.SPARSE_FORMAT);
-        return operations.begin(count).onComplete(done -> open.remove(number)).map(answer -> result(count, answer));
+                counter, expected, value, self, number, inFlight.first(), format >= Counters.SPARSE_FORMAT);
+        return operations
+                .begin(count)
+                .onComplete(done -> inFlight.remove(number))
+                .map(result -> result(count, result));
     }
 
-    private static long result(Operation.Count count, Answer answer) {
-        if (answer instanceof Answer.Applied applied) {
+    private static long result(Operation.Count count, Answer result) {
+        if (result instanceof Answer.Applied applied) {
             return applied.value().map(value -> value.getLong(0)).orElseThrow(() -> new Counters.Full(count));
         }
         throw new IllegalStateException("counter " + count.counter()
-                + (answer instanceof Answer.Unknown
+                + (result instanceof Answer.Unknown
                         ? ": no response; the change may have been applied (expected: a response from a quorum)"
                         : ": no leader; nothing was changed (expected: a leader elected by a quorum)"));
     }

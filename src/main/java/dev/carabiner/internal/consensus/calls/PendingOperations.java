@@ -22,41 +22,41 @@ public final class PendingOperations {
     private static final Duration RETRY_DELAY = Duration.ofMillis(20);
 
     private final Timers timers;
-    private final Carrier carrier;
+    private final Forwarder forwarder;
     /** The operations in flight, by the id of their last attempt. */
-    private final Map<Long, Call> underWay = new LinkedHashMap<>();
+    private final Map<Long, Call> inFlight = new LinkedHashMap<>();
 
-    private final List<Call> waiting = new ArrayList<>();
+    private final List<Call> awaitingRetry = new ArrayList<>();
     private long lastId;
-    private boolean retrying;
+    private boolean retryScheduled;
     private boolean closed;
 
     /** Forwards an operation to the leader. */
     @FunctionalInterface
-    public interface Carrier {
+    public interface Forwarder {
         /** Returns the member to which it was sent; empty if it cannot be sent now. */
-        Optional<String> carry(long id, Operation operation);
+        Optional<String> forward(long id, Operation operation);
     }
 
     private static final class Call {
         private final Operation operation;
-        private final boolean repeatable;
+        private final boolean retryable;
         private final Promise<Answer> promise = Promise.promise();
-        private Optional<String> at = Optional.empty();
+        private Optional<String> sentTo = Optional.empty();
         /** Whether an earlier attempt may have had its effect. */
-        private boolean perhapsDone;
+        private boolean mayBeApplied;
 
-        Call(Operation operation, boolean repeatable) {
+        Call(Operation operation, boolean retryable) {
             this.operation = operation;
-            this.repeatable = repeatable;
+            this.retryable = retryable;
         }
     }
 
     /** @param lastId the number above which attempts are numbered */
-    public PendingOperations(Timers timers, Carrier carrier, long lastId) {
+    public PendingOperations(Timers timers, Forwarder forwarder, long lastId) {
         this.lastId = lastId;
         this.timers = timers;
-        this.carrier = carrier;
+        this.forwarder = forwarder;
     }
 
     /** Sends an operation to the leader, with retries. Completes within two seconds. */
@@ -74,72 +74,72 @@ public final class PendingOperations {
         if (closed) {
             return Future.succeededFuture(new Answer.Refused(Answer.Reason.NO_LEADER));
         }
-        Timers.Timer late = timers.after(TIMEOUT, () -> giveUp(call));
+        Timers.Timer timeout = timers.after(TIMEOUT, () -> giveUp(call));
         send(call);
-        return call.promise.future().onComplete(done -> late.cancel());
+        return call.promise.future().onComplete(done -> timeout.cancel());
     }
 
     private void send(Call call) {
         long id = ++lastId;
-        underWay.put(id, call);
-        Optional<String> to = carrier.carry(id, call.operation);
-        if (underWay.get(id) != call) {
+        inFlight.put(id, call);
+        Optional<String> to = forwarder.forward(id, call.operation);
+        if (inFlight.get(id) != call) {
             return; // The attempt has ended already.
         }
         if (to.isEmpty()) {
-            underWay.remove(id);
-            refused(call, Answer.Reason.NO_LEADER);
+            inFlight.remove(id);
+            onRefused(call, Answer.Reason.NO_LEADER);
         }
-        call.at = to;
+        call.sentTo = to;
     }
 
     /** Handles a reply, unless the attempt was sent to another member than {@code from}. */
-    public void answered(String from, long id, Answer answer) {
-        Call call = underWay.get(id);
-        if (call != null && call.at.filter(at -> !at.equals(from)).isEmpty()) {
-            ended(id, answer);
+    public void onReply(String from, long id, Answer result) {
+        Call call = inFlight.get(id);
+        if (call != null && call.sentTo.filter(sentTo -> !sentTo.equals(from)).isEmpty()) {
+            onResult(id, result);
         }
     }
 
     /** Ends an attempt with this outcome. Does nothing if it has ended already. */
-    public void ended(long id, Answer answer) {
-        Call call = underWay.remove(id);
+    public void onResult(long id, Answer result) {
+        Call call = inFlight.remove(id);
         if (call == null) {
             return;
         }
-        if (answer instanceof Answer.Refused refused) {
-            refused(call, refused.reason());
-        } else if (answer instanceof Answer.Unknown) {
-            lost(call);
+        if (result instanceof Answer.Refused refused) {
+            onRefused(call, refused.reason());
+        } else if (result instanceof Answer.Unknown) {
+            onUnknown(call);
         } else {
-            call.promise.tryComplete(answer);
+            call.promise.tryComplete(result);
         }
     }
 
-    private void refused(Call call, Answer.Reason reason) {
-        call.at = Optional.empty();
-        if (!call.repeatable) {
+    private void onRefused(Call call, Answer.Reason reason) {
+        call.sentTo = Optional.empty();
+        if (!call.retryable) {
             call.promise.tryComplete(new Answer.Refused(reason));
         } else if (!call.promise.future().isComplete()) {
-            waiting.add(call);
+            awaitingRetry.add(call);
             retryLater();
         }
     }
 
-    private void lost(Call call) {
+    private void onUnknown(Call call) {
         if (call.operation.isRepeatable()) {
-            call.perhapsDone = true;
-            refused(call, Answer.Reason.NO_LEADER);
+            call.mayBeApplied = true;
+            onRefused(call, Answer.Reason.NO_LEADER);
         } else {
             call.promise.tryComplete(new Answer.Unknown());
         }
     }
 
     private void retryLater() {
-        if (!retrying && !closed) {
-            retrying = true;
+        if (!retryScheduled && !closed) {
+            retryScheduled = true;
             Timers.Timer unused = timers.after(RETRY_DELAY, () -> {
-                retrying = false;
+                retryScheduled = false;
                 retry();
             });
         }
@@ -147,36 +147,36 @@ public final class PendingOperations {
 
     /** Retries the refused operations at once, because there may be a leader now. */
     public void retry() {
-        List<Call> again = new ArrayList<>(waiting);
-        waiting.clear();
+        List<Call> again = new ArrayList<>(awaitingRetry);
+        awaitingRetry.clear();
         again.stream().filter(call -> !call.promise.future().isComplete()).forEach(this::send);
     }
 
     private void giveUp(Call call) {
-        boolean sent = underWay.values().remove(call);
-        waiting.remove(call);
+        boolean sent = inFlight.values().remove(call);
+        awaitingRetry.remove(call);
         call.promise.tryComplete(
-                sent || call.perhapsDone ? new Answer.Unknown() : new Answer.Refused(Answer.Reason.NO_LEADER));
+                sent || call.mayBeApplied ? new Answer.Unknown() : new Answer.Refused(Answer.Reason.NO_LEADER));
     }
 
     /** Ends the attempts that were sent to a disconnected member with an unknown outcome. */
-    public void closed(String member) {
-        List<Long> lost = underWay.entrySet().stream()
-                .filter(entry -> entry.getValue().at.filter(member::equals).isPresent())
+    public void onDisconnected(String member) {
+        List<Long> lost = inFlight.entrySet().stream()
+                .filter(entry -> entry.getValue().sentTo.filter(member::equals).isPresent())
                 .map(Map.Entry::getKey)
                 .toList();
         lost.forEach(id -> {
-            Call call = underWay.remove(id);
+            Call call = inFlight.remove(id);
             if (call != null) {
-                lost(call);
+                onUnknown(call);
             }
         });
     }
 
     public void close() {
         closed = true;
-        List<Call> all = new ArrayList<>(underWay.values());
-        all.addAll(waiting);
+        List<Call> all = new ArrayList<>(inFlight.values());
+        all.addAll(awaitingRetry);
         all.forEach(this::giveUp);
     }
 }

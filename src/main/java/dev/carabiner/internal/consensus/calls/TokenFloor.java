@@ -18,11 +18,11 @@ public final class TokenFloor {
     private final Tokens tokens;
     private final Ticker ticker;
 
-    private Optional<Owed> owed = Optional.empty();
+    private Optional<PendingFloor> pending = Optional.empty();
     private boolean raising;
 
     /** @param group the group that issued the tokens below the floor; empty if there are several */
-    private record Owed(String group, long floor) {}
+    private record PendingFloor(String group, long floor) {}
 
     public TokenFloor(PendingOperations operations, Tokens tokens, Ticker ticker) {
         this.tokens = tokens;
@@ -35,11 +35,11 @@ public final class TokenFloor {
      *
      * @param group empty if the floor is due in any group, including the present one
      */
-    public void left(String group, Registers known) {
+    public void onGroupLeft(String group, Registers known) {
         long floor = known.floorAbove(tokens, ticker.wallMillis());
-        owed = Optional.of(
-                owed.map(before -> new Owed(before.group().equals(group) ? group : "", Math.max(before.floor(), floor)))
-                        .orElse(new Owed(group, floor)));
+        pending = Optional.of(pending.map(before ->
+                        new PendingFloor(before.group().equals(group) ? group : "", Math.max(before.floor(), floor)))
+                .orElse(new PendingFloor(group, floor)));
     }
 
     /**
@@ -48,8 +48,8 @@ public final class TokenFloor {
      * @param incomplete whether they may lack writes that were committed
      */
     public Registers raised(Registers registers, long wallMillis, boolean incomplete) {
-        long floor = owed.map(Owed::floor).orElse(0L);
-        owed = Optional.empty();
+        long floor = pending.map(PendingFloor::floor).orElse(0L);
+        pending = Optional.empty();
         Registers raised = registers.copy();
         raised.raise(Version.NONE, tokens, Math.max(floor, raised.floorAbove(tokens, wallMillis)), incomplete);
         return raised;
@@ -57,20 +57,20 @@ public final class TokenFloor {
 
     /** Whether this member must raise the floor before it uses the registers. */
     public boolean isDueIn(Generation present) {
-        return owed.isPresent() && !owed.get().group().equals(present.group());
+        return pending.isPresent() && !pending.get().group().equals(present.group());
     }
 
     /** Sends the floor to the leader, if that is due. */
-    public void look(Generation present) {
+    public void raiseIfDue(Generation present) {
         if (raising || !isDueIn(present)) {
             return;
         }
-        Owed asked = owed.orElseThrow();
+        PendingFloor requested = pending.orElseThrow();
         raising = true;
-        operations.begin(new Operation.Raise(asked.floor())).onSuccess(answer -> {
+        operations.begin(new Operation.Raise(requested.floor())).onSuccess(result -> {
             raising = false;
-            if (answer instanceof Answer.Applied) {
-                owed = owed.filter(now -> !now.equals(asked));
+            if (result instanceof Answer.Applied) {
+                pending = pending.filter(now -> !now.equals(requested));
             }
         });
     }

@@ -31,7 +31,7 @@ public final class VersionedRegister implements Register {
 
     private final String name;
     private final PendingOperations operations;
-    private final Turns turns;
+    private final OperationBatcher batcher;
     private final Function<Operation, Future<Answer>> asLeader;
     private final Tokens tokens;
     private final Supplier<Optional<Registers>> replica;
@@ -49,7 +49,7 @@ public final class VersionedRegister implements Register {
     public VersionedRegister(
             String name,
             PendingOperations operations,
-            Turns turns,
+            OperationBatcher batcher,
             Function<Operation, Future<Answer>> asLeader,
             Tokens tokens,
             Supplier<Optional<Registers>> replica) {
@@ -58,12 +58,13 @@ public final class VersionedRegister implements Register {
         this.asLeader = asLeader;
         this.name = name;
         this.operations = operations;
-        this.turns = turns;
+        this.batcher = batcher;
     }
 
     @Override
     public Future<@Nullable Buffer> read() {
-        return (largeWrite.isComplete() ? look() : largeWrite.transform(ended -> look())).map(Seen::value);
+        return (largeWrite.isComplete() ? readFromLeader() : largeWrite.transform(ended -> readFromLeader()))
+                .map(Seen::value);
     }
 
     /** Returns the newest value that is known locally. Only the leader can confirm it. */
@@ -76,18 +77,18 @@ public final class VersionedRegister implements Register {
                 .or(() -> seen);
     }
 
-    private Future<Seen> look() {
+    private Future<Seen> readFromLeader() {
         Optional<Seen> before = newestKnown();
         Version known = before.map(Seen::version).orElse(Version.NONE);
-        return send(new Operation.Read(name, known)).compose(answer -> {
-            if (answer instanceof Answer.Applied applied) {
+        return send(new Operation.Read(name, known)).compose(result -> {
+            if (result instanceof Answer.Applied applied) {
                 Seen now = before.filter(last -> last.version().equals(applied.version()))
                         .orElseGet(() ->
                                 new Seen(applied.version(), applied.value().orElse(null), false));
                 seen = Optional.of(now);
                 return Future.succeededFuture(now);
             }
-            return Future.failedFuture(unavailable(answer));
+            return Future.failedFuture(unavailable(result));
         });
     }
 
@@ -114,8 +115,8 @@ public final class VersionedRegister implements Register {
     /** Batches an operation, if the last value's format shows that all members know batches. */
     private Future<Answer> send(Operation operation) {
         Buffer last = seen.isPresent() ? seen.get().value() : null;
-        return last != null && tokens.formatOf(name, last) >= Turns.FIRST_FORMAT
-                ? turns.begin(operation)
+        return last != null && tokens.formatOf(name, last) >= OperationBatcher.FIRST_FORMAT
+                ? batcher.begin(operation)
                 : operations.begin(operation);
     }
 
@@ -125,14 +126,16 @@ public final class VersionedRegister implements Register {
                 .map(known -> replace(known, next, operation)
                         // The same value may have been written again, under another version.
                         .compose(written ->
-                                written ? Future.succeededFuture(true) : lookAndChange(expected, next, operation)))
-                .orElseGet(() -> lookAndChange(expected, next, operation));
+                                written ? Future.succeededFuture(true) : readAndChange(expected, next, operation)))
+                .orElseGet(() -> readAndChange(expected, next, operation));
     }
 
-    private Future<Boolean> lookAndChange(
+    private Future<Boolean> readAndChange(
             @Nullable Buffer expected, Buffer next, Function<Version, Future<Answer>> operation) {
-        return look().compose(now ->
-                Objects.equals(now.value(), expected) ? replace(now, next, operation) : Future.succeededFuture(false));
+        return readFromLeader()
+                .compose(now -> Objects.equals(now.value(), expected)
+                        ? replace(now, next, operation)
+                        : Future.succeededFuture(false));
     }
 
     private Future<Boolean> replace(Seen known, Buffer next, Function<Version, Future<Answer>> operation) {
@@ -149,16 +152,16 @@ public final class VersionedRegister implements Register {
     private Future<Optional<Long>> floor() {
         return operations
                 .begin(new Operation.Read(Tokens.FLOOR))
-                .compose(answer -> answer instanceof Answer.Applied applied
+                .compose(result -> result instanceof Answer.Applied applied
                         ? Future.succeededFuture(applied.value().map(floor -> floor.getLong(0)))
-                        : Future.failedFuture(unavailable(answer)));
+                        : Future.failedFuture(unavailable(result)));
     }
 
     private Future<Boolean> write(Future<Answer> sent, Buffer next, boolean aboveFloor) {
-        Future<Boolean> outcome = sent.compose(answer -> {
-            if (!(answer instanceof Answer.Applied applied)) {
+        Future<Boolean> outcome = sent.compose(result -> {
+            if (!(result instanceof Answer.Applied applied)) {
                 seen = Optional.empty();
-                return Future.failedFuture(unavailable(answer));
+                return Future.failedFuture(unavailable(result));
             }
             boolean written = applied.version().equals(applied.at());
             seen = written ? Optional.of(new Seen(applied.at(), next, aboveFloor)) : Optional.empty();
@@ -170,9 +173,9 @@ public final class VersionedRegister implements Register {
         return outcome;
     }
 
-    private IllegalStateException unavailable(Answer answer) {
+    private IllegalStateException unavailable(Answer result) {
         return new IllegalStateException("register " + name
-                + (answer instanceof Answer.Unknown
+                + (result instanceof Answer.Unknown
                         ? ": no response (expected: a response from a quorum)"
                         : ": no leader (expected: a leader elected by a quorum)"));
     }

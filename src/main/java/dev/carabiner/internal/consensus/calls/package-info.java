@@ -5,7 +5,7 @@
  * of Vert.x.
  *
  * <p>Entry classes: {@link VersionedRegister} and {@link CounterSession} create operations, and
- * {@link PendingOperations} tracks them until they end. {@link Turns} puts the writes of many
+ * {@link PendingOperations} tracks them until they end. {@link OperationBatcher} puts the writes of many
  * registers into one entry. Each has its own result, so one lost shard fails no other.
  */
 @NullMarked

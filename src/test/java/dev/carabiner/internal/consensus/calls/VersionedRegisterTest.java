@@ -47,14 +47,14 @@ final class VersionedRegisterTest {
 
     private VersionedRegister register(String name) {
         return new VersionedRegister(
-                name, operations, new Turns(time, operations), operations::once, TOKENS, () -> replica);
+                name, operations, new OperationBatcher(time, operations), operations::once, TOKENS, () -> replica);
     }
 
     private Optional<String> carry(long id, Operation operation) {
         sent.add(operation);
         answers.add(registers.apply(new Version(1, ++index), operation));
         Answer answer = answers.get(answers.size() - 1);
-        var unused = time.after(delay, () -> operations.ended(id, answer));
+        var unused = time.after(delay, () -> operations.onResult(id, answer));
         return Optional.of("leader");
     }
 

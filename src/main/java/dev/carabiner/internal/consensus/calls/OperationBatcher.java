@@ -18,7 +18,7 @@ import java.util.Optional;
  * entry, and the reads into another. An entry costs far more than a part of one. Reads are separate
  * because they may be retried when their outcome is unknown, and writes may not.
  */
-public final class Turns {
+public final class OperationBatcher {
     /** The first format with {@link Operation.Turn}. */
     static final int FIRST_FORMAT = 4;
 
@@ -27,10 +27,10 @@ public final class Turns {
 
     private final Timers timers;
     private final PendingOperations operations;
-    private final Gathering writes = new Gathering();
-    private final Gathering reads = new Gathering();
+    private final OpenBatch writes = new OpenBatch();
+    private final OpenBatch reads = new OpenBatch();
 
-    public Turns(Timers timers, PendingOperations operations) {
+    public OperationBatcher(Timers timers, PendingOperations operations) {
         this.timers = timers;
         this.operations = operations;
     }
@@ -40,7 +40,7 @@ public final class Turns {
         return (operation instanceof Operation.Read ? reads : writes).add(operation);
     }
 
-    private static Operation turnOf(List<Operation> parts) {
+    private static Operation batchOf(List<Operation> parts) {
         BinaryWriter out = new BinaryWriter(256);
         for (Operation part : parts) {
             OperationCodec.write(out, part);
@@ -48,14 +48,14 @@ public final class Turns {
         return new Operation.Turn(parts.get(0) instanceof Operation.Read, out.toBuffer());
     }
 
-    private final class Gathering {
+    private final class OpenBatch {
         private List<Operation> parts = new ArrayList<>();
         private List<Promise<Answer>> callers = new ArrayList<>();
         private int bytes;
 
         Future<Answer> add(Operation operation) {
-            int more = OperationCodec.bytes(operation);
-            if (bytes + more > BYTES_LIMIT) {
+            int partBytes = OperationCodec.bytes(operation);
+            if (bytes + partBytes > BYTES_LIMIT) {
                 send();
             }
             if (parts.isEmpty()) {
@@ -64,7 +64,7 @@ public final class Turns {
             Promise<Answer> caller = Promise.promise();
             parts.add(operation);
             callers.add(caller);
-            bytes += more;
+            bytes += partBytes;
             return caller.future();
         }
 
@@ -77,21 +77,22 @@ public final class Turns {
             parts = new ArrayList<>();
             callers = new ArrayList<>();
             bytes = 0;
-            operations.begin(sent.size() == 1 ? sent.get(0) : turnOf(sent)).onSuccess(answer -> {
+            operations.begin(sent.size() == 1 ? sent.get(0) : batchOf(sent)).onSuccess(result -> {
                 for (int part = 0; part < sent.size(); part++) {
-                    if (sent.size() > 1 && answer instanceof Answer.Applied applied) {
-                        answer(sent.get(part), applied.at(), Operation.Turn.held(applied, part), waiting.get(part));
+                    if (sent.size() > 1 && result instanceof Answer.Applied applied) {
+                        completePart(
+                                sent.get(part), applied.at(), Operation.Turn.held(applied, part), waiting.get(part));
                     } else {
-                        waiting.get(part).complete(answer);
+                        waiting.get(part).complete(result);
                     }
                 }
             });
         }
 
-        private void answer(Operation part, Version at, boolean held, Promise<Answer> caller) {
+        private void completePart(Operation part, Version at, boolean matched, Promise<Answer> caller) {
             if (!(part instanceof Operation.Read read)) {
-                caller.complete(new Answer.Applied(at, held ? at : Version.NONE, Optional.empty()));
-            } else if (held) {
+                caller.complete(new Answer.Applied(at, matched ? at : Version.NONE, Optional.empty()));
+            } else if (matched) {
                 caller.complete(new Answer.Applied(at, read.known(), Optional.empty()));
             } else {
                 operations.begin(read).onComplete(caller); // A batch returns no values.

@@ -25,12 +25,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests that the shards of a member share entries, and nothing else. */
-final class TurnsTest {
+final class OperationBatcherTest {
     private final ManualTime time = new ManualTime();
     private final Registers registers = new Registers();
     private final List<Operation> entries = new ArrayList<>();
     private final PendingOperations operations = new PendingOperations(time, this::carry, 0);
-    private final Turns turns = new Turns(time, operations);
+    private final OperationBatcher turns = new OperationBatcher(time, operations);
     private int answersToLose;
     private long index;
 
@@ -39,7 +39,7 @@ final class TurnsTest {
                 new BinaryWriter(64).item(operation, OperationCodec::write).toBuffer()));
         entries.add(entry);
         Answer answer = registers.apply(new Version(1, ++index), entry);
-        operations.ended(id, answersToLose-- > 0 ? new Answer.Unknown() : answer);
+        operations.onResult(id, answersToLose-- > 0 ? new Answer.Unknown() : answer);
         return Optional.of("leader");
     }
 
@@ -130,7 +130,7 @@ final class TurnsTest {
 
     @Test
     void largeWrites_leaveInEntriesOfTheirOwn() {
-        Buffer large = Buffer.buffer(new byte[Turns.BYTES_LIMIT / 2]);
+        Buffer large = Buffer.buffer(new byte[OperationBatcher.BYTES_LIMIT / 2]);
 
         List<Future<Answer>> written = IntStream.range(0, 3)
                 .mapToObj(at -> turns.begin(new Operation.Write("r" + at, Version.NONE, large)))
