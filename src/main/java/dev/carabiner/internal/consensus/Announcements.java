@@ -31,7 +31,7 @@ record Announcements(
                             && seat.filter(ownSeat -> ownSeat.isLeader() && !ownSeat.isConfirmed())
                                     .isEmpty(),
                     leader.orElse(""),
-                    departure.intent(),
+                    departure.votingStatus(),
                     generations.isVoter() && seat.isEmpty(),
                     generations.start().isPresent(),
                     others.liveness().countHere(),

@@ -250,11 +250,11 @@ public final class Consensus {
     /** Dispatches the packets for state transfer, forming, restarts and quorum loss, and pings. */
     private void onControlPacket(String from, Packet packet) {
         if (packet instanceof Packet.Ask request) {
-            transfer.asked(from, request);
+            transfer.onRequest(from, request);
         } else if (packet instanceof Packet.More request) {
-            transfer.asked(from, request);
+            transfer.onRequest(from, request);
         } else if (packet instanceof Packet.Piece piece) {
-            transfer.received(from, piece).ifPresent(whole -> onControlPacket(from, whole));
+            transfer.onPiece(from, piece).ifPresent(whole -> onControlPacket(from, whole));
         } else if (packet instanceof Packet.Start start) {
             if (generation().isPresent()
                     || joining.accepts(from, start.generation().group())) {
@@ -269,14 +269,14 @@ public final class Consensus {
         } else if (packet instanceof Packet.Lost lost) {
             others.survivors().heard(from, lost, now());
         } else if (packet instanceof Packet.Restarted) {
-            restart.asked(from, seat, generation());
+            restart.onRestarted(from, seat, generation());
         } else if (packet instanceof Packet.LogEnd end) {
-            restart.heard(from, end, now());
+            restart.onLogEnd(from, end, now());
         } else if (packet instanceof Packet.Ping ping) {
             send(from, new Packet.Pong(ping.number()));
         } else if (packet instanceof Packet.Pong pong) {
             others.namesakes().answered(from, pong.number());
-            duties.answered(from, pong.number(), seat, now());
+            duties.onPong(from, pong.number(), seat, now());
         } else {
             joining.receive(from, packet, generation());
         }
@@ -326,7 +326,7 @@ public final class Consensus {
             Generation generation = state.generation();
             Seat next = new Seat(state, self, environment, plan.parks(generation), new SeatCallbacks(generation));
             seat = Optional.of(next);
-            restart.look(next, now());
+            restart.tick(next, now());
             next.start(preferredLeader);
         }
     }
@@ -339,8 +339,8 @@ public final class Consensus {
 
     /** Ends this member's part in the previous generation, and restarts the leaderless timeout. */
     private void enterGeneration(Generation generation) {
-        joining.joined();
-        transfer.reached(generation);
+        joining.onJoined();
+        transfer.onEntered(generation);
         endSeat();
         enteredNanos = now();
         leaderSeenNanos = enteredNanos;
@@ -356,11 +356,11 @@ public final class Consensus {
             policy.onOtherGeneration(from, announcement, seat, now);
             return;
         }
-        restart.hears(from, announcement);
+        restart.onAnnouncement(from, announcement);
         boolean unused = generations.hears(announced, announcement.committed());
         boolean fromVoter = announced.voters().contains(from);
         if (fromVoter && isLeader()) {
-            duties.hears(from, announcement, now);
+            duties.onAnnouncement(from, announcement, now);
         } else if (fromVoter && seat.isEmpty() && !announcement.leader().isEmpty()) {
             announcedLeader = Optional.of(announcement.leader());
             leaderSeenNanos = now;
@@ -372,7 +372,7 @@ public final class Consensus {
     private void onForwardedCall(String from, Packet.Call call) {
         boolean needed = call.operation() instanceof Operation.Forget forget
                 && forget.member().equals(from)
-                && !duties.letsGo(from, seat, now());
+                && !duties.allowsLeave(from, seat, now());
         boolean refused = rival.refuses(call, now()) || needed;
         forwarded.serve(from, call, seatIn(call.group(), call.generation()).filter(ownSeat -> !refused));
     }
@@ -399,8 +399,8 @@ public final class Consensus {
     }
 
     private void onDisconnected(String peer) {
-        transfer.closed(peer);
-        joining.closed(peer);
+        transfer.onDisconnected(peer);
+        joining.onDisconnected(peer);
         others.closed(peer, now());
         announcedLeader = announcedLeader.filter(id -> !id.equals(peer));
         seat.ifPresent(ownSeat -> ownSeat.lost(peer));
@@ -413,11 +413,11 @@ public final class Consensus {
         }
         Timers.Timer unused = environment.timers().within(TICK_INTERVAL, this::tick);
         long now = now();
-        others.liveness().heard(self, departure.intent(), true, now);
+        others.liveness().heard(self, departure.votingStatus(), true, now);
         storage.seat()
                 .filter(stored -> seat.isEmpty() && generations.isPresent(stored.generation()))
                 .ifPresent(stored -> takeSeat(stored, ""));
-        seat.ifPresent(ownSeat -> restart.look(ownSeat, now));
+        seat.ifPresent(ownSeat -> restart.tick(ownSeat, now));
         List<String> voters = generation().stream().flatMap(Generation::members).toList();
         // A stall of this member does not count as time without a leader.
         leaderSeenNanos += Math.min(others.look(voters, now), now - leaderSeenNanos);
@@ -429,15 +429,15 @@ public final class Consensus {
         generation().ifPresent(this::storeNames);
         // A member announces that it is fresh only when a restart cannot bring its seat back.
         if (storage.save(generations) && generation().isEmpty()) {
-            joining.look(departure.intent(), generations);
+            joining.tick(departure.votingStatus(), generations);
         } else if (storage.isSound() && generation().isPresent()) {
             checkLeader(now);
             policy.checkQuorum(now);
         }
         generation().ifPresent(floor::raiseIfDue);
-        duties.look(seat, now);
+        duties.tick(seat, now);
         announce();
-        departure.look(isLeaderless(now));
+        departure.tick(isLeaderless(now));
     }
 
     /** After a restart, only their names can prove that voters without a directory have ended. */
@@ -481,7 +481,7 @@ public final class Consensus {
     public Future<Void> leave() {
         Future<Void> released = departure.begin();
         announce();
-        departure.tellLeader();
+        departure.notifyLeader();
         return released;
     }
 
@@ -521,7 +521,7 @@ public final class Consensus {
         @Override
         public void download(String source, Generation generation) {
             leaderSeenNanos = now(); // The group has reached a later generation, so it is not lost.
-            transfer.ask(source, generation);
+            transfer.request(source, generation);
         }
 
         @Override
@@ -626,7 +626,7 @@ public final class Consensus {
         @Override
         public void leads() {
             LOG.log(Level.DEBUG, "registers: this member leads {0}", generation);
-            duties.begin(now());
+            duties.onElected(now());
             if (restart.leadsUnconfirmed()) {
                 floor.onGroupLeft("", new Registers());
                 floor.raiseIfDue(generation);

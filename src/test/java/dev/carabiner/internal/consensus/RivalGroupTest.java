@@ -69,39 +69,39 @@ class RivalGroupTest {
 
     @Test
     void reply_toTheQuestion_isProofOnce() {
-        check.ask("x", RIVAL, 0);
+        check.probe("x", RIVAL, 0);
         Packet.Reply reply = new Packet.Reply(asked.get(0).id(), COMMITTED);
 
-        assertThat(check.answered("x", new Packet.Reply(1, COMMITTED), 0)).isEmpty();
-        assertThat(check.answered("x", reply, 0)).contains(RIVAL);
-        assertThat(check.answered("x", reply, 0)).isEmpty();
+        assertThat(check.onReply("x", new Packet.Reply(1, COMMITTED), 0)).isEmpty();
+        assertThat(check.onReply("x", reply, 0)).contains(RIVAL);
+        assertThat(check.onReply("x", reply, 0)).isEmpty();
     }
 
     /** Seed 5572 of the group simulation: the member had gone on alone meanwhile. */
     @Test
     void reply_toAQuestionOfAnEarlierGroup_isNoProof() {
-        check.ask("x", RIVAL, 0);
+        check.probe("x", RIVAL, 0);
         check.end();
 
-        assertThat(check.answered("x", new Packet.Reply(asked.get(0).id(), COMMITTED), 0))
+        assertThat(check.onReply("x", new Packet.Reply(asked.get(0).id(), COMMITTED), 0))
                 .isEmpty();
     }
 
     @Test
     void reply_thatRefusesOrIsLate_isNoProof() {
         long late = Duration.ofSeconds(1).toNanos();
-        check.ask("x", RIVAL, 0);
-        assertThat(check.answered("x", new Packet.Reply(asked.get(0).id(), new Answer.Unknown()), 0))
+        check.probe("x", RIVAL, 0);
+        assertThat(check.onReply("x", new Packet.Reply(asked.get(0).id(), new Answer.Unknown()), 0))
                 .isEmpty();
 
-        check.ask("x", RIVAL, 0);
-        assertThat(check.answered("x", new Packet.Reply(asked.get(1).id(), COMMITTED), late))
+        check.probe("x", RIVAL, 0);
+        assertThat(check.onReply("x", new Packet.Reply(asked.get(1).id(), COMMITTED), late))
                 .isEmpty();
     }
 
     @Test
     void member_thatWaitsForAProof_givesNone() {
-        check.ask("x", RIVAL, 0);
+        check.probe("x", RIVAL, 0);
         Packet.Call question = asked.get(0);
 
         assertThat(check.refuses(question, 0)).isTrue();

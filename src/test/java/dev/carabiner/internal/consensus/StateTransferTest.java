@@ -62,20 +62,20 @@ class StateTransferTest {
     /** Runs a whole transfer, in which each piece takes a second, and another member offers the same meanwhile. */
     private Optional<Packet.Start> run(UnaryOperator<Packet.Piece> way) {
         assertThat(generations.begins(start)).isTrue();
-        transfer.ask("a", GENERATION);
-        transfer.asked("b", (Packet.Ask) sent.remove());
+        transfer.request("a", GENERATION);
+        transfer.onRequest("b", (Packet.Ask) sent.remove());
         while (true) {
             Packet.Piece piece = (Packet.Piece) sent.remove();
             assertThat(PacketCodec.encode(piece, Format.NEWEST).length()).isLessThan(1_100);
             time.passMillis(1_000);
-            transfer.ask("c", GENERATION);
-            assertThat(transfer.received("c", piece)).isEmpty();
+            transfer.request("c", GENERATION);
+            assertThat(transfer.onPiece("c", piece)).isEmpty();
             assertThat(sent).isEmpty();
-            Optional<Packet.Start> whole = transfer.received("a", way.apply(piece));
+            Optional<Packet.Start> whole = transfer.onPiece("a", way.apply(piece));
             if (sent.isEmpty()) {
                 return whole;
             }
-            transfer.asked("b", (Packet.More) sent.remove());
+            transfer.onRequest("b", (Packet.More) sent.remove());
         }
     }
 

@@ -23,7 +23,7 @@ final class ConsensusMutants {
                     failing("LivenessCheckTest#leader_ofWhoseVotersOneLeaves_doesNotNameAMemberThatHasJustDied"),
                     edit(
                             "LeaderDuties",
-                            ".filter(voters -> livenessCheck.isComplete(othersHere(voters), nowNanos))",
+                            ".filter(voters -> livenessCheck.isComplete(reachableOthers(voters), nowNanos))",
                             "")),
             Mutant.of(
                     "members write a newer format at once",
@@ -168,15 +168,15 @@ final class ConsensusMutants {
                     "a group forms before enough have taken it",
                     "A promise may have been taken back; only what was taken counts.",
                     failing("FormingTest#group_beginsOnlyWhenEnoughHaveTakenIt"),
-                    edit("Forming", "made.filter(mine -> mine.taken().size() >= mine.needed())", "made")),
+                    edit("Forming", "made.filter(mine -> mine.accepted().size() >= mine.needed())", "made")),
             Mutant.of(
                     "a member promises itself to two",
                     "Of two groups that form at the same time, only one gets enough members.",
                     failing("FormingTest#promise_isGivenToOneAtATime"),
                     edit(
                             "Forming",
-                            "if (!given.get().to().equals(lowest)) {",
-                            "if (!given.get().to().equals(lowest)) { given = Optional.empty();")),
+                            "if (!ownPromise.get().to().equals(lowest)) {",
+                            "if (!ownPromise.get().to().equals(lowest)) { ownPromise = Optional.empty();")),
             Mutant.of(
                     "a new group serves at once",
                     "It serves only when a majority knows that it has begun.",

@@ -32,7 +32,7 @@ final class GroupMutants {
                     "the last of three voters goes on alone",
                     "The other two may have committed without it.",
                     failing("GroupChangeTest#lastVoter_thatMayLackCommits_waitsForAnOperator"),
-                    edit("QuorumLossPolicy", "!plan.strict() || hasEverything(view)", "true")),
+                    edit("QuorumLossPolicy", "!plan.strict() || hasAllCommits(view)", "true")),
             Mutant.of(
                     "an operator begins anew behind a firewall",
                     "A refused connection proves nothing.",
@@ -50,7 +50,7 @@ final class GroupMutants {
                     "members form a group without a join list",
                     "A partition may hide the group that runs.",
                     failing("GroupChangeTest#threeNewMembers_behindAPartitionWithoutAJoinList_waitForTheGroup"),
-                    edit("Joining", "contacts.mayForm()", "true")),
+                    edit("Joining", "peers.mayForm()", "true")),
             Mutant.of(
                     "a voter skips an entry that it cannot apply",
                     "Its registers would differ from those of the others.",
@@ -60,7 +60,7 @@ final class GroupMutants {
                     "a leader stays out of a member's reach",
                     "The voter that hears most members leads.",
                     failing("LeadershipTest#leader_thatOneMemberCannotReach_givesWayToAVoterThatAllReach"),
-                    edit("Consensus", "duties.hears(from, announcement, now);", "")),
+                    edit("Consensus", "duties.onAnnouncement(from, announcement, now);", "")),
             Mutant.of(
                     "a leader gives way at once",
                     "Voters miss a dead member at different times.",

@@ -143,7 +143,7 @@ final class JournalMutants {
             Mutant.of(
                     "a restarted member votes at once",
                     "Its journal may be an old copy.",
-                    edit("RestartCheck", "return !isWary(nowNanos)", "return true")),
+                    edit("RestartCheck", "return !isRestricted(nowNanos)", "return true")),
             Mutant.of(
                     "a restarted member votes in a term that others have reached",
                     "It may have voted in it before.",

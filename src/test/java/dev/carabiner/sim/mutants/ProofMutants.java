@@ -21,8 +21,8 @@ final class ProofMutants {
                     "That leader has to commit an entry first.",
                     edit(
                             "GenerationPolicy",
-                            "rival.ask(from, news.generation(), nowNanos);",
-                            "yieldTo(news.generation(), nowNanos);")),
+                            "rival.probe(from, announcement.generation(), nowNanos);",
+                            "yieldTo(announcement.generation(), nowNanos);")),
             Mutant.of(
                     "a voter that has given up its seat still counts",
                     "The others go on without it, or call for an operator.",
@@ -73,7 +73,7 @@ final class ProofMutants {
                     "a late proof counts",
                     "The member may have stood still.",
                     failing("RivalGroupTest#reply_thatRefusesOrIsLate_isNoProof"),
-                    edit(RIVAL, "|| !isAsking(nowNanos)", "")),
+                    edit(RIVAL, "|| !isProbing(nowNanos)", "")),
             Mutant.of(
                     "two groups give way to each other",
                     "A member that waits for a proof gives none.",

@@ -65,7 +65,7 @@ final class RestartMutants {
                     "a restarted spare raises the tokens",
                     "Only the first leader after an outage raises them.",
                     failing("OrderlyRestartTest#spare_thatLeadsFirstAfterItsRestart_raisesNoTokens"),
-                    edit("RestartCheck", "unconfirmed && !led", "unconfirmed")));
+                    edit("RestartCheck", "unconfirmed && !otherHasLed", "unconfirmed")));
 
     private RestartMutants() {}
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param out its voters that will never take part again; known only while there is no leader
  * @param ready how many members are ready to form a group, as long as there is none
  * @param needed how many members forming needs
- * @param strangers how many fresh members will not form a group with this member, for example
+ * @param incompatible how many fresh members will not form a group with this member, for example
  *     because they were given other addresses
  * @param lastVoter a voter of a group that has lost its quorum; no new group forms beside it
  * @param survivors the voters that wait for an operator; the best for {@code --begin-anew} is first
@@ -24,7 +24,7 @@ public record ConsensusStatus(
         List<String> out,
         int ready,
         int needed,
-        int strangers,
+        int incompatible,
         Optional<String> lastVoter,
         List<String> survivors) {
     /** The status before the first one was read. */

@@ -24,18 +24,18 @@ public final class Departure {
     private final Storage storage;
 
     // Owned by the coordination context.
-    private Intent intent;
+    private Intent votingStatus;
     private Optional<Promise<Void>> released = Optional.empty();
     /** The generation whose leader has confirmed that this member leaves. */
     private Optional<Generation> knownIn = Optional.empty();
 
-    private boolean tellingLeader;
-    private boolean returns;
+    private boolean notifyingLeader;
+    private boolean mayReturn;
 
-    /** @param intent of this member until it leaves */
+    /** @param votingStatus of this member until it leaves */
     public Departure(
             String self,
-            Intent intent,
+            Intent votingStatus,
             GenerationTracker generations,
             PendingOperations operations,
             CounterSession counters,
@@ -43,8 +43,8 @@ public final class Departure {
             Storage storage) {
         this.storage = storage;
         this.self = self;
-        this.intent = intent;
-        this.returns = intent == Intent.STAYS;
+        this.votingStatus = votingStatus;
+        this.mayReturn = votingStatus == Intent.STAYS;
         this.generations = generations;
         this.operations = operations;
         this.counters = counters;
@@ -52,34 +52,34 @@ public final class Departure {
     }
 
     /** Returns the status to announce. A member whose disk has failed is not eligible to vote. */
-    public Intent intent() {
+    public Intent votingStatus() {
         if (keepsSeat()) {
-            return intent == Intent.GOES ? Intent.STOPS : Intent.STAYS;
+            return votingStatus == Intent.GOES ? Intent.STOPS : Intent.STAYS;
         }
-        return intent == Intent.STAYS && !storage.isSound() ? Intent.WATCHES : intent;
+        return votingStatus == Intent.STAYS && !storage.isSound() ? Intent.WATCHES : votingStatus;
     }
 
     private boolean keepsSeat() {
-        return returns && generations.isVoter() && storage.isUpgraded() && storage.isSound();
+        return mayReturn && generations.isVoter() && storage.isUpgraded() && storage.isSound();
     }
 
     /** Lets this member give up its seat when it leaves, although it could come back with it. */
     public void giveUpSeat() {
-        returns = false;
+        mayReturn = false;
     }
 
     /** Offers this member's seat to others. Returns false if it is leaving already. */
     public boolean prepare() {
-        if (intent == Intent.GOES) {
+        if (votingStatus == Intent.GOES) {
             return false;
         }
-        intent = Intent.LEAVES;
+        votingStatus = Intent.LEAVES;
         return true;
     }
 
     /** Starts to leave. Completes when the others no longer need this member. */
     public Future<Void> begin() {
-        intent = Intent.GOES;
+        votingStatus = Intent.GOES;
         counters.close();
         Promise<Void> left = released.orElseGet(Promise::promise);
         released = Optional.of(left);
@@ -91,9 +91,9 @@ public final class Departure {
      *
      * @param leaderless whether this member has known no leader for the leaderless timeout
      */
-    public void look(boolean leaderless) {
+    public void tick(boolean leaderless) {
         released.ifPresent(left -> {
-            tellLeader();
+            notifyLeader();
             if (isReleased(leaderless)) {
                 left.tryComplete();
             }
@@ -110,18 +110,18 @@ public final class Departure {
      * <p>The operation also drops this member's counter session. So it waits for the counter
      * operations in flight: a retry behind it would be applied twice.
      */
-    public void tellLeader() {
+    public void notifyLeader() {
         Optional<Generation> present = generations.present();
         if (present.isEmpty()
-                || tellingLeader
+                || notifyingLeader
                 || !counters.isIdle()
                 || (generations.isVoter() && !keepsSeat())
                 || knownIn.equals(present)) {
             return;
         }
-        tellingLeader = true;
+        notifyingLeader = true;
         operations.once(new Operation.Forget(self)).onComplete(done -> {
-            tellingLeader = false;
+            notifyingLeader = false;
             if (done.succeeded() && done.result() instanceof Answer.Applied) {
                 knownIn = present;
             }

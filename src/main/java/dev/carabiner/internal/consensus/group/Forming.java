@@ -31,16 +31,16 @@ final class Forming {
     private final String self;
     private final PacketSender sender;
     /** The promises that this member holds, by member, with their numbers. */
-    private final Map<String, Long> held = new HashMap<>();
+    private final Map<String, Long> heldPromises = new HashMap<>();
 
-    private Optional<Given> given = Optional.empty();
+    private Optional<OwnPromise> ownPromise = Optional.empty();
     private Optional<Proposal> proposal = Optional.empty();
     private long lastNumber;
 
     /** The promise that this member has given, and the group whose proposal it has accepted. */
-    private record Given(String to, long number, Optional<String> group, long sinceNanos) {}
+    private record OwnPromise(String to, long number, Optional<String> group, long sinceNanos) {}
 
-    private record Proposal(Generation generation, int needed, Set<String> taken, long sinceNanos) {}
+    private record Proposal(Generation generation, int needed, Set<String> accepted, long sinceNanos) {}
 
     Forming(String self, PacketSender sender) {
         this.self = self;
@@ -49,11 +49,11 @@ final class Forming {
 
     /** Whether this member has neither an open promise nor a proposal, and so may join a group. */
     boolean isFree() {
-        return given.isEmpty() && proposal.isEmpty();
+        return ownPromise.isEmpty() && proposal.isEmpty();
     }
 
-    boolean isGivenTo(String id) {
-        return given.filter(mine -> mine.to().equals(id)).isPresent();
+    boolean hasPromised(String id) {
+        return ownPromise.filter(mine -> mine.to().equals(id)).isPresent();
     }
 
     /**
@@ -64,28 +64,29 @@ final class Forming {
      * @param seats how many of them vote
      * @param ready whether this member may propose a group now
      */
-    void look(Collection<String> others, int needed, int seats, boolean ready, long nowNanos, long wallMillis) {
+    void tick(Collection<String> others, int needed, int seats, boolean ready, long nowNanos, long wallMillis) {
         String lowest = Stream.concat(Stream.of(self), others.stream())
                 .min(String::compareTo)
                 .orElseThrow();
         if (proposal.isPresent()) {
             return;
         }
-        if (given.isPresent()) {
-            if (!given.get().to().equals(lowest)) {
-                giveUp();
+        if (ownPromise.isPresent()) {
+            if (!ownPromise.get().to().equals(lowest)) {
+                recallPromise();
             }
         } else if (!lowest.equals(self)) {
             returnAll();
             promise(lowest, nowNanos);
-        } else if (ready && held.size() + 1 >= needed) {
+        } else if (ready && heldPromises.size() + 1 >= needed) {
             propose(needed, seats, nowNanos, wallMillis);
         }
     }
 
-    /** Drops timed-out proposals. Call this before {@link #look}, even while forming is barred. */
+    /** Drops timed-out proposals. Call this before {@link #tick}, even while forming is barred. */
     void expire(long nowNanos) {
-        given = given.filter(mine -> mine.group().isEmpty() || nowNanos - mine.sinceNanos() < BEGIN_TIMEOUT.toNanos());
+        ownPromise = ownPromise.filter(
+                mine -> mine.group().isEmpty() || nowNanos - mine.sinceNanos() < BEGIN_TIMEOUT.toNanos());
         if (proposal.filter(made -> nowNanos - made.sinceNanos() >= PROPOSAL_TIMEOUT.toNanos())
                 .isPresent()) {
             proposal = Optional.empty();
@@ -94,68 +95,70 @@ final class Forming {
     }
 
     private void promise(String to, long nowNanos) {
-        given = Optional.of(new Given(to, ++lastNumber, Optional.empty(), nowNanos));
+        ownPromise = Optional.of(new OwnPromise(to, ++lastNumber, Optional.empty(), nowNanos));
         sender.send(to, new Packet.Promise(lastNumber));
     }
 
     /** Recalls this member's promise, unless it has accepted a proposal already. */
-    void giveUp() {
-        given.filter(mine -> mine.group().isEmpty())
+    void recallPromise() {
+        ownPromise
+                .filter(mine -> mine.group().isEmpty())
                 .ifPresent(mine -> sender.send(mine.to(), new Packet.Recall(mine.number())));
     }
 
     private void returnAll() {
-        held.forEach((id, number) -> sender.send(id, new Packet.Returned(number)));
-        held.clear();
+        heldPromises.forEach((id, number) -> sender.send(id, new Packet.Returned(number)));
+        heldPromises.clear();
     }
 
     private void propose(int needed, int seats, long nowNanos, long wallMillis) {
-        List<String> voters = Stream.concat(Stream.of(self), new TreeSet<>(held.keySet()).stream())
+        List<String> voters = Stream.concat(Stream.of(self), new TreeSet<>(heldPromises.keySet()).stream())
                 .limit(seats)
                 .toList();
         Generation first = Generation.first(wallMillis, self, voters);
         proposal = Optional.of(new Proposal(first, needed, new HashSet<>(Set.of(self)), nowNanos));
-        held.forEach((id, number) -> sender.send(id, new Packet.Proposal(number, first.group())));
+        heldPromises.forEach((id, number) -> sender.send(id, new Packet.Proposal(number, first.group())));
     }
 
     /** Holds another member's promise, or returns it if this member is not free. */
-    void promised(String from, long number) {
-        if (proposal.isPresent() || given.isPresent()) {
+    void onPromise(String from, long number) {
+        if (proposal.isPresent() || ownPromise.isPresent()) {
             sender.send(from, new Packet.Returned(number));
         } else {
-            held.put(from, number);
+            heldPromises.put(from, number);
         }
     }
 
     /** Returns a recalled promise, unless this member has made a proposal with it. */
-    void recalled(String from, long number) {
-        if (proposal.isEmpty() && held.remove(from, number)) {
+    void onRecalled(String from, long number) {
+        if (proposal.isEmpty() && heldPromises.remove(from, number)) {
             sender.send(from, new Packet.Returned(number));
-        } else if (!held.containsKey(from)) {
+        } else if (!heldPromises.containsKey(from)) {
             sender.send(from, new Packet.Returned(number));
         }
     }
 
-    void returned(String from, long number) {
-        given = given.filter(mine -> !mine.to().equals(from) || mine.number() != number);
+    void onReturned(String from, long number) {
+        ownPromise = ownPromise.filter(mine -> !mine.to().equals(from) || mine.number() != number);
     }
 
     /** Accepts a proposal, if it comes from the holder of this member's promise. */
-    void proposed(String from, long number, String group, long nowNanos) {
-        given.filter(mine -> mine.to().equals(from)
+    void onProposal(String from, long number, String group, long nowNanos) {
+        ownPromise
+                .filter(mine -> mine.to().equals(from)
                         && mine.number() == number
                         && mine.group().isEmpty())
                 .ifPresent(mine -> {
-                    given = Optional.of(new Given(from, number, Optional.of(group), nowNanos));
+                    ownPromise = Optional.of(new OwnPromise(from, number, Optional.of(group), nowNanos));
                     sender.send(from, new Packet.Taken(group));
                 });
     }
 
     /** Counts an acceptance. Returns the generation to start now; empty if more are needed. */
-    Optional<Generation> taken(String from, String group) {
+    Optional<Generation> onAccepted(String from, String group) {
         Optional<Proposal> made =
-                proposal.filter(mine -> mine.generation().group().equals(group) && held.containsKey(from));
-        made.ifPresent(mine -> mine.taken().add(from));
+                proposal.filter(mine -> mine.generation().group().equals(group) && heldPromises.containsKey(from));
+        made.ifPresent(mine -> mine.accepted().add(from));
         return begin(made);
     }
 
@@ -166,14 +169,14 @@ final class Forming {
 
     private Optional<Generation> begin(Optional<Proposal> made) {
         Optional<Generation> begun =
-                made.filter(mine -> mine.taken().size() >= mine.needed()).map(Proposal::generation);
+                made.filter(mine -> mine.accepted().size() >= mine.needed()).map(Proposal::generation);
         begun.ifPresent(generation -> {
-            held.forEach((id, number) -> {
+            heldPromises.forEach((id, number) -> {
                 if (!generation.voters().contains(id)) {
                     sender.send(id, new Packet.Returned(number));
                 }
             });
-            held.clear();
+            heldPromises.clear();
             proposal = Optional.empty();
         });
         return begun;
@@ -181,23 +184,24 @@ final class Forming {
 
     /** Whether this member has accepted the proposal for this group, and waits for its start. */
     boolean awaits(String from, String group) {
-        return given.filter(mine -> mine.to().equals(from))
-                .flatMap(Given::group)
+        return ownPromise
+                .filter(mine -> mine.to().equals(from))
+                .flatMap(OwnPromise::group)
                 .filter(group::equals)
                 .isPresent();
     }
 
     /** This member has joined a group. */
-    void joined() {
-        given = Optional.empty();
+    void onJoined() {
+        ownPromise = Optional.empty();
         proposal = Optional.empty();
         returnAll();
     }
 
     /** Promises and acceptances end with the connection on which they were sent. */
-    void closed(String peer) {
-        held.remove(peer);
-        proposal.ifPresent(mine -> mine.taken().remove(peer));
-        given = given.filter(mine -> !mine.to().equals(peer));
+    void onDisconnected(String peer) {
+        heldPromises.remove(peer);
+        proposal.ifPresent(mine -> mine.accepted().remove(peer));
+        ownPromise = ownPromise.filter(mine -> !mine.to().equals(peer));
     }
 }

@@ -18,18 +18,18 @@ public final class ForwardedCalls {
     /** Proposes a call in the seat of the generation that it names; without one, refuses it. */
     public void serve(String from, Packet.Call call, Optional<Seat> seat) {
         seat.ifPresentOrElse(
-                here -> propose(here, from, call),
+                ownSeat -> propose(ownSeat, from, call),
                 () -> sender.send(from, new Packet.Reply(call.id(), new Answer.Refused(Answer.Reason.NO_LEADER))));
     }
 
-    private void propose(Seat here, String from, Packet.Call call) {
-        int place = here.generation().voters().indexOf(from);
-        Operation operation = place < 0 || call.operation().isInternal()
+    private void propose(Seat ownSeat, String from, Packet.Call call) {
+        int voterIndex = ownSeat.generation().voters().indexOf(from);
+        Operation operation = voterIndex < 0 || call.operation().isInternal()
                 ? call.operation()
-                : new Operation.Requested(place, call.id(), call.operation());
-        here.propose(operation, answer -> {
-            if (!here.isKnownToRequester(operation, answer)) {
-                sender.send(from, new Packet.Reply(call.id(), answer));
+                : new Operation.Requested(voterIndex, call.id(), call.operation());
+        ownSeat.propose(operation, result -> {
+            if (!ownSeat.isKnownToRequester(operation, result)) {
+                sender.send(from, new Packet.Reply(call.id(), result));
             }
         });
     }

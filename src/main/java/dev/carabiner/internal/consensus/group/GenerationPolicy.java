@@ -20,7 +20,7 @@ import java.util.Optional;
 public record GenerationPolicy(
         String self,
         VoterPlan plan,
-        Contacts contacts,
+        Contacts peers,
         Storage storage,
         GenerationTracker generations,
         OtherMembers others,
@@ -59,22 +59,22 @@ public record GenerationPolicy(
     }
 
     /** Handles the announcement of any generation but the present one. */
-    public void onOtherGeneration(String from, Packet.News news, Optional<Seat> seat, long nowNanos) {
-        Generation announced = news.generation();
+    public void onOtherGeneration(String from, Packet.News announcement, Optional<Seat> seat, long nowNanos) {
+        Generation announced = announcement.generation();
         generations
-                .renounce(announced, generations.isForeign(announced) || joining.hasMissed(news))
+                .renounce(announced, generations.isForeign(announced) || joining.hasMissed(announcement))
                 .filter(left -> storage.save(generations))
                 .ifPresent(left -> sender.send(from, left));
         boolean later = generations.isLater(announced);
         if (generations.present().isEmpty()) {
             // Any voter keeps this member from forming a group, even if this member cannot join it.
-            if ((later || announced.voters().contains(from)) && joining.hears(from, news) && later) {
-                catchUp(from, news, seat);
+            if ((later || announced.voters().contains(from)) && joining.onAnnouncement(from, announcement) && later) {
+                catchUp(from, announcement, seat);
             }
         } else if (generations.isForeign(announced)) {
-            onForeignGroup(from, news, nowNanos);
+            onForeignGroup(from, announcement, nowNanos);
         } else if (later) {
-            catchUp(from, news, seat);
+            catchUp(from, announcement, seat);
         }
     }
 
@@ -82,42 +82,42 @@ public record GenerationPolicy(
      * Moves to a later generation. A voter needs its registers. So does a member that may have to
      * continue alone (the plan is not strict) or to vote soon (voters are lacking).
      */
-    private void catchUp(String from, Packet.News news, Optional<Seat> seat) {
-        Generation announced = news.generation();
+    private void catchUp(String from, Packet.News announcement, Optional<Seat> seat) {
+        Generation announced = announcement.generation();
         boolean whole = announced.members().count() >= plan.seats();
         // A former voter keeps registers until the new generation commits, which it may never do.
         boolean needed = announced.voters().contains(self)
-                || ((seat.isPresent() || storage.seat().isPresent()) && !news.committed());
+                || ((seat.isPresent() || storage.seat().isPresent()) && !announcement.committed());
         if (!plan.strict() || !whole || needed) {
-            if (news.holds()) {
+            if (announcement.holds()) {
                 member.download(from, announced);
             }
         } else if (generations.follows(announced)) {
-            member.follow(news);
+            member.follow(announcement);
         }
     }
 
     /** One of two groups has to end. This member probes the other's leader before it yields. */
-    private void onForeignGroup(String from, Packet.News news, long nowNanos) {
-        if (!news.committed() || news.leader().isEmpty()) {
+    private void onForeignGroup(String from, Packet.News announcement, long nowNanos) {
+        if (!announcement.committed() || announcement.leader().isEmpty()) {
             return;
         }
-        if (!news.leader().equals(from)) {
-            contacts.meet(news.leader());
-        } else if (yieldsTo(news.generation(), nowNanos)) {
-            rival.ask(from, news.generation(), nowNanos);
+        if (!announcement.leader().equals(from)) {
+            peers.meet(announcement.leader());
+        } else if (yieldsTo(announcement.generation(), nowNanos)) {
+            rival.probe(from, announcement.generation(), nowNanos);
         }
     }
 
     /** Yields to another group if this reply proves that the other group has just committed. */
     public void onReply(String from, Packet.Reply reply, long nowNanos) {
-        rival.answered(from, reply, nowNanos)
+        rival.onReply(from, reply, nowNanos)
                 .filter(other -> yieldsTo(other, nowNanos))
                 .ifPresent(other -> yieldTo(other, nowNanos));
     }
 
     private boolean yieldsTo(Generation other, long nowNanos) {
-        return generations.isForeign(other) && storage.isSound() && quorumLoss.givesWayTo(other, member.view(nowNanos));
+        return generations.isForeign(other) && storage.isSound() && quorumLoss.yieldsTo(other, member.view(nowNanos));
     }
 
     private void yieldTo(Generation other, long nowNanos) {
@@ -132,11 +132,12 @@ public record GenerationPolicy(
     public void checkQuorum(long nowNanos) {
         QuorumLossPolicy.View view = member.view(nowNanos);
         switch (quorumLoss.decide(view)) {
-            case STAYS ->
-                quorumLoss.appeal(view).ifPresent(lost -> others.survivors().announce(lost, nowNanos));
-            case HAS_NOT_BEGUN -> member.leaveGroup("it never started");
-            case HAS_ENDED -> member.abandonGroup("its voters are gone");
-            case GOES_ON_ALONE ->
+            case STAY ->
+                quorumLoss.quorumLostReport(view).ifPresent(lost -> others.survivors()
+                        .announce(lost, nowNanos));
+            case LEAVE_UNSTARTED -> member.leaveGroup("it never started");
+            case ABANDON -> member.abandonGroup("its voters are gone");
+            case CONTINUE_ALONE ->
                 member.continueAlone(
                         view.seat()
                                 .map(Seat::withTail)

@@ -26,11 +26,11 @@ public final class Joining {
 
     private final String self;
     private final VoterPlan plan;
-    private final Contacts contacts;
+    private final Contacts peers;
     private final OtherMembers others;
     private final Ticker ticker;
     private final PacketSender sender;
-    private final Consumer<Generation> founder;
+    private final Consumer<Generation> bootstrap;
     private final Forming forming;
 
     /** Whether an operator has allowed this member to form the first group alone. */
@@ -38,26 +38,26 @@ public final class Joining {
     /** A voter that may keep the registers of the lost group that was announced last. */
     private Optional<String> lastVoter = Optional.empty();
     /** The generation that this member has agreed to join, and whose registers it accepts. */
-    private Optional<Generation> asked = Optional.empty();
+    private Optional<Generation> joinable = Optional.empty();
     /** When the last announcement arrived that keeps this member from forming a group. */
-    private Optional<Long> newsNanos = Optional.empty();
+    private Optional<Long> announcedNanos = Optional.empty();
 
-    /** @param founder starts the first generation of a new group */
+    /** @param bootstrap starts the first generation of a new group */
     public Joining(
             String self,
             VoterPlan plan,
-            Contacts contacts,
+            Contacts peers,
             OtherMembers others,
             Ticker ticker,
             PacketSender sender,
-            Consumer<Generation> founder) {
+            Consumer<Generation> bootstrap) {
         this.self = self;
         this.plan = plan;
-        this.contacts = contacts;
+        this.peers = peers;
         this.others = others;
         this.ticker = ticker;
         this.sender = sender;
-        this.founder = founder;
+        this.bootstrap = bootstrap;
         this.forming = new Forming(self, sender);
     }
 
@@ -78,73 +78,76 @@ public final class Joining {
                     .isPresent();
             // Any other fresh member becomes a candidate only once it announces this group.
             others.liveness().heard(from, unseated ? Intent.STAYS : Intent.WATCHES, !unseated || loading, now);
-            fresh.others().stream().filter(id -> !id.equals(self)).forEach(contacts::meet);
-            others.isFresh(from, fresh.founds() && fresh.founders() == contacts.founders(), now);
+            fresh.others().stream().filter(id -> !id.equals(self)).forEach(peers::meet);
+            others.isFresh(from, fresh.founds() && fresh.founders() == peers.founders(), now);
         } else if (packet instanceof Packet.Promise promise) {
-            forming.promised(from, promise.number());
+            forming.onPromise(from, promise.number());
         } else if (packet instanceof Packet.Recall recall) {
-            forming.recalled(from, recall.number());
+            forming.onRecalled(from, recall.number());
         } else if (packet instanceof Packet.Returned returned) {
-            forming.returned(from, returned.number());
-        } else if (packet instanceof Packet.Proposal proposal && !hasNews()) {
-            forming.proposed(from, proposal.number(), proposal.group(), now);
-        } else if (packet instanceof Packet.Taken taken && !hasNews()) {
-            forming.taken(from, taken.group()).ifPresent(founder);
+            forming.onReturned(from, returned.number());
+        } else if (packet instanceof Packet.Proposal proposal && !knowsOfGroup()) {
+            forming.onProposal(from, proposal.number(), proposal.group(), now);
+        } else if (packet instanceof Packet.Taken accepted && !knowsOfGroup()) {
+            forming.onAccepted(from, accepted.group()).ifPresent(bootstrap);
         }
     }
 
     /** Handles an announcement while this member is fresh. Returns whether it can join now. */
-    public boolean hears(String from, Packet.News news) {
-        Generation there = news.generation();
-        if (mayComeToNothing(news)) {
+    public boolean onAnnouncement(String from, Packet.News announcement) {
+        Generation announced = announcement.generation();
+        if (isStillForming(announcement)) {
             return false;
         }
-        if (news.leader().isEmpty() && others.isLost(there)) {
+        if (announcement.leader().isEmpty() && others.isLost(announced)) {
             // An empty group would replace the last copy of the registers. An operator decides
             // that.
-            boolean keeps = there.voters().contains(from) ? !news.unseated() : VoterIds.isDurable(from) && news.holds();
+            boolean keeps = announced.voters().contains(from)
+                    ? !announcement.unseated()
+                    : VoterIds.isDurable(from) && announcement.holds();
             // The sender stays in its generation for as long as a durable voter may come back.
             Optional<String> keeper = keeps
                     ? Optional.of(from)
-                    : there.members()
-                            .filter(id -> VoterIds.isDurable(id) && !others.isOut(there, id))
+                    : announced
+                            .members()
+                            .filter(id -> VoterIds.isDurable(id) && !others.isOut(announced, id))
                             .findFirst();
             if (plan.strict() && keeper.isPresent()) {
                 lastVoter = keeper;
-                newsNanos = Optional.of(ticker.nanoTime());
-                forming.giveUp();
+                announcedNanos = Optional.of(ticker.nanoTime());
+                forming.recallPromise();
             }
             return false;
         }
         lastVoter = Optional.empty();
-        newsNanos = Optional.of(ticker.nanoTime());
+        announcedNanos = Optional.of(ticker.nanoTime());
         if (!forming.isFree()) {
-            forming.giveUp();
+            forming.recallPromise();
             return false;
         }
-        asked = Optional.of(there);
+        joinable = Optional.of(announced);
         return true;
     }
 
-    private static boolean mayComeToNothing(Packet.News news) {
-        return !news.committed() && news.generation().isFirst();
+    private static boolean isStillForming(Packet.News announcement) {
+        return !announcement.committed() && announcement.generation().isFirst();
     }
 
     /** Whether the announced group forms without this member, even if it names it as a voter. */
-    public boolean hasMissed(Packet.News news) {
-        return mayComeToNothing(news)
-                && !forming.isGivenTo(news.generation().voters().get(0));
+    public boolean hasMissed(Packet.News announcement) {
+        return isStillForming(announcement)
+                && !forming.hasPromised(announcement.generation().voters().get(0));
     }
 
     /** Whether this member knows of a group beside which it must not form another one. */
-    private boolean hasNews() {
-        return carrier().isPresent()
-                || newsNanos
+    private boolean knowsOfGroup() {
+        return loneSurvivor().isPresent()
+                || announcedNanos
                         .filter(at -> ticker.nanoTime() - at < FORMING_DELAY.toNanos())
                         .isPresent();
     }
 
-    private Optional<String> carrier() {
+    private Optional<String> loneSurvivor() {
         return others.carrier().filter(id -> plan.strict());
     }
 
@@ -152,22 +155,22 @@ public final class Joining {
     public boolean accepts(String from, String group) {
         return forming.awaits(from, group)
                 || (forming.isFree()
-                        && asked.filter(known -> known.group().equals(group)).isPresent());
+                        && joinable.filter(known -> known.group().equals(group)).isPresent());
     }
 
     /** Continues forming a group, if this member may, and announces that it is fresh. */
-    public void look(Intent intent, GenerationTracker generations) {
+    public void tick(Intent votingStatus, GenerationTracker generations) {
         forming.expire(ticker.nanoTime());
-        int founders = contacts.founders();
-        Predicate<String> isFounder = id -> founders == 0 || contacts.isFounder(id);
-        Collection<String> connected = contacts.connected();
-        boolean entitled = formsAlone || (contacts.mayForm() && isFounder.test(self));
-        boolean founds = intent == Intent.STAYS && entitled && !hasNews();
-        if (founds) {
+        int founders = peers.founders();
+        Predicate<String> isFounder = id -> founders == 0 || peers.isFounder(id);
+        Collection<String> connected = peers.connected();
+        boolean entitled = formsAlone || (peers.mayForm() && isFounder.test(self));
+        boolean mayForm = votingStatus == Intent.STAYS && entitled && !knowsOfGroup();
+        if (mayForm) {
             form(founders, connected, isFounder);
         }
         Packet.Fresh fresh = new Packet.Fresh(
-                founds,
+                mayForm,
                 founders,
                 connected.stream().limit(INTRODUCTION_LIMIT).toList(),
                 generations.left(),
@@ -181,20 +184,20 @@ public final class Joining {
                 .toList();
         // A member that forms a group alone must be sure that all connected members are fresh.
         boolean alone = formsAlone || !plan.strict();
-        boolean sure = contacts.hasSearched() && (!alone || others.fresh().containsAll(connected));
-        forming.look(
+        boolean sure = peers.hasSearched() && (!alone || others.fresh().containsAll(connected));
+        forming.tick(
                 formsAlone ? List.of() : partners,
                 alone ? 1 : plan.founding(founders),
                 alone ? 1 : plan.seats(),
                 sure,
                 ticker.nanoTime(),
                 ticker.wallMillis());
-        forming.alone().ifPresent(founder);
+        forming.alone().ifPresent(bootstrap);
     }
 
     /** Returns the voter of a lost group because of which this member forms no new one. */
     public Optional<String> lastVoter() {
-        return carrier().or(() -> lastVoter.filter(id -> hasNews()));
+        return loneSurvivor().or(() -> lastVoter.filter(id -> knowsOfGroup()));
     }
 
     /** Lets this member form a group without others, unless it joins one first. */
@@ -203,14 +206,14 @@ public final class Joining {
     }
 
     /** This member has joined a group. */
-    public void joined() {
+    public void onJoined() {
         formsAlone = false;
-        forming.joined();
+        forming.onJoined();
         others.forgetCarrier();
-        asked = Optional.empty();
+        joinable = Optional.empty();
     }
 
-    public void closed(String peer) {
-        forming.closed(peer);
+    public void onDisconnected(String peer) {
+        forming.onDisconnected(peer);
     }
 }

@@ -27,9 +27,9 @@ import java.util.stream.Collectors;
  */
 public final class LeaderDuties {
     /** How often the leader drops the counter sessions of members that are gone. */
-    private static final Duration SESSION_TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration SESSION_CLEANUP_INTERVAL = Duration.ofMinutes(1);
 
-    private static final int MAX_SESSIONS = 1_000;
+    private static final int SESSIONS_LIMIT = 1_000;
 
     private final String self;
     private final VoterPlan plan;
@@ -38,7 +38,7 @@ public final class LeaderDuties {
     private final LivenessCheck livenessCheck;
     private final LeaderPlacement placement = new LeaderPlacement();
     private QuietLog quiet = new QuietLog(0);
-    private long forgotNanos;
+    private long cleanedNanos;
 
     public LeaderDuties(
             String self, VoterPlan plan, OtherMembers others, PendingOperations operations, PacketSender sender) {
@@ -50,14 +50,14 @@ public final class LeaderDuties {
     }
 
     /** This member has become the leader. */
-    public void begin(long nowNanos) {
-        forgotNanos = nowNanos;
+    public void onElected(long nowNanos) {
+        cleanedNanos = nowNanos;
         quiet = new QuietLog(nowNanos);
         livenessCheck.end();
     }
 
     /** Seals the generation or drops sessions as needed, if this member leads. */
-    public void look(Optional<Seat> seat, long nowNanos) {
+    public void tick(Optional<Seat> seat, long nowNanos) {
         seat.filter(Seat::isLeader).ifPresent(leading -> lead(leading, nowNanos));
     }
 
@@ -69,18 +69,18 @@ public final class LeaderDuties {
         nextVoters(present, members)
                 .or(() -> Optional.of(present.voters())
                         .filter(same -> stops && VoterSelection.quorumStays(present, members)))
-                .filter(voters -> livenessCheck.isComplete(othersHere(voters), nowNanos))
+                .filter(voters -> livenessCheck.isComplete(reachableOthers(voters), nowNanos))
                 .ifPresent(voters -> {
-                    String first = !voters.contains(self) ? "" : stops ? heir(voters) : self;
-                    var unused = operations.once(new Operation.Seal(voters, first));
+                    String preferredLeader = !voters.contains(self) ? "" : stops ? successor(voters) : self;
+                    var unused = operations.once(new Operation.Seal(voters, preferredLeader));
                 });
-        if (quiet.shouldEnd(seat.logBytes(), seat.now()::bytes, nowNanos)
-                && present.members().allMatch(this::isHere)) {
+        if (quiet.shouldCompact(seat.logBytes(), seat.now()::bytes, nowNanos)
+                && present.members().allMatch(this::isReachable)) {
             var unused = operations.once(new Operation.Seal(present.voters(), self));
         }
-        if (nowNanos - forgotNanos >= SESSION_TIMEOUT.toNanos()) {
-            forgotNanos = nowNanos;
-            forget(seat.now().counting());
+        if (nowNanos - cleanedNanos >= SESSION_CLEANUP_INTERVAL.toNanos()) {
+            cleanedNanos = nowNanos;
+            dropSessions(seat.now().counting());
         }
     }
 
@@ -91,15 +91,15 @@ public final class LeaderDuties {
         return VoterSelection.next(present, members, out, plan);
     }
 
-    private String heir(List<String> voters) {
+    private String successor(List<String> voters) {
         return voters.stream()
-                .filter(id -> isHere(id) && !others.liveness().intentOf(id).isGoing())
+                .filter(id -> isReachable(id) && !others.liveness().intentOf(id).isGoing())
                 .findFirst()
                 .orElse("");
     }
 
     /** Whether a member may leave now: it has no seat, or it stops and a quorum stays. */
-    public boolean letsGo(String member, Optional<Seat> seat, long nowNanos) {
+    public boolean allowsLeave(String member, Optional<Seat> seat, long nowNanos) {
         Optional<Generation> votesIn =
                 seat.map(Seat::generation).filter(present -> present.voters().contains(member));
         if (votesIn.isEmpty()) {
@@ -113,36 +113,37 @@ public final class LeaderDuties {
     }
 
     /** Hands the leadership to a voter that reaches more members. Call this only on the leader. */
-    public void hears(String voter, Packet.News news, long nowNanos) {
-        boolean follows = news.intent() == Intent.STAYS && !news.unseated();
+    public void onAnnouncement(String voter, Packet.News announcement, long nowNanos) {
+        boolean follows = announcement.intent() == Intent.STAYS && !announcement.unseated();
         if (placement.shouldLead(
-                voter, follows && news.hears() > others.liveness().countHere(), nowNanos)) {
-            var unused = operations.once(new Operation.Seal(news.generation().voters(), voter));
+                voter, follows && announcement.hears() > others.liveness().countHere(), nowNanos)) {
+            var unused =
+                    operations.once(new Operation.Seal(announcement.generation().voters(), voter));
         }
     }
 
     /** Handles a pong. A seal may have waited for it. */
-    public void answered(String id, long call, Optional<Seat> seat, long nowNanos) {
-        if (livenessCheck.answered(id, call, nowNanos)) {
-            look(seat, nowNanos);
+    public void onPong(String id, long pongNumber, Optional<Seat> seat, long nowNanos) {
+        if (livenessCheck.answered(id, pongNumber, nowNanos)) {
+            tick(seat, nowNanos);
         }
     }
 
-    private boolean isHere(String voter) {
+    private boolean isReachable(String voter) {
         return voter.equals(self) || others.liveness().isHere(voter);
     }
 
-    private Set<String> othersHere(List<String> voters) {
+    private Set<String> reachableOthers(List<String> voters) {
         return voters.stream()
                 .filter(id -> !id.equals(self) && others.liveness().isHere(id))
                 .collect(Collectors.toSet());
     }
 
-    private void forget(Collection<String> counting) {
+    private void dropSessions(Collection<String> counting) {
         // A suspended member may still retry, so its session stays unless there are too many.
         counting.stream()
                 .filter(member -> !others.liveness().isKnown(member))
-                .filter(member -> counting.size() > MAX_SESSIONS || others.hasEnded(member))
+                .filter(member -> counting.size() > SESSIONS_LIMIT || others.hasEnded(member))
                 .forEach(member -> {
                     var unused = operations.once(new Operation.Forget(member));
                 });

@@ -15,11 +15,11 @@ final class QuietLog {
 
     private static final long QUIET_BYTES = LONG_BYTES / 16;
 
-    private long lookedNanos;
-    private long lookedBytes;
+    private long checkedNanos;
+    private long checkedBytes;
 
     QuietLog(long nowNanos) {
-        lookedNanos = nowNanos;
+        checkedNanos = nowNanos;
     }
 
     /**
@@ -27,13 +27,13 @@ final class QuietLog {
      *
      * @param registerBytes the bytes that a new generation writes to each journal
      */
-    boolean shouldEnd(long bytes, LongSupplier registerBytes, long nowNanos) {
-        if (nowNanos - lookedNanos < INTERVAL.toNanos()) {
+    boolean shouldCompact(long bytes, LongSupplier registerBytes, long nowNanos) {
+        if (nowNanos - checkedNanos < INTERVAL.toNanos()) {
             return false;
         }
-        long grown = bytes - lookedBytes;
-        lookedNanos = nowNanos;
-        lookedBytes = bytes;
+        long grown = bytes - checkedBytes;
+        checkedNanos = nowNanos;
+        checkedBytes = bytes;
         return bytes >= LONG_BYTES && grown >= 0 && grown < QUIET_BYTES && bytes >= registerBytes.getAsLong();
     }
 }

@@ -27,13 +27,13 @@ public final class QuorumLossPolicy {
 
     /** What a member does about its group. */
     public enum Decision {
-        STAYS,
+        STAY,
         /** Leaves the group: it has never served, and never will. */
-        HAS_NOT_BEGUN,
+        LEAVE_UNSTARTED,
         /** Leaves the group: only its voters knew what it has committed, and they have ended. */
-        HAS_ENDED,
+        ABANDON,
         /** Starts a new group with the registers of this one. */
-        GOES_ON_ALONE
+        CONTINUE_ALONE
     }
 
     /**
@@ -41,19 +41,19 @@ public final class QuorumLossPolicy {
      *
      * @param holdsLatest whether it has the initial registers, and knows of no commit since
      * @param copy the registers of this generation, if its journal has them without a seat
-     * @param begunNanos when it entered the generation
-     * @param leaderNanos when it last knew of a leader
+     * @param enteredNanos when it entered the generation
+     * @param leaderSeenNanos when it last knew of a leader
      */
     public record View(
             Generation present,
             boolean holdsLatest,
             Optional<Packet.Start> copy,
             Optional<Seat> seat,
-            long begunNanos,
-            long leaderNanos,
+            long enteredNanos,
+            long leaderSeenNanos,
             long nowNanos) {
         boolean isLeaderless(Duration timeout) {
-            return nowNanos - leaderNanos >= timeout.toNanos();
+            return nowNanos - leaderSeenNanos >= timeout.toNanos();
         }
     }
 
@@ -69,13 +69,13 @@ public final class QuorumLossPolicy {
                 ? present.members().filter(id -> isUnseated(view, id)).count()
                 : 0;
         // A single voter is exempt: it may have the registers of a former group, and a slow disk.
-        boolean unbegun = present.voters().size() > 1
-                && view.seat().filter(here -> !here.mayHaveServed()).isPresent()
-                && view.nowNanos() - view.begunNanos() >= FOUNDING_TIMEOUT.toNanos();
-        if (unbegun || unseated >= present.majority()) {
-            return Decision.HAS_NOT_BEGUN;
+        boolean neverStarted = present.voters().size() > 1
+                && view.seat().filter(ownSeat -> !ownSeat.mayHaveServed()).isPresent()
+                && view.nowNanos() - view.enteredNanos() >= FOUNDING_TIMEOUT.toNanos();
+        if (neverStarted || unseated >= present.majority()) {
+            return Decision.LEAVE_UNSTARTED;
         }
-        return view.isLeaderless(LEADERLESS_TIMEOUT.dividedBy(2)) ? withoutLeader(view) : Decision.STAYS;
+        return view.isLeaderless(LEADERLESS_TIMEOUT.dividedBy(2)) ? withoutLeader(view) : Decision.STAY;
     }
 
     private Decision withoutLeader(View view) {
@@ -85,15 +85,15 @@ public final class QuorumLossPolicy {
         Predicate<String> isDead = id -> hasAbandoned(view, id)
                 || (plan.strict() ? others.isReplaced(id) : others.hasEnded(id) || isSilent(id, view.nowNanos()));
         if (others.count(present, isDead) == rest
-                && (seated ? !plan.strict() || hasEverything(view) : !plan.strict() && view.holdsLatest())) {
-            return Decision.GOES_ON_ALONE;
+                && (seated ? !plan.strict() || hasAllCommits(view) : !plan.strict() && view.holdsLatest())) {
+            return Decision.CONTINUE_ALONE;
         }
         if (view.copy().isPresent() || awaited(present).findAny().isPresent()) {
-            return Decision.STAYS;
+            return Decision.STAY;
         }
         long gone = others.count(present, isDead.or(id -> others.isGone(present, id)));
         boolean over = gone == rest || (gone >= present.majority() && view.isLeaderless(DEATH_TIMEOUT));
-        return !seated && over && !others.hearsVoter(view.nowNanos()) ? Decision.HAS_ENDED : Decision.STAYS;
+        return !seated && over && !others.hearsVoter(view.nowNanos()) ? Decision.ABANDON : Decision.STAY;
     }
 
     /**
@@ -101,8 +101,8 @@ public final class QuorumLossPolicy {
      * should join that group, and not serve beside it.
      */
     private boolean hasAbandoned(View view, String id) {
-        boolean homeless = others.fresh().contains(id) || (!plan.strict() && view.isLeaderless(DEATH_TIMEOUT));
-        return homeless && (others.hasLeft(view.present(), id) || isUnseated(view, id));
+        boolean withoutGroup = others.fresh().contains(id) || (!plan.strict() && view.isLeaderless(DEATH_TIMEOUT));
+        return withoutGroup && (others.hasLeft(view.present(), id) || isUnseated(view, id));
     }
 
     /** Returns the other durable voters that may still have the registers. */
@@ -117,9 +117,9 @@ public final class QuorumLossPolicy {
      * Returns the packet to broadcast if only an operator can help this member: it has the
      * registers, and their generation can never commit again.
      */
-    public Optional<Packet.Lost> appeal(View view) {
+    public Optional<Packet.Lost> quorumLostReport(View view) {
         Generation present = view.present();
-        if (!plan.strict() || !view.isLeaderless(LEADERLESS_TIMEOUT) || !isOver(present)) {
+        if (!plan.strict() || !view.isLeaderless(LEADERLESS_TIMEOUT) || !isProvenLost(present)) {
             return Optional.empty();
         }
         return view.copy().isPresent()
@@ -128,13 +128,13 @@ public final class QuorumLossPolicy {
                         .asLost());
     }
 
-    private boolean isOver(Generation present) {
+    private boolean isProvenLost(Generation present) {
         // A refused connection is no proof here: behind a firewall, the others would continue too.
         return others.count(present, id -> others.isOut(present, id)) >= present.majority();
     }
 
     /** Whether this member yields to another group, provided that the other group can commit. */
-    public boolean givesWayTo(Generation other, View view) {
+    public boolean yieldsTo(Generation other, View view) {
         Generation present = view.present();
         boolean outlasted = other.outlasts(present);
         if (view.seat().flatMap(Seat::leader).isPresent()) {
@@ -163,7 +163,7 @@ public final class QuorumLossPolicy {
         if (!voter.equals(self) && status.survivors().contains(voter)) {
             return Optional.empty();
         }
-        if (status.generation().filter(this::isOver).isEmpty()) {
+        if (status.generation().filter(this::isProvenLost).isEmpty()) {
             return Optional.of("the missing voters may still be running (expected: proof that a majority of the voters"
                     + " is gone; start those members again, at their addresses or under their names in cluster.join)");
         }
@@ -186,14 +186,14 @@ public final class QuorumLossPolicy {
      * Whether this member's seat has every committed entry: no quorum was possible without it, and
      * no later generation can have continued without it.
      */
-    private boolean hasEverything(View view) {
+    private boolean hasAllCommits(View view) {
         Generation present = view.present();
         return present.members().filter(id -> !isUnseated(view, id)).count() <= present.majority()
-                && view.seat().stream().flatMap(Seat::successors).allMatch(voters -> cameToNothing(present, voters));
+                && view.seat().stream().flatMap(Seat::successors).allMatch(voters -> neverHadQuorum(present, voters));
     }
 
     /** Ended voters are not enough: a majority of these voters may have sealed to successors. */
-    private boolean cameToNothing(Generation present, List<String> voters) {
+    private boolean neverHadQuorum(Generation present, List<String> voters) {
         List<String> rest = voters.stream()
                 .filter(id -> !id.equals(self) && !Generation.isVacant(id))
                 .toList();

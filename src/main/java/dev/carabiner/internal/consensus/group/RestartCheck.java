@@ -30,13 +30,13 @@ public final class RestartCheck {
     private final OtherMembers others;
     private final PacketSender sender;
     private final long startedNanos;
-    private final Map<String, Packet.LogEnd> heard = new HashMap<>();
+    private final Map<String, Packet.LogEnd> logEnds = new HashMap<>();
 
     /** Whether this member has its state from its journal, and no leader has confirmed it yet. */
     private boolean unconfirmed;
 
     /** Whether another member has led since this one started, so the token floor is in place. */
-    private boolean led;
+    private boolean otherHasLed;
 
     /** @param resumed whether this member has found a generation in its journal */
     public RestartCheck(String self, OtherMembers others, PacketSender sender, boolean resumed, long nowNanos) {
@@ -48,9 +48,9 @@ public final class RestartCheck {
     }
 
     /** Queries the other voters for their log ends, for as long as votes are restricted. */
-    public void look(Seat seat, long nowNanos) {
+    public void tick(Seat seat, long nowNanos) {
         unconfirmed &= !seat.hasCaughtUp();
-        if (isWary(nowNanos)) {
+        if (isRestricted(nowNanos)) {
             seat.generation()
                     .members()
                     .filter(id -> !id.equals(self))
@@ -59,7 +59,7 @@ public final class RestartCheck {
     }
 
     /** Sends this member's log end to a member that has restarted. */
-    public void asked(String from, Optional<Seat> seat, Optional<Generation> present) {
+    public void onRestarted(String from, Optional<Seat> seat, Optional<Generation> present) {
         sender.send(
                 from,
                 seat.map(Seat::logEnd)
@@ -67,22 +67,22 @@ public final class RestartCheck {
                         .orElseGet(() -> new Packet.LogEnd("", 0, 0, 0, 0)));
     }
 
-    public void heard(String from, Packet.LogEnd end, long nowNanos) {
-        if (isWary(nowNanos)) {
-            heard.put(from, end);
+    public void onLogEnd(String from, Packet.LogEnd end, long nowNanos) {
+        if (isRestricted(nowNanos)) {
+            logEnds.put(from, end);
         }
     }
 
     /** Handles an announcement of the present generation. */
-    public void hears(String from, Packet.News news) {
-        led |= news.committed() && news.leader().equals(from);
+    public void onAnnouncement(String from, Packet.News announcement) {
+        otherHasLed |= announcement.committed() && announcement.leader().equals(from);
     }
 
     /** Whether this member may vote for a voter, perhaps itself, with the log end given. */
     public boolean mayVoteFor(Generation present, String voter, Packet.LogEnd candidate, long nowNanos) {
-        return !isWary(nowNanos)
+        return !isRestricted(nowNanos)
                 || present.members().filter(id -> !id.equals(self)).allMatch(id -> {
-                    Packet.LogEnd end = heard.get(id);
+                    Packet.LogEnd end = logEnds.get(id);
                     return end == null
                             ? others.isOut(present, id)
                             : !end.group().equals(candidate.group())
@@ -96,7 +96,7 @@ public final class RestartCheck {
      * with only journals to rely on. If most are old copies, none knows the last tokens issued.
      */
     public boolean leadsUnconfirmed() {
-        boolean was = unconfirmed && !led;
+        boolean was = unconfirmed && !otherHasLed;
         unconfirmed = false;
         return was;
     }
@@ -106,7 +106,7 @@ public final class RestartCheck {
         return other.generation() < candidate.generation() || other.term() < candidate.term();
     }
 
-    private boolean isWary(long nowNanos) {
+    private boolean isRestricted(long nowNanos) {
         return unconfirmed && nowNanos - startedNanos < TIMEOUT.toNanos();
     }
 }

@@ -20,47 +20,46 @@ public final class RivalCheck {
     private static final Operation PROBE = new Operation.Forget("");
 
     private final PacketSender sender;
-    private Optional<Question> open = Optional.empty();
+    private Optional<Probe> inFlight = Optional.empty();
     /** Counts downwards, because {@code PendingOperations} has the positive numbers. */
     private long lastCall;
 
-    private record Question(String leader, Generation generation, long askedNanos) {}
+    private record Probe(String leader, Generation generation, long sentNanos) {}
 
     public RivalCheck(PacketSender sender) {
         this.sender = sender;
     }
 
     /** Sends a probe to the leader of another group, unless a probe is in flight. */
-    public void ask(String leader, Generation generation, long nowNanos) {
-        if (!isAsking(nowNanos)) {
-            open = Optional.of(new Question(leader, generation, nowNanos));
+    public void probe(String leader, Generation generation, long nowNanos) {
+        if (!isProbing(nowNanos)) {
+            inFlight = Optional.of(new Probe(leader, generation, nowNanos));
             sender.send(leader, new Packet.Call(--lastCall, generation.group(), generation.number(), PROBE));
         }
     }
 
     /** Whether to refuse a probe while this member's own is in flight. Else both could yield. */
     public boolean refuses(Packet.Call call, long nowNanos) {
-        return PROBE.equals(call.operation()) && isAsking(nowNanos);
+        return PROBE.equals(call.operation()) && isProbing(nowNanos);
     }
 
-    private boolean isAsking(long nowNanos) {
-        return open.filter(question -> nowNanos - question.askedNanos() < TIMEOUT.toNanos())
+    private boolean isProbing(long nowNanos) {
+        return inFlight.filter(probe -> nowNanos - probe.sentNanos() < TIMEOUT.toNanos())
                 .isPresent();
     }
 
     /** Returns the generation that has just committed the probe; empty for any other reply. */
-    public Optional<Generation> answered(String from, Packet.Reply reply, long nowNanos) {
-        if (reply.id() != lastCall || !isAsking(nowNanos)) {
+    public Optional<Generation> onReply(String from, Packet.Reply reply, long nowNanos) {
+        if (reply.id() != lastCall || !isProbing(nowNanos)) {
             return Optional.empty();
         }
-        Optional<Question> asked = open.filter(question -> question.leader().equals(from));
+        Optional<Probe> sent = inFlight.filter(probe -> probe.leader().equals(from));
         end();
-        return asked.filter(question -> reply.answer() instanceof Answer.Applied)
-                .map(Question::generation);
+        return sent.filter(probe -> reply.answer() instanceof Answer.Applied).map(Probe::generation);
     }
 
     /** Forgets the probe in flight, so that its reply has no effect. */
     public void end() {
-        open = Optional.empty();
+        inFlight = Optional.empty();
     }
 }

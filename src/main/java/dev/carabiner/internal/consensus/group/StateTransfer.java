@@ -28,7 +28,8 @@ public final class StateTransfer {
     private Optional<Download> download = Optional.empty();
 
     /** @param pieces how many have arrived, and make up {@code registers} */
-    private record Download(String source, Generation generation, Registers registers, int pieces, long askedNanos) {}
+    private record Download(
+            String source, Generation generation, Registers registers, int pieces, long requestedNanos) {}
 
     public StateTransfer(GenerationTracker generations, ConsensusEnvironment environment, PacketSender sender) {
         this.generations = generations;
@@ -38,30 +39,31 @@ public final class StateTransfer {
     }
 
     /** Requests the registers of a generation, unless these or later ones are being downloaded. */
-    public void ask(String source, Generation generation) {
+    public void request(String source, Generation generation) {
         long now = ticker.nanoTime();
-        boolean underWay = download.filter(last -> last.generation().isAtLeast(generation.group(), generation.number())
-                        && now - last.askedNanos() < TIMEOUT.toNanos())
+        boolean inProgress = download.filter(
+                        last -> last.generation().isAtLeast(generation.group(), generation.number())
+                                && now - last.requestedNanos() < TIMEOUT.toNanos())
                 .isPresent();
-        if (!underWay) {
+        if (!inProgress) {
             download = Optional.of(new Download(source, generation, new Registers(), 0, now));
             sender.send(source, new Packet.Ask(generation.group(), generation.number()));
         }
     }
 
     /** Sends the registers of the requested generation or a later one, or their first piece. */
-    public void asked(String from, Packet.Ask ask) {
+    public void onRequest(String from, Packet.Ask request) {
         generations
                 .start()
-                .filter(start -> start.generation().isAtLeast(ask.group(), ask.generation()))
+                .filter(start -> start.generation().isAtLeast(request.group(), request.generation()))
                 .ifPresent(start -> send(from, start, 0));
     }
 
-    public void asked(String from, Packet.More more) {
+    public void onRequest(String from, Packet.More request) {
         generations
                 .start()
-                .filter(start -> start.generation().equals(more.generation()))
-                .ifPresent(start -> send(from, start, more.index()));
+                .filter(start -> start.generation().equals(request.generation()))
+                .ifPresent(start -> send(from, start, request.index()));
     }
 
     private void send(String to, Packet.Start start, int index) {
@@ -79,7 +81,7 @@ public final class StateTransfer {
     }
 
     /** Adds a piece. Returns all registers if it was the last one, and the digest matches. */
-    public Optional<Packet.Start> received(String from, Packet.Piece piece) {
+    public Optional<Packet.Start> onPiece(String from, Packet.Piece piece) {
         Generation generation = piece.part().generation();
         Optional<Download> continued = download.filter(last -> last.source().equals(from)
                 && last.pieces() == piece.index()
@@ -101,12 +103,12 @@ public final class StateTransfer {
     }
 
     /** Cancels the download if it is for the generation that was entered, or an earlier one. */
-    public void reached(Generation present) {
+    public void onEntered(Generation present) {
         download = download.filter(last ->
                 !present.isAtLeast(last.generation().group(), last.generation().number()));
     }
 
-    public void closed(String peer) {
+    public void onDisconnected(String peer) {
         download = download.filter(last -> !last.source().equals(peer));
     }
 }

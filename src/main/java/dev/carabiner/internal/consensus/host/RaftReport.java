@@ -121,7 +121,9 @@ final class RaftReport {
         return joinList == JoinList.WITHOUT_THIS_MEMBER
                 ? "waiting for the members listed in cluster.join, because this member is not one of them"
                 : "waiting for " + status.needed() + " members, " + status.ready() + " here"
-                        + (status.strangers() == 0 ? "" : ", " + status.strangers() + " with a different cluster.join");
+                        + (status.incompatible() == 0
+                                ? ""
+                                : ", " + status.incompatible() + " with a different cluster.join");
     }
 
     private RaftStatus status() {

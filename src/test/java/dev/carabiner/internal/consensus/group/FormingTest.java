@@ -16,7 +16,7 @@ class FormingTest {
 
     private void look(String... others) {
         forming.expire(now);
-        forming.look(List.of(others), 3, 3, true, now, 1_000);
+        forming.tick(List.of(others), 3, 3, true, now, 1_000);
     }
 
     private String group() {
@@ -29,24 +29,24 @@ class FormingTest {
 
     @Test
     void group_beginsOnlyWhenEnoughHaveTakenIt() {
-        forming.promised("c", 7);
-        forming.promised("d", 8);
+        forming.onPromise("c", 7);
+        forming.onPromise("d", 8);
         look("c", "d");
         assertThat(sent).hasSize(2).allMatch(each -> each.contains("Proposal"));
 
-        assertThat(forming.taken("c", group())).isEmpty();
-        assertThat(forming.taken("d", "another")).isEmpty();
+        assertThat(forming.onAccepted("c", group())).isEmpty();
+        assertThat(forming.onAccepted("d", "another")).isEmpty();
 
-        assertThat(forming.taken("d", group()))
+        assertThat(forming.onAccepted("d", group()))
                 .hasValueSatisfying(first -> assertThat(first.voters()).containsExactly("b", "c", "d"));
     }
 
     @Test
     void proposal_thatTooFewTake_isGivenUpAndThePromisesAreReturned() {
-        forming.promised("c", 7);
-        forming.promised("d", 8);
+        forming.onPromise("c", 7);
+        forming.onPromise("d", 8);
         look("c", "d");
-        assertThat(forming.taken("c", group())).isEmpty();
+        assertThat(forming.onAccepted("c", group())).isEmpty();
         sent.clear();
 
         now += 2 * SECOND;
@@ -65,7 +65,7 @@ class FormingTest {
         look("a1", "a2", "c");
         assertThat(sent).containsExactly("a2 Recall[number=1]");
         assertThat(forming.isFree()).isFalse();
-        forming.returned("a2", 1);
+        forming.onReturned("a2", 1);
         look("a1", "a2", "c");
 
         assertThat(sent).containsExactly("a2 Recall[number=1]", "a1 Promise[number=2]");
@@ -74,10 +74,10 @@ class FormingTest {
     @Test
     void promise_thatWasTakenUp_bindsUntilItsTimeIsOver() {
         look("a");
-        forming.proposed("a", 1, "1/a", now);
+        forming.onProposal("a", 1, "1/a", now);
         assertThat(sent).last().isEqualTo("a Taken[group=1/a]");
         assertThat(forming.awaits("a", "1/a")).isTrue();
-        forming.giveUp();
+        forming.recallPromise();
         assertThat(sent).last().isEqualTo("a Taken[group=1/a]");
 
         now += 5 * SECOND;
@@ -91,12 +91,12 @@ class FormingTest {
         look("a");
         assertThat(forming.isFree()).isFalse();
 
-        forming.closed("a");
+        forming.onDisconnected("a");
 
         assertThat(forming.isFree()).isTrue();
-        forming.promised("c", 7);
-        forming.promised("d", 8);
-        forming.closed("d");
+        forming.onPromise("c", 7);
+        forming.onPromise("d", 8);
+        forming.onDisconnected("d");
         look("c", "d");
         assertThat(sent).noneMatch(each -> each.contains("Proposal"));
     }

@@ -45,7 +45,7 @@ class JoiningTest {
 
     @Test
     void member_besideOneThatSaysNothing_waits() {
-        joining(new VoterPlan(3, false)).look(Intent.STAYS, new GenerationTracker("a"));
+        joining(new VoterPlan(3, false)).tick(Intent.STAYS, new GenerationTracker("a"));
 
         assertThat(formed).isEmpty();
     }
@@ -54,7 +54,7 @@ class JoiningTest {
     void member_besideOneThatNeverVotes_beginsAlone() {
         Joining joining = joining(new VoterPlan(3, false));
         joining.receive("b", new Packet.Fresh(false, 0, List.of(), "", 0), Optional.empty());
-        joining.look(Intent.STAYS, new GenerationTracker("a"));
+        joining.tick(Intent.STAYS, new GenerationTracker("a"));
 
         assertThat(formed).singleElement().satisfies(first -> assertThat(first.voters())
                 .containsExactly("a"));

@@ -14,7 +14,8 @@ final class QuietLogTest {
 
     private List<Boolean> endsAt(long... lengths) {
         return LongStream.of(lengths)
-                .mapToObj(bytes -> log.shouldEnd(bytes, () -> registerBytes, nowNanos += QuietLog.INTERVAL.toNanos()))
+                .mapToObj(
+                        bytes -> log.shouldCompact(bytes, () -> registerBytes, nowNanos += QuietLog.INTERVAL.toNanos()))
                 .toList();
     }
 
@@ -33,7 +34,8 @@ final class QuietLogTest {
     void pause_shorterThanTheInterval_endsNothing() {
         assertThat(endsAt(LONG_BYTES)).containsOnly(false);
 
-        assertThat(log.shouldEnd(LONG_BYTES, () -> 0, nowNanos + 1_000_000_000)).isFalse();
+        assertThat(log.shouldCompact(LONG_BYTES, () -> 0, nowNanos + 1_000_000_000))
+                .isFalse();
     }
 
     @Test

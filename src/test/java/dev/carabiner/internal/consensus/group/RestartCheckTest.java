@@ -23,7 +23,7 @@ class RestartCheckTest {
 
     @Test
     void vote_beforeAllOthersHaveAnswered_waitsTenSeconds() {
-        check.heard("b", end(1, 9), 0);
+        check.onLogEnd("b", end(1, 9), 0);
 
         assertThat(check.mayVoteFor(PRESENT, "b", end(2, 9), RestartCheck.TIMEOUT.toNanos() - 1))
                 .isFalse();
@@ -33,8 +33,8 @@ class RestartCheckTest {
 
     @Test
     void vote_goesOnlyToTheLongestLog() {
-        check.heard("b", end(1, 8), 0);
-        check.heard("c", end(1, 9), 0);
+        check.onLogEnd("b", end(1, 8), 0);
+        check.onLogEnd("c", end(1, 9), 0);
 
         assertThat(check.mayVoteFor(PRESENT, "b", end(2, 8), 0)).isFalse();
         assertThat(check.mayVoteFor(PRESENT, "c", end(2, 9), 0)).isTrue();
@@ -42,8 +42,8 @@ class RestartCheckTest {
 
     @Test
     void vote_inATermThatAnotherVoterHasReached_isRefused() {
-        check.heard("b", end(1, 9), 0);
-        check.heard("c", end(2, 9), 0);
+        check.onLogEnd("b", end(1, 9), 0);
+        check.onLogEnd("c", end(2, 9), 0);
 
         assertThat(check.mayVoteFor(PRESENT, "b", end(2, 9), 0)).isFalse();
         assertThat(check.mayVoteFor(PRESENT, "b", end(3, 9), 0)).isTrue();
