@@ -49,7 +49,7 @@ public final class DataDirectory {
     private final String id;
     private final Optional<String> name;
     private final boolean resumes;
-    private final JournalWatch watch;
+    private final JournalMonitor monitor;
 
     // Owned by the coordination context, once start() is called.
     private JournalContent found;
@@ -65,7 +65,7 @@ public final class DataDirectory {
         this.id = found.nextId(new SecureRandom());
         this.name = found.head().map(JournalHead::name);
         this.resumes = found.damage().isEmpty() && found.generation().isPresent();
-        this.watch = new JournalWatch(path);
+        this.monitor = new JournalMonitor(path);
     }
 
     /**
@@ -95,7 +95,7 @@ public final class DataDirectory {
                 "ring.hash", options.ring().hash(),
                 "ring.virtualNodes", Integer.toString(options.ring().virtualNodes()));
         try {
-            make(path);
+            createIfMissing(path);
             DirectoryLock lock = DirectoryLock.take(path)
                     .orElseThrow(() -> refusal(path, "is in use by another member (expected: one directory for each)"));
             try {
@@ -115,7 +115,7 @@ public final class DataDirectory {
         }
     }
 
-    private static void make(Path path) throws IOException {
+    private static void createIfMissing(Path path) throws IOException {
         if (Files.isDirectory(path)) {
             return;
         }
@@ -130,9 +130,9 @@ public final class DataDirectory {
         if (parent == null || Files.exists(path)) {
             throw new FileSystemException(path.toString(), null, "Not a directory");
         }
-        make(parent);
+        createIfMissing(parent);
         Files.createDirectories(path, FileDisk.permitting(path, "rwx------"));
-        FileDisk.syncNames(parent);
+        FileDisk.syncEntries(parent);
     }
 
     /**
@@ -206,7 +206,7 @@ public final class DataDirectory {
     }
 
     JournalStats stats() {
-        return watch.stats();
+        return monitor.stats();
     }
 
     /** Writes the first file of this process. Call this on the coordination context. */
@@ -220,11 +220,11 @@ public final class DataDirectory {
                 memberName,
                 settings,
                 content.nextNumber(environment.ticker().wallMillis()));
-        return JournalStorage.open(files, head, content, environment.forJournal(), watch)
+        return JournalStorage.open(files, head, content, environment.forJournal(), monitor)
                 .recover(failure -> Future.failedFuture(unusable(path, failure)))
                 .onSuccess(opened -> {
                     storage = Optional.of(opened);
-                    tell(content);
+                    logContent(content);
                     verifyLater(environment.timers());
                 });
     }
@@ -254,10 +254,10 @@ public final class DataDirectory {
 
     /** Returns why the journal cannot be written now. */
     Optional<String> failure() {
-        return watch.failure();
+        return monitor.failure();
     }
 
-    private void tell(JournalContent content) {
+    private void logContent(JournalContent content) {
         if (content.damage().isPresent()) {
             LOG.log(
                     Level.ERROR,

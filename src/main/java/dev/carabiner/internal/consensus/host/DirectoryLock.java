@@ -24,7 +24,7 @@ final class DirectoryLock implements Closeable {
     private static final String LOCKED = "dev.carabiner.locked:";
 
     /** Channels to files that other code in this process has locked. Closing would unlock them. */
-    private static final Set<FileChannel> STRAYS = ConcurrentHashMap.newKeySet();
+    private static final Set<FileChannel> KEPT_OPEN = ConcurrentHashMap.newKeySet();
 
     private final Path directory;
     private final Path path;
@@ -79,7 +79,7 @@ final class DirectoryLock implements Closeable {
             staysOpen = file.tryLock() != null;
             return staysOpen ? Optional.of(file) : Optional.empty();
         } catch (OverlappingFileLockException lockedHere) {
-            staysOpen = STRAYS.add(file);
+            staysOpen = KEPT_OPEN.add(file);
             return Optional.empty();
         } finally {
             if (!staysOpen) {

@@ -27,9 +27,9 @@ final class FileDisk implements Disk {
     private static final System.Logger LOG = System.getLogger(FileDisk.class.getName());
 
     /** The size from which a file is preallocated with zeros. A smaller one is rarely written. */
-    private static final int ROOM_FROM_BYTES = 64 << 10;
+    private static final int PREALLOCATE_FROM_BYTES = 64 << 10;
 
-    private static final int ROOM_BYTES_LIMIT = 256 << 10;
+    private static final int PREALLOCATED_BYTES_LIMIT = 256 << 10;
 
     private final Path directory;
     private final DirectoryLock lock;
@@ -71,7 +71,7 @@ final class FileDisk implements Disk {
     }
 
     /** Syncs the entries of a directory, and blocks. Windows cannot open a directory for that. */
-    static void syncNames(Path directory) throws IOException {
+    static void syncEntries(Path directory) throws IOException {
         if (isPosix(directory)) {
             try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
                 names.force(true);
@@ -107,10 +107,10 @@ final class FileDisk implements Disk {
             int length = rest.remaining();
             written.ifPresent(known -> known.wrote(writtenBytes, rest));
             writtenBytes = write(open, rest, writtenBytes);
-            int room = (int) Math.min(writtenBytes / 8, ROOM_BYTES_LIMIT);
+            int room = (int) Math.min(writtenBytes / 8, PREALLOCATED_BYTES_LIMIT);
             // Preallocate: a sync that changes the size also writes the inode, and takes 50%
             // longer.
-            if (writtenBytes > fileBytes && writtenBytes >= ROOM_FROM_BYTES && length < room) {
+            if (writtenBytes > fileBytes && writtenBytes >= PREALLOCATE_FROM_BYTES && length < room) {
                 fileBytes = write(open, ByteBuffer.allocate(room), writtenBytes);
             }
             open.force(false);
@@ -129,7 +129,7 @@ final class FileDisk implements Disk {
 
     @Override
     public Future<Void> syncDirectory() {
-        return run(() -> syncNames(directory));
+        return run(() -> syncEntries(directory));
     }
 
     @Override

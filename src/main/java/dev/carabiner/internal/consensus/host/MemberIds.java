@@ -23,30 +23,30 @@ final class MemberIds {
     static final String DIRECTORY = "directory";
 
     /** The notice with the sender's connected durable members, as {@code DIRECTORY@ADDRESS}. */
-    private static final String MET = "met";
+    private static final String ADDRESSES = "met";
 
     private static final Pattern DIRECTORY_ID = Pattern.compile("[0-9a-f]{16}");
 
     /** How much of that list fits into a hello beside the other notices. Voters come first. */
-    private static final int MET_LENGTH_LIMIT = 1_500;
+    private static final int ADDRESSES_LENGTH_LIMIT = 1_500;
 
     private static final Duration DIAL_INTERVAL = Duration.ofMillis(500);
 
     private final Mesh mesh;
-    private final Life own;
+    private final Incarnation own;
     private final String self;
 
     /** The incarnations of the connected durable members, by their ids in the consensus. */
-    private final Map<String, Life> durable = new HashMap<>();
+    private final Map<String, Incarnation> durable = new HashMap<>();
 
     /** The last incarnations of durable voters whose connections have closed. */
-    private final Map<String, Life> lastSeen = new HashMap<>();
+    private final Map<String, Incarnation> lastSeen = new HashMap<>();
 
     private final Map<String, Long> dialledNanos = new HashMap<>();
-    private String met = "";
+    private String published = "";
 
     /** @param self the id of this member in the consensus */
-    MemberIds(Mesh mesh, Life own, String self) {
+    MemberIds(Mesh mesh, Incarnation own, String self) {
         this.mesh = mesh;
         this.own = own;
         this.self = self;
@@ -59,13 +59,13 @@ final class MemberIds {
     /** Returns the consensus id of a peer; empty until its hello and address are known. */
     Optional<String> of(String process) {
         return mesh.helloOf(process).flatMap(hello -> mesh.addressOf(process).map(address -> {
-            Life life = new Life(process, address);
+            Incarnation incarnation = new Incarnation(process, address);
             String directory = hello.notices().getOrDefault(DIRECTORY, "");
             if (!DIRECTORY_ID.matcher(directory).matches()) {
-                return life.toString();
+                return incarnation.toString();
             }
             String id = VoterIds.durable(directory, hello.name());
-            durable.put(id, life);
+            durable.put(id, incarnation);
             return id;
         }));
     }
@@ -77,44 +77,44 @@ final class MemberIds {
     }
 
     /** Returns the incarnation for a consensus id; empty for a disconnected durable member. */
-    Optional<Life> lifeOf(String id) {
+    Optional<Incarnation> incarnationOf(String id) {
         if (id.equals(self)) {
             return Optional.of(own);
         }
-        return VoterIds.isDurable(id) ? Optional.ofNullable(durable.get(id)) : Optional.of(Life.of(id));
+        return VoterIds.isDurable(id) ? Optional.ofNullable(durable.get(id)) : Optional.of(Incarnation.of(id));
     }
 
     /** Whether a member is one of these incarnations, or was when it was last connected. */
     boolean isAmong(String id, List<Set<String>> processes) {
-        return lifeOf(id)
+        return incarnationOf(id)
                 .or(() -> Optional.ofNullable(lastSeen.get(id)))
-                .filter(life -> processes.stream().anyMatch(some -> some.contains(life.id())))
+                .filter(incarnation -> processes.stream().anyMatch(some -> some.contains(incarnation.id())))
                 .isPresent();
     }
 
     void closed(String process) {
-        durable.forEach((id, life) -> {
-            if (life.id().equals(process)) {
-                lastSeen.put(id, life);
+        durable.forEach((id, incarnation) -> {
+            if (incarnation.id().equals(process)) {
+                lastSeen.put(id, incarnation);
             }
         });
-        durable.values().removeIf(life -> life.id().equals(process));
+        durable.values().removeIf(incarnation -> incarnation.id().equals(process));
     }
 
     /** Publishes the addresses of the connected durable members, and drops outdated entries. */
-    void look(List<String> voters) {
+    void tick(List<String> voters) {
         StringBuilder pairs = new StringBuilder();
         durable.entrySet().stream()
-                .sorted(Comparator.comparing((Map.Entry<String, Life> each) -> !voters.contains(each.getKey()))
+                .sorted(Comparator.comparing((Map.Entry<String, Incarnation> each) -> !voters.contains(each.getKey()))
                         .thenComparing(Map.Entry::getKey))
-                .map(each -> new Life(
+                .map(each -> new Incarnation(
                                 VoterIds.directoryOf(each.getKey()),
                                 each.getValue().address()) + ",")
-                .takeWhile(pair -> pairs.length() + pair.length() <= MET_LENGTH_LIMIT)
+                .takeWhile(pair -> pairs.length() + pair.length() <= ADDRESSES_LENGTH_LIMIT)
                 .forEach(pairs::append);
-        if (!met.contentEquals(pairs)) {
-            met = pairs.toString();
-            mesh.notice(MET, met);
+        if (!published.contentEquals(pairs)) {
+            published = pairs.toString();
+            mesh.notice(ADDRESSES, published);
         }
         lastSeen.keySet().retainAll(voters);
         long now = System.nanoTime();
@@ -122,13 +122,13 @@ final class MemberIds {
     }
 
     /** Dials a durable member that is not connected, at an address that a peer has published. */
-    void meet(String id) {
-        if (lifeOf(id).isEmpty() && !dialledNanos.containsKey(id)) {
+    void connect(String id) {
+        if (incarnationOf(id).isEmpty() && !dialledNanos.containsKey(id)) {
             mesh.connected().stream()
                     .flatMap(process -> mesh.helloOf(process).stream())
-                    .flatMap(hello ->
-                            Stream.of(hello.notices().getOrDefault(MET, "").split(",", -1)))
-                    .map(Life::of)
+                    .flatMap(hello -> Stream.of(
+                            hello.notices().getOrDefault(ADDRESSES, "").split(",", -1)))
+                    .map(Incarnation::of)
                     .filter(pair -> pair.id().equals(VoterIds.directoryOf(id)))
                     .flatMap(pair -> pair.endpoint().stream())
                     .findAny()

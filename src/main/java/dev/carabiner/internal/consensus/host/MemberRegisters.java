@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * may call its methods, and their futures complete on the context of the caller.
  */
 public final class MemberRegisters implements LiveMembers {
-    private static final Duration LOOK_INTERVAL = Duration.ofMillis(100);
+    private static final Duration TICK_INTERVAL = Duration.ofMillis(100);
     /** How long a disconnected member still counts as alive, unless it is known to have ended. */
     private static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(1);
 
@@ -56,12 +56,12 @@ public final class MemberRegisters implements LiveMembers {
 
     private final Vertx vertx;
     private final Mesh mesh;
-    private final Life self;
+    private final Incarnation self;
     private final Location location;
     private final Optional<DataDirectory> directory;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final Promise<Void> ready = Promise.promise();
-    private final Part part;
+    private final ConsensusHost host;
 
     private volatile RaftStatus report;
 
@@ -71,14 +71,14 @@ public final class MemberRegisters implements LiveMembers {
     private volatile long registerBytes;
 
     /** Whether this member maintains the ring and the leader does not. */
-    private volatile boolean standsIn;
+    private volatile boolean actsForLeader;
 
     /** The state and the work that are confined to the coordination context. */
-    private final class Part implements Contacts {
+    private final class ConsensusHost implements Contacts {
         private final MemberIds ids;
         private final RegisterBus bus;
-        private final EndedLives ended;
-        private final Map<Life, Long> seenNanos = new HashMap<>();
+        private final EndedIncarnations ended;
+        private final Map<Incarnation, Long> seenNanos = new HashMap<>();
         private final VoterPlan plan;
         private final Map<String, Register> registers = new HashMap<>();
         private final ContextTimers timers = new ContextTimers(mesh.context());
@@ -88,17 +88,17 @@ public final class MemberRegisters implements LiveMembers {
         private @Nullable Consensus consensus;
         private ConsensusStatus status = ConsensusStatus.UNKNOWN;
         private JoinList joinList;
-        private boolean asks;
+        private boolean probing;
         private boolean idle;
         private boolean closed;
 
-        Part(VoterPlan plan, JoinList joinList) {
+        ConsensusHost(VoterPlan plan, JoinList joinList) {
             this.joinList = joinList;
             this.plan = plan;
             this.ids = new MemberIds(
                     mesh, self, directory.map(own -> own.voter(location.name())).orElseGet(self::toString));
             this.bus = new RegisterBus(mesh, ids);
-            this.ended = new EndedLives(mesh, this::look);
+            this.ended = new EndedIncarnations(mesh, this::refresh);
         }
 
         Future<Void> start(CarabinerOptions.Cluster settings) {
@@ -131,24 +131,24 @@ public final class MemberRegisters implements LiveMembers {
             }
             consensus = begun;
             bus.listen(begun::receive);
-            mesh.onClosed(id -> look());
-            lookAgain();
+            mesh.onClosed(id -> refresh());
+            tick();
         }
 
-        private void lookAgain() {
+        private void tick() {
             if (!closed) {
-                look();
-                var unused = timers.within(LOOK_INTERVAL, this::lookAgain);
+                refresh();
+                var unused = timers.within(TICK_INTERVAL, this::tick);
             }
         }
 
-        private void look() {
+        private void refresh() {
             if (closed) {
                 return;
             }
             ConsensusStatus now = consensus().status();
-            ids.look(now.generation().map(Generation::voters).orElse(List.of()));
-            written.look(format(), now.leader().isPresent());
+            ids.tick(now.generation().map(Generation::voters).orElse(List.of()));
+            written.tick(format(), now.leader().isPresent());
             Optional<String> disk = directory.flatMap(DataDirectory::failure);
             boolean newLeader = !now.leader().equals(status.leader());
             JoinList listed = mayForm() ? judgeJoinList() : joinList;
@@ -159,21 +159,21 @@ public final class MemberRegisters implements LiveMembers {
                 status = now;
                 joinList = listed;
                 report = report();
-                statusLog.look(report);
+                statusLog.update(report);
             }
-            if (now.leader().isPresent() && !asks && !ready.future().isComplete()) {
-                asks = true;
+            if (now.leader().isPresent() && !probing && !ready.future().isComplete()) {
+                probing = true;
                 register(VertxRegisters.RING)
                         .read()
-                        .onSuccess(answer -> ready.tryComplete())
-                        .onComplete(answer -> asks = false);
+                        .onSuccess(result -> ready.tryComplete())
+                        .onComplete(result -> probing = false);
             }
             boolean led = leads;
             leads = consensus().isLeader();
-            boolean stoodIn = standsIn;
-            standsIn = standsIn(now);
+            boolean actedForLeader = actsForLeader;
+            actsForLeader = actsForLeader(now);
             alive = aliveNow;
-            if (newLeader || led != leads || stoodIn != standsIn || otherMembers) {
+            if (newLeader || led != leads || actedForLeader != actsForLeader || otherMembers) {
                 listeners.forEach(Runnable::run);
             }
         }
@@ -182,24 +182,24 @@ public final class MemberRegisters implements LiveMembers {
         Future<@Nullable Buffer> read(String name) {
             Future<@Nullable Buffer> value = register(name).read();
             return name.equals(VertxRegisters.RING)
-                    ? value.andThen(answer -> noteGroup()).onSuccess(written::saw)
+                    ? value.andThen(result -> recordGroup()).onSuccess(written::onRing)
                     : value;
         }
 
-        private void noteGroup() {
+        private void recordGroup() {
             registerBytes = consensus().registerBytes();
             consensus().generation().ifPresent(present -> groupBornMillis = present.bornMillis());
         }
 
-        private boolean standsIn(ConsensusStatus now) {
+        private boolean actsForLeader(ConsensusStatus now) {
             if (idle != listeners.isEmpty()) {
                 idle = listeners.isEmpty();
                 mesh.notice(IDLE, Boolean.toString(idle));
             }
             return !idle
                     && now.leader()
-                            .flatMap(ids::lifeOf)
-                            .flatMap(life -> mesh.helloOf(life.id()))
+                            .flatMap(ids::incarnationOf)
+                            .flatMap(incarnation -> mesh.helloOf(incarnation.id()))
                             .filter(hello ->
                                     Boolean.parseBoolean(hello.notices().get(IDLE)))
                             .isPresent();
@@ -218,20 +218,21 @@ public final class MemberRegisters implements LiveMembers {
                             .map(Location::name)
                             .or(() -> VoterIds.nameOf(id))
                             .orElse(id),
-                    ids::lifeOf);
+                    ids::incarnationOf);
             return diskFailure.map(why -> RaftReport.withFailedDisk(plain, why)).orElse(plain);
         }
 
         private Set<String> alive() {
             long now = System.nanoTime();
-            mesh.connected()
-                    .forEach(id -> mesh.addressOf(id).ifPresent(address -> seenNanos.put(new Life(id, address), now)));
+            mesh.connected().forEach(id -> mesh.addressOf(id)
+                    .ifPresent(address -> seenNanos.put(new Incarnation(id, address), now)));
             seenNanos.values().removeIf(seen -> now - seen >= RECONNECT_TIMEOUT.toNanos());
             return Stream.concat(
                             Stream.of(self.id()),
                             seenNanos.entrySet().stream()
-                                    .filter(life -> life.getValue() == now || !ended.contains(life.getKey(), false))
-                                    .map(life -> life.getKey().id()))
+                                    .filter(incarnation -> incarnation.getValue() == now
+                                            || !ended.contains(incarnation.getKey(), false))
+                                    .map(incarnation -> incarnation.getKey().id()))
                     .collect(Collectors.toUnmodifiableSet());
         }
 
@@ -284,14 +285,14 @@ public final class MemberRegisters implements LiveMembers {
         @Override
         public boolean isHere(String id) {
             return VoterIds.isDurable(id)
-                    ? ids.lifeOf(id).isPresent()
+                    ? ids.incarnationOf(id).isPresent()
                     : locationOf(id).isPresent();
         }
 
         @Override
         public void meet(String id) {
             if (VoterIds.isDurable(id)) {
-                ids.meet(id);
+                ids.connect(id);
             } else {
                 // The check dials the member. If it is running, the connection stays open.
                 boolean unused = hasEnded(id);
@@ -323,21 +324,25 @@ public final class MemberRegisters implements LiveMembers {
         }
 
         private boolean hasEnded(String id, boolean certainly) {
-            return !VoterIds.isDurable(id) && !id.equals(ids.self()) && ended.contains(Life.of(id), certainly);
+            return !VoterIds.isDurable(id) && !id.equals(ids.self()) && ended.contains(Incarnation.of(id), certainly);
         }
 
         @Override
         public Optional<Location> locationOf(String id) {
             return id.equals(ids.self())
                     ? Optional.of(location)
-                    : ids.lifeOf(id).flatMap(life -> mesh.helloOf(life.id())
+                    : ids.incarnationOf(id).flatMap(incarnation -> mesh.helloOf(incarnation.id())
                             .map(hello -> new Location(
-                                    hello.name(), life.host(), hello.notices().getOrDefault(ZONE, ""))));
+                                    hello.name(),
+                                    incarnation.host(),
+                                    hello.notices().getOrDefault(ZONE, ""))));
         }
 
         @Override
         public boolean isListed(String id) {
-            return ids.lifeOf(id).filter(life -> mesh.isListed(life.id())).isPresent();
+            return ids.incarnationOf(id)
+                    .filter(incarnation -> mesh.isListed(incarnation.id()))
+                    .isPresent();
         }
 
         @Override
@@ -366,11 +371,12 @@ public final class MemberRegisters implements LiveMembers {
         this.vertx = vertx;
         this.mesh = mesh;
         this.directory = member.directory();
-        this.self = new Life(member.id(), mesh.address().toString());
+        this.self = new Incarnation(member.id(), mesh.address().toString());
         this.location = new Location(member.name(), self.host(), options.zone().orElse(""));
         this.alive = Set.of(member.id());
-        this.part = new Part(new VoterPlan(settings.voters(), settings.isStrict()), JoinList.of(settings, loopback));
-        this.report = part.report();
+        this.host = new ConsensusHost(
+                new VoterPlan(settings.voters(), settings.isStrict()), JoinList.of(settings, loopback));
+        this.report = host.report();
     }
 
     /**
@@ -383,9 +389,9 @@ public final class MemberRegisters implements LiveMembers {
         MemberRegisters registers = new MemberRegisters(vertx, mesh, member, loopback, options);
         return registers
                 .call(() -> registers
-                        .part
+                        .host
                         .start(options.cluster())
-                        .recover(failure -> registers.part.close().transform(closed -> Future.failedFuture(failure))))
+                        .recover(failure -> registers.host.close().transform(closed -> Future.failedFuture(failure))))
                 .map(registers);
     }
 
@@ -406,32 +412,32 @@ public final class MemberRegisters implements LiveMembers {
             public Future<@Nullable Buffer> read() {
                 // The value shares its memory with later ones, which only the coordination context may see.
                 return isCoordinating()
-                        ? part.read(name)
-                        : call(() -> part.read(name).map(value -> value == null ? null : value.copy()));
+                        ? host.read(name)
+                        : call(() -> host.read(name).map(value -> value == null ? null : value.copy()));
             }
 
             @Override
             public Future<Boolean> compareAndSet(@Nullable Buffer expected, Buffer next) {
-                return call(() -> part.register(name).compareAndSet(expected, next));
+                return call(() -> host.register(name).compareAndSet(expected, next));
             }
 
             @Override
             public Future<Boolean> compareAndSetAsLeader(@Nullable Buffer expected, Buffer next) {
-                return standsIn
+                return actsForLeader
                         ? compareAndSet(expected, next)
-                        : call(() -> part.register(name).compareAndSetAsLeader(expected, next));
+                        : call(() -> host.register(name).compareAndSetAsLeader(expected, next));
             }
 
             @Override
             public Future<Boolean> extend(Buffer expected, Buffer next) {
-                return isCoordinating() ? part.register(name).extend(expected, next) : compareAndSet(expected, next);
+                return isCoordinating() ? host.register(name).extend(expected, next) : compareAndSet(expected, next);
             }
         };
     }
 
     /** Changes a counter once; see {@link Consensus#count}. */
     Future<Long> count(String counter, OptionalLong expected, long value) {
-        return call(() -> part.count(counter, expected, value));
+        return call(() -> host.count(counter, expected, value));
     }
 
     /**
@@ -441,7 +447,7 @@ public final class MemberRegisters implements LiveMembers {
      * @return the id of the new group; fails with {@code conflict} or {@code unavailable}
      */
     public Future<String> beginAnew(String memberId) {
-        return call(() -> Recovery.run(part.consensus(), part.timers, part.ids, memberId));
+        return call(() -> Recovery.run(host.consensus(), host.timers, host.ids, memberId));
     }
 
     /** Completes after the first successful read of a register. */
@@ -477,7 +483,7 @@ public final class MemberRegisters implements LiveMembers {
     /** Whether this member is the leader, or maintains the ring because the leader does not. */
     @Override
     public boolean mayRemoveOthers() {
-        return leads || standsIn;
+        return leads || actsForLeader;
     }
 
     @Override
@@ -501,24 +507,24 @@ public final class MemberRegisters implements LiveMembers {
 
     /** Makes this member give up its seat when it leaves, even if it has a data directory. */
     public void giveUpSeat() {
-        mesh.context().runOnContext(now -> part.consensus().giveUpSeat());
+        mesh.context().runOnContext(now -> host.consensus().giveUpSeat());
     }
 
     /** Lets another member vote in place of this one, which can still use the registers. */
     public void prepareToLeave() {
-        mesh.context().runOnContext(now -> part.consensus().prepareToLeave());
+        mesh.context().runOnContext(now -> host.consensus().prepareToLeave());
     }
 
     /** Completes when the others no longer need this member, which may be never. */
     public Future<Void> leave() {
         return call(() -> {
-            part.statusLog.end();
-            return part.consensus().leave();
+            host.statusLog.end();
+            return host.consensus().leave();
         });
     }
 
     /** Stops the consensus of this member. Completes when its data directory is free. */
     public Future<Void> close() {
-        return call(part::close);
+        return call(host::close);
     }
 }

@@ -21,7 +21,7 @@ final class RaftReport {
     private final ConsensusStatus status;
     private final List<String> missing;
     private final List<RaftStatus.Survivor> survivors;
-    private final Function<String, Life> lives;
+    private final Function<String, Incarnation> incarnations;
     private final List<String> durable;
 
     private RaftReport(
@@ -29,9 +29,9 @@ final class RaftReport {
             Generation generation,
             ConsensusStatus status,
             List<RaftStatus.Survivor> survivors,
-            Function<String, Life> lives) {
+            Function<String, Incarnation> incarnations) {
         this.plan = plan;
-        this.lives = lives;
+        this.incarnations = incarnations;
         // A voter that is proven out has lost its directory, or the journal in it.
         this.durable = generation
                 .members()
@@ -55,19 +55,19 @@ final class RaftReport {
             VoterPlan plan,
             JoinList joinList,
             UnaryOperator<String> names,
-            Function<String, Optional<Life>> processes) {
-        Function<String, Life> lives =
-                id -> processes.apply(id).orElseGet(() -> new Life(names.apply(id), names.apply(id)));
+            Function<String, Optional<Incarnation>> processes) {
+        Function<String, Incarnation> incarnations =
+                id -> processes.apply(id).orElseGet(() -> new Incarnation(names.apply(id), names.apply(id)));
         List<RaftStatus.Survivor> survivors = status.survivors().stream()
-                .map(voter -> new RaftStatus.Survivor(lives.apply(voter).id(), names.apply(voter)))
+                .map(voter -> new RaftStatus.Survivor(incarnations.apply(voter).id(), names.apply(voter)))
                 .toList();
         if (status.generation().isPresent()) {
-            return new RaftReport(plan, status.generation().get(), status, survivors, lives).status();
+            return new RaftReport(plan, status.generation().get(), status, survivors, incarnations).status();
         }
         Optional<String> loss = survivors.stream()
                 .findFirst()
                 .map(RaftReport::waiting)
-                .or(() -> status.lastVoter().map(names).map(RaftReport::hearsay));
+                .or(() -> status.lastVoter().map(names).map(RaftReport::reportedSurvivor));
         return new RaftStatus(
                 loss.isPresent() ? State.LOST : State.FORMING,
                 survivors.size(),
@@ -94,7 +94,7 @@ final class RaftReport {
     }
 
     private List<String> addresses(Stream<String> voters) {
-        return voters.map(voter -> lives.apply(voter).address()).sorted().toList();
+        return voters.map(voter -> incarnations.apply(voter).address()).sorted().toList();
     }
 
     private static String waiting(RaftStatus.Survivor survivor) {
@@ -104,7 +104,7 @@ final class RaftReport {
                 + ShellWords.quote(survivor.name());
     }
 
-    private static String hearsay(String voter) {
+    private static String reportedSurvivor(String voter) {
         return "no quorum: nothing is granted, renewed or released. The voter " + voter + " still has the leases."
                 + " Start the other voters again, if they are down; this message then names the next step. If it"
                 + " does not, run carabiner cluster with the --url of " + voter;
@@ -272,6 +272,6 @@ final class RaftReport {
     }
 
     private String id(String voter) {
-        return lives.apply(voter).id();
+        return incarnations.apply(voter).id();
     }
 }

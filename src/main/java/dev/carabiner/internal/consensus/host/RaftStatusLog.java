@@ -19,7 +19,7 @@ final class RaftStatusLog {
         ended = true;
     }
 
-    void look(RaftStatus status) {
+    void update(RaftStatus status) {
         State now = status.state();
         // A first survivor is logged even if the state is unchanged. An election (SILENT) never is.
         boolean nextStep = !status.survivors().isEmpty() && survivors.isEmpty();

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Runs {@code --begin-anew} and awaits the new group. Used on the coordination context. */
 record Recovery(Consensus consensus, Timers timers, Promise<String> outcome) {
-    private static final Duration LOOK_INTERVAL = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
     /** How long this member may take to notice voters that have just restarted. */
@@ -25,28 +25,28 @@ record Recovery(Consensus consensus, Timers timers, Promise<String> outcome) {
         String voter = Stream.concat(
                         consensus.status().survivors().stream(),
                         consensus.generation().stream().flatMap(Generation::members))
-                .filter(id -> ids.lifeOf(id)
-                        .filter(life -> life.id().equals(memberId))
+                .filter(id -> ids.incarnationOf(id)
+                        .filter(incarnation -> incarnation.id().equals(memberId))
                         .isPresent())
                 .findAny()
                 .orElse(memberId);
         Recovery recovery = new Recovery(consensus, timers, Promise.promise());
-        recovery.ask(voter, PROOF_TIMEOUT);
+        recovery.request(voter, PROOF_TIMEOUT);
         return recovery.outcome.future();
     }
 
-    private void ask(String voter, Duration left) {
+    private void request(String voter, Duration left) {
         Optional<String> refusal = consensus.beginAnew(voter);
         if (refusal.isEmpty()) {
-            look(voter, TIMEOUT);
+            awaitNewGroup(voter, TIMEOUT);
         } else if (left.isNegative() || consensus.leader().isPresent()) {
             outcome.fail(new OperationFailure(ErrorCode.CONFLICT, refusal.get()));
         } else {
-            var unused = timers.after(LOOK_INTERVAL, () -> ask(voter, left.minus(LOOK_INTERVAL)));
+            var unused = timers.after(POLL_INTERVAL, () -> request(voter, left.minus(POLL_INTERVAL)));
         }
     }
 
-    private void look(String voter, Duration left) {
+    private void awaitNewGroup(String voter, Duration left) {
         Optional<String> group =
                 consensus.leader().flatMap(led -> consensus.generation()).map(Generation::group);
         if (group.isPresent()) {
@@ -59,7 +59,7 @@ record Recovery(Consensus consensus, Timers timers, Promise<String> outcome) {
             // The request may be lost with a connection. It names the old group, so a retry is
             // safe.
             Optional<String> unusedRefusal = consensus.beginAnew(voter);
-            var unused = timers.after(LOOK_INTERVAL, () -> look(voter, left.minus(LOOK_INTERVAL)));
+            var unused = timers.after(POLL_INTERVAL, () -> awaitNewGroup(voter, left.minus(POLL_INTERVAL)));
         }
     }
 }

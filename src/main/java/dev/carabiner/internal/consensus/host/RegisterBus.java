@@ -18,12 +18,12 @@ import java.util.function.Consumer;
 final class RegisterBus implements MemberBus {
     private static final Logger LOG = System.getLogger(RegisterBus.class.getName());
     /** A packet above this size carries registers, and must not delay Raft messages. */
-    private static final int LONG = 256 << 10;
+    private static final int BULK_BYTES = 256 << 10;
 
     private final Mesh mesh;
     private final MemberIds ids;
     /** The consensus ids of the connected members, by their ids in the mesh. */
-    private final Map<String, String> names = new HashMap<>();
+    private final Map<String, String> consensusIds = new HashMap<>();
 
     private final List<Consumer<String>> closeListeners = new ArrayList<>();
 
@@ -32,7 +32,7 @@ final class RegisterBus implements MemberBus {
         this.ids = ids;
         mesh.onClosed(id -> {
             ids.closed(id);
-            String name = names.remove(id);
+            String name = consensusIds.remove(id);
             if (name != null) {
                 closeListeners.forEach(listener -> listener.accept(name));
             }
@@ -43,9 +43,9 @@ final class RegisterBus implements MemberBus {
     void listen(BiConsumer<String, Buffer> receiver) {
         BiConsumer<String, Buffer> named = (id, packet) -> {
             // Drops the packet if the sender's address is not known yet. The sender will retry.
-            Optional<String> from = Optional.ofNullable(names.get(id)).or(() -> ids.of(id));
+            Optional<String> from = Optional.ofNullable(consensusIds.get(id)).or(() -> ids.of(id));
             from.ifPresent(name -> {
-                names.put(id, name);
+                consensusIds.put(id, name);
                 receiver.accept(name, packet);
             });
         };
@@ -56,12 +56,12 @@ final class RegisterBus implements MemberBus {
     @Override
     public void send(String memberId, Buffer message) {
         // Drops a packet for a durable member that is not connected: its incarnation is unknown.
-        ids.lifeOf(memberId).ifPresent(life -> send(life.id(), memberId, message));
+        ids.incarnationOf(memberId).ifPresent(incarnation -> send(incarnation.id(), memberId, message));
     }
 
     private void send(String id, String memberId, Buffer message) {
-        names.put(id, memberId);
-        Traffic traffic = message.length() > LONG ? Traffic.REGISTERS : Traffic.CONSENSUS;
+        consensusIds.put(id, memberId);
+        Traffic traffic = message.length() > BULK_BYTES ? Traffic.REGISTERS : Traffic.CONSENSUS;
         if (!mesh.send(id, traffic, message)) {
             LOG.log(Level.DEBUG, "the send queue for {0} is full: a packet was dropped", memberId);
         }

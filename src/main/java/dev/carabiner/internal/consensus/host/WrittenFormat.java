@@ -63,10 +63,10 @@ final class WrittenFormat implements ConsensusListener {
     }
 
     /** @param common the newest format that all connected members know */
-    void look(int common, boolean led) {
+    void tick(int common, boolean hasLeader) {
         long now = ticker.nanoTime();
         formed &= common >= Format.NEWEST;
-        if (common < Format.NEWEST || !led) {
+        if (common < Format.NEWEST || !hasLeader) {
             sinceNanos = now;
         } else if (now - readNanos >= READ_INTERVAL.toNanos()) {
             Future<?> unused = read();
@@ -87,14 +87,14 @@ final class WrittenFormat implements ConsensusListener {
     }
 
     /** Adopts the newest format if this value of the ring register has it. */
-    void saw(@Nullable Buffer ring) {
+    void onRing(@Nullable Buffer ring) {
         if (format < Format.NEWEST && ring != null && ring.toJsonObject().getInteger("format") >= Format.NEWEST) {
             format = Format.NEWEST;
         }
     }
 
     private Future<Void> withRing(@Nullable Buffer ring) {
-        saw(ring);
+        onRing(ring);
         if (format == Format.NEWEST
                 || (ring != null && !ring.toJsonObject().getJsonArray("members").isEmpty())) {
             formed = false;

@@ -28,7 +28,8 @@ class RaftReportTest {
     private static final String Z = VoterIds.durable("000000000000000c", "z");
 
     private static String name(String life) {
-        return VoterIds.nameOf(life).orElseGet(() -> "member-" + Life.of(life).id());
+        return VoterIds.nameOf(life)
+                .orElseGet(() -> "member-" + Incarnation.of(life).id());
     }
 
     private static RaftStatus status(VoterPlan plan, List<String> voters, String leader, String... present) {
@@ -133,13 +134,13 @@ class RaftReportTest {
         RaftStatusLog statusLog = new RaftStatusLog();
         RaftStatus whole = status(STRICT, List.of(A, B, C), A, A, B, C);
         try (Warnings warnings = Warnings.open()) {
-            statusLog.look(whole);
-            statusLog.look(status(STRICT, List.of(A, B, C), "", A, B));
-            statusLog.look(whole);
+            statusLog.update(whole);
+            statusLog.update(status(STRICT, List.of(A, B, C), "", A, B));
+            statusLog.update(whole);
             assertThat(warnings.with("registers: ")).isEmpty();
 
-            statusLog.look(status(STRICT, List.of(A, B, C), "", A));
-            statusLog.look(status(STRICT, List.of(A, B, C), "", A));
+            statusLog.update(status(STRICT, List.of(A, B, C), "", A));
+            statusLog.update(status(STRICT, List.of(A, B, C), "", A));
             assertThat(warnings.with("registers: no quorum")).hasSize(1);
         }
     }
@@ -193,12 +194,12 @@ class RaftReportTest {
     @Test
     void news_ofTheNextStep_isLoggedOnce_byASurvivorAndByAMemberThatHasJustStarted() throws Exception {
         RaftStatusLog survivor = new RaftStatusLog();
-        survivor.look(status(STRICT, List.of(A, B, C), A, A, B, C));
-        survivor.look(lost(List.of(A, B, C), List.of(), List.of()));
+        survivor.update(status(STRICT, List.of(A, B, C), A, A, B, C));
+        survivor.update(lost(List.of(A, B, C), List.of(), List.of()));
         for (RaftStatusLog statusLog : List.of(survivor, new RaftStatusLog())) {
             try (Warnings warnings = Warnings.open()) {
-                statusLog.look(lost(List.of(), List.of(), List.of(A)));
-                statusLog.look(lost(List.of(), List.of(), List.of(A)));
+                statusLog.update(lost(List.of(), List.of(), List.of(A)));
+                statusLog.update(lost(List.of(), List.of(), List.of(A)));
                 assertThat(warnings.with("--begin-anew member-a")).hasSize(1);
             }
         }
@@ -288,7 +289,7 @@ class RaftReportTest {
             ConsensusStatus status, VoterPlan plan, JoinList list, UnaryOperator<String> names) {
         return RaftReport.of(status, plan, list, names, id -> Optional.of(id)
                 .filter(any -> !VoterIds.isDurable(id))
-                .map(Life::of));
+                .map(Incarnation::of));
     }
 
     @Test

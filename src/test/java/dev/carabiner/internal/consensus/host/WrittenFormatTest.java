@@ -24,7 +24,7 @@ final class WrittenFormatTest {
 
     private int after(int seconds, int common, boolean led) {
         for (int second = 0; second < seconds; second++) {
-            format.look(common, led);
+            format.tick(common, led);
             time.passMillis(1_000);
         }
         return format.get();

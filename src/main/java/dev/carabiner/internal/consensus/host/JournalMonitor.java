@@ -12,8 +12,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.stream.IntStream;
 
 /** Counts the journal's syncs and failures, and logs a failed or slow disk. Any thread may read. */
-final class JournalWatch implements JournalListener {
-    private static final Logger LOG = System.getLogger(JournalWatch.class.getName());
+final class JournalMonitor implements JournalListener {
+    private static final Logger LOG = System.getLogger(JournalMonitor.class.getName());
 
     /** The shortest election timeout. Voters replace a leader whose syncs take this long. */
     private static final Duration SLOW_SYNC = Duration.ofMillis(500);
@@ -30,7 +30,7 @@ final class JournalWatch implements JournalListener {
     // Owned by the coordination context.
     private Optional<Long> warnedNanos = Optional.empty();
 
-    JournalWatch(Path directory) {
+    JournalMonitor(Path directory) {
         this.directory = directory;
     }
 

@@ -10,11 +10,11 @@ import java.util.Optional;
  * @param id of this run of the member
  * @param address at which the others reach its mesh
  */
-record Life(String id, String address) {
+record Incarnation(String id, String address) {
     /** Parses the result of {@link #toString}. */
-    static Life of(String text) {
+    static Incarnation of(String text) {
         int at = text.indexOf('@');
-        return at < 0 ? new Life(text, "") : new Life(text.substring(0, at), text.substring(at + 1));
+        return at < 0 ? new Incarnation(text, "") : new Incarnation(text.substring(0, at), text.substring(at + 1));
     }
 
     String host() {
