@@ -48,15 +48,15 @@ public final class Journal {
 
     // Owned by the coordination context.
     private final Deque<Job> jobs = new ArrayDeque<>();
-    private final Queue<Waiter> waiters =
-            new PriorityQueue<>(Comparator.comparingLong(Waiter::position).thenComparingLong(Waiter::number));
+    private final Queue<SyncTask> syncTasks =
+            new PriorityQueue<>(Comparator.comparingLong(SyncTask::position).thenComparingLong(SyncTask::number));
     private long position;
     private long synced;
     /** The position up to which a sync was requested. */
-    private long wanted;
+    private long requested;
 
     private boolean scheduled;
-    private long lastWaiter;
+    private long lastTaskNumber;
     private long appendedBytes;
     private boolean busy;
     private int stalledTicks;
@@ -73,7 +73,7 @@ public final class Journal {
      * Whether the last frame has records. Damage to it would look like a torn write, so an idle
      * journal appends an empty frame after it.
      */
-    private boolean exposed;
+    private boolean needsSuccessor;
 
     private long positionAtTick;
 
@@ -90,7 +90,7 @@ public final class Journal {
         }
     }
 
-    private record Waiter(long position, long number, Runnable task) {}
+    private record SyncTask(long position, long number, Runnable task) {}
 
     /** Creates a journal that accepts records after its first {@link #replace}. */
     public Journal(Disk disk, Timers timers, Ticker ticker, RandomGenerator random, JournalListener listener) {
@@ -152,18 +152,18 @@ public final class Journal {
 
     /** Runs a task when everything up to a position is synced; never, if the disk fails first. */
     public void afterSync(long until, Runnable task) {
-        Waiter first = waiters.peek();
+        SyncTask first = syncTasks.peek();
         if (until <= synced && (first == null || first.position() > synced)) {
             task.run();
         } else if (open) {
-            waiters.add(new Waiter(until, ++lastWaiter, task));
-            demand(until);
+            syncTasks.add(new SyncTask(until, ++lastTaskNumber, task));
+            requestSync(until);
         }
     }
 
     /** Starts to write and sync all records, although no task waits for them yet. */
     public void flush() {
-        demand(position);
+        requestSync(position);
     }
 
     /** Writes the pending records, and nothing later. Runs the task, unless the disk fails. */
@@ -183,20 +183,20 @@ public final class Journal {
         return new Job(Collections.emptyIterator(), position);
     }
 
-    private void demand(long until) {
-        wanted = Math.max(wanted, until);
-        if (!busy && !scheduled && wanted > synced) {
+    private void requestSync(long until) {
+        requested = Math.max(requested, until);
+        if (!busy && !scheduled && requested > synced) {
             scheduled = true;
             // Wait for the end of this iteration, so that all its records share one sync.
             Timers.Timer unused = timers.after(Duration.ZERO, () -> {
                 scheduled = false;
-                work();
+                writeNextJob();
             });
         }
     }
 
-    private void work() {
-        Job job = busy || wanted <= synced ? null : jobs.poll();
+    private void writeNextJob() {
+        Job job = busy || requested <= synced ? null : jobs.poll();
         if (job == null) {
             return;
         }
@@ -212,15 +212,15 @@ public final class Journal {
             }
             synced = job.position;
             try {
-                release();
+                runSyncedTasks();
             } finally {
-                work();
+                writeNextJob();
             }
         });
     }
 
     private Future<Void> writeRecords(BinaryWriter records) {
-        exposed = records.length() > 0;
+        needsSuccessor = records.length() > 0;
         appendedBytes += JournalFile.FRAME_HEADER_BYTES + records.length();
         return write(JournalFile.frame(salt, ++frames, records.toBuffer()));
     }
@@ -229,7 +229,7 @@ public final class Journal {
         salt = random.nextLong();
         frames = 0;
         fileBytes = 0;
-        exposed = false;
+        needsSuccessor = false;
         return disk.create(JournalFile.NEW_NAME)
                 .compose(created -> writeCheckpoint(JournalFile.header(salt), checkpoint))
                 .compose(whole -> disk.rename(JournalFile.NEW_NAME, name))
@@ -255,16 +255,16 @@ public final class Journal {
         });
     }
 
-    private void release() {
-        for (Waiter next = waiters.peek(); next != null && next.position() <= synced; next = waiters.peek()) {
-            waiters.remove().task().run();
+    private void runSyncedTasks() {
+        for (SyncTask next = syncTasks.peek(); next != null && next.position() <= synced; next = syncTasks.peek()) {
+            syncTasks.remove().task().run();
         }
     }
 
     private void fail(Throwable cause) {
         open = false;
         jobs.clear();
-        waiters.clear();
+        syncTasks.clear();
         listener.failed(cause);
     }
 
@@ -276,7 +276,7 @@ public final class Journal {
         if (open && busy && (++stalledTicks > STALL_TICKS_LIMIT || jobs.size() > JOB_LIMIT)) {
             stalledTicks = 0;
             fail(new IOException("the disk is too slow, or does not respond"));
-        } else if (open && exposed && !busy && jobs.isEmpty() && position == positionAtTick) {
+        } else if (open && needsSuccessor && !busy && jobs.isEmpty() && position == positionAtTick) {
             position++;
             jobs.add(frame());
         }

@@ -93,7 +93,7 @@ public record JournalFile(int format, List<Buffer> frames, int tornBytes, Option
         long salt = bytes.getLong(SALT_AT);
         List<Buffer> frames = new ArrayList<>();
         int at = HEADER_BYTES;
-        while (isWhole(bytes, at, salt, frames.size() + 1)) {
+        while (isIntactFrame(bytes, at, salt, frames.size() + 1)) {
             int end = at + FRAME_HEADER_BYTES + bytes.getInt(at);
             frames.add(file.slice(at + FRAME_HEADER_BYTES, end));
             at = end;
@@ -101,10 +101,10 @@ public record JournalFile(int format, List<Buffer> frames, int tornBytes, Option
         int bad = frames.size() + 1;
         return hasSuccessor(bytes, at, salt, bad)
                 ? new JournalFile(format, frames, 0, Optional.of("frame " + bad + " at byte " + at + " has changed"))
-                : new JournalFile(format, frames, endWithoutRoom(bytes, at) - at, Optional.empty());
+                : new JournalFile(format, frames, endBeforeZeros(bytes, at) - at, Optional.empty());
     }
 
-    private static int endWithoutRoom(ByteBuffer bytes, int least) {
+    private static int endBeforeZeros(ByteBuffer bytes, int least) {
         int end = bytes.limit();
         while (end > least && bytes.get(end - 1) == 0) {
             end--;
@@ -112,7 +112,7 @@ public record JournalFile(int format, List<Buffer> frames, int tornBytes, Option
         return end;
     }
 
-    private static boolean isWhole(ByteBuffer bytes, int at, long salt, int number) {
+    private static boolean isIntactFrame(ByteBuffer bytes, int at, long salt, int number) {
         if (!isFrameHeader(bytes, at, salt) || bytes.getInt(at + NUMBER_AT) != number) {
             return false;
         }
