@@ -25,7 +25,7 @@ record Announcements(
     /** Sends an announcement, if this member knows a generation. */
     void send(Optional<Seat> seat, Optional<String> leader) {
         generations.present().ifPresent(present -> {
-            Packet.News announcement = new Packet.News(
+            Packet.Announcement announcement = new Packet.Announcement(
                     present,
                     generations.hasCommitted()
                             && seat.filter(ownSeat -> ownSeat.isLeader() && !ownSeat.isConfirmed())

@@ -15,9 +15,9 @@ import dev.carabiner.internal.consensus.group.QuorumLossPolicy;
 import dev.carabiner.internal.consensus.group.RestartCheck;
 import dev.carabiner.internal.consensus.group.RivalCheck;
 import dev.carabiner.internal.consensus.group.StateTransfer;
-import dev.carabiner.internal.consensus.packets.Intent;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
+import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.seat.Seat;
 import dev.carabiner.internal.consensus.seat.SeatListener;
@@ -124,7 +124,7 @@ public final class Consensus {
         this.duties = new LeaderDuties(self, plan, others, operations, this::send);
         this.transfer = new StateTransfer(generations, environment, this::send);
         this.floor = new TokenFloor(operations, environment.tokens(), environment.ticker());
-        Intent votingStatus = votes ? Intent.STAYS : Intent.WATCHES;
+        VotingStatus votingStatus = votes ? VotingStatus.ELIGIBLE : VotingStatus.NON_VOTING;
         this.departure = new Departure(self, votingStatus, generations, operations, counters, others, storage);
         if (!plan.strict()) {
             departure.giveUpSeat();
@@ -233,14 +233,14 @@ public final class Consensus {
         }
         if (packet instanceof Packet.Raft raft) {
             seatIn(raft.group(), raft.generation()).ifPresent(ownSeat -> ownSeat.receive(from, raft.message()));
-        } else if (packet instanceof Packet.Silence silence) {
+        } else if (packet instanceof Packet.NoLeader silence) {
             seatIn(silence.group(), silence.generation()).ifPresent(ownSeat -> ownSeat.heardSilence(from));
         } else if (packet instanceof Packet.Call call) {
             onForwardedCall(from, call);
         } else if (packet instanceof Packet.Reply reply) {
-            operations.onReply(from, reply.id(), reply.answer());
+            operations.onReply(from, reply.id(), reply.result());
             policy.onReply(from, reply, now());
-        } else if (packet instanceof Packet.News announcement) {
+        } else if (packet instanceof Packet.Announcement announcement) {
             onAnnouncement(from, announcement);
         } else {
             onControlPacket(from, packet);
@@ -249,9 +249,9 @@ public final class Consensus {
 
     /** Dispatches the packets for state transfer, forming, restarts and quorum loss, and pings. */
     private void onControlPacket(String from, Packet packet) {
-        if (packet instanceof Packet.Ask request) {
+        if (packet instanceof Packet.StateRequest request) {
             transfer.onRequest(from, request);
-        } else if (packet instanceof Packet.More request) {
+        } else if (packet instanceof Packet.PieceRequest request) {
             transfer.onRequest(from, request);
         } else if (packet instanceof Packet.Piece piece) {
             transfer.onPiece(from, piece).ifPresent(whole -> onControlPacket(from, whole));
@@ -266,7 +266,7 @@ public final class Consensus {
                     .flatMap(present -> beginAnew(self));
         } else if (packet instanceof Packet.Left left) {
             others.heardLeft(from, left);
-        } else if (packet instanceof Packet.Lost lost) {
+        } else if (packet instanceof Packet.QuorumLost lost) {
             others.survivors().heard(from, lost, now());
         } else if (packet instanceof Packet.Restarted) {
             restart.onRestarted(from, seat, generation());
@@ -315,7 +315,7 @@ public final class Consensus {
             SeatState state = new SeatState(start);
             storeNames(generation);
             storage.begin(state, generations.leftGroups());
-            takeSeat(state, start.first());
+            takeSeat(state, start.preferredLeader());
         }
         announce();
         operations.retry();
@@ -348,7 +348,7 @@ public final class Consensus {
     }
 
     /** Members without a seat learn the leader here. The leader learns who should succeed it. */
-    private void onAnnouncement(String from, Packet.News announcement) {
+    private void onAnnouncement(String from, Packet.Announcement announcement) {
         Generation announced = announcement.generation();
         long now = now();
         others.hears(from, announcement, generations, now);
@@ -525,7 +525,7 @@ public final class Consensus {
         }
 
         @Override
-        public void follow(Packet.News announcement) {
+        public void follow(Packet.Announcement announcement) {
             enterGeneration(announcement.generation());
             boolean unused = generations.hears(announcement.generation(), announcement.committed());
             announcedLeader = Optional.of(announcement.leader()).filter(id -> !id.isEmpty());
@@ -605,7 +605,7 @@ public final class Consensus {
 
         @Override
         public void tellSilence(String to) {
-            Consensus.this.send(to, new Packet.Silence(generation.group(), generation.number()));
+            Consensus.this.send(to, new Packet.NoLeader(generation.group(), generation.number()));
         }
 
         @Override

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.consensus.group.QuorumLossPolicy;
-import dev.carabiner.internal.consensus.packets.Intent;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
+import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.seat.ConsensusListener;
 import dev.carabiner.internal.consensus.seat.LogLimits;
@@ -55,7 +55,8 @@ class ConsensusTest {
             true);
 
     private void hears(String from, boolean committed) {
-        Packet.News news = new Packet.News(GENERATION, committed, "a", Intent.STAYS, false, true, 0, Map.of());
+        Packet.Announcement news =
+                new Packet.Announcement(GENERATION, committed, "a", VotingStatus.ELIGIBLE, false, true, 0, Map.of());
         member.receive(from, PacketCodec.encode(news, Format.NEWEST));
         time.pass(Duration.ofMillis(300));
     }
@@ -131,8 +132,8 @@ class ConsensusTest {
     void staying_membersThatHaveOnlyJustConnected_mayNeedTheRegisters() {
         OtherMembers others = new OtherMembers("d", contacts, (to, packet) -> {});
 
-        others.liveness().heard("a", Intent.GOES, true, time.nanoTime());
-        others.liveness().heard("b", Intent.STAYS, true, time.nanoTime());
+        others.liveness().heard("a", VotingStatus.LEAVING, true, time.nanoTime());
+        others.liveness().heard("b", VotingStatus.ELIGIBLE, true, time.nanoTime());
 
         assertThat(others.staying()).containsExactlyInAnyOrder("b", "c");
     }

@@ -4,9 +4,9 @@ import static dev.carabiner.internal.consensus.ConsensusTestCluster.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.base.binary.Format;
-import dev.carabiner.internal.consensus.packets.Intent;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
+import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
@@ -148,7 +148,7 @@ class GroupChangeTest {
         ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
         List<String> groups = new ArrayList<>();
         cluster.arrived = packet -> {
-            if (packet instanceof Packet.News news) {
+            if (packet instanceof Packet.Announcement news) {
                 groups.add(news.generation().group());
             }
         };
@@ -181,8 +181,15 @@ class GroupChangeTest {
     void newGroup_doesNotEndOnTheWordOfAMemberThatStillBelievesInTheOldOne() {
         ConsensusTestCluster cluster = new ConsensusTestCluster("a", "b", "c");
         cluster.write("a", number(5));
-        Packet.News stale = new Packet.News(
-                cluster.leader().generation().orElseThrow(), true, "a", Intent.STAYS, false, false, 0, Map.of());
+        Packet.Announcement stale = new Packet.Announcement(
+                cluster.leader().generation().orElseThrow(),
+                true,
+                "a",
+                VotingStatus.ELIGIBLE,
+                false,
+                false,
+                0,
+                Map.of());
         cluster.end("b", "c");
         cluster.start("d");
         cluster.pass(LONG);

@@ -128,7 +128,7 @@ final class GroupHistory implements ConsensusListener {
         }
     }
 
-    void hearsWhileFresh(String member, String from, Packet.News news) {
+    void hearsWhileFresh(String member, String from, Packet.Announcement news) {
         if (news.committed() && news.generation().voters().contains(from)) {
             part(member).hearsVoterUntilNanos = scheduler.nowNanos() + MemberLiveness.SILENCE_TIMEOUT.toNanos();
         }

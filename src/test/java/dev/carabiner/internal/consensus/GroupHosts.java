@@ -267,7 +267,7 @@ final class GroupHosts {
             String group = lives.containsKey(id) ? group() : "";
             network.mesh().send(id, to, () -> {
                 history.hears(life(to).group(), group);
-                if (life(to).group().isEmpty() && PacketCodec.decode(id, sent) instanceof Packet.News news) {
+                if (life(to).group().isEmpty() && PacketCodec.decode(id, sent) instanceof Packet.Announcement news) {
                     history.hearsWhileFresh(to, id, news);
                 }
                 life(to).consensus.receive(id, sent);

@@ -4,8 +4,8 @@ import static dev.carabiner.internal.consensus.ConsensusTestCluster.number;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.base.binary.Format;
-import dev.carabiner.internal.consensus.packets.Intent;
 import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
@@ -184,9 +184,10 @@ class LostVoterTest {
         assertThat(namesakes.isReplaced("third life")).isFalse();
     }
 
-    private static Packet.News news(String voter) {
+    private static Packet.Announcement news(String voter) {
         Generation generation = new Generation("0/g", 1, List.of(voter));
-        return new Packet.News(generation, true, "", Intent.STAYS, false, true, 1, Map.of(voter, "first"));
+        return new Packet.Announcement(
+                generation, true, "", VotingStatus.ELIGIBLE, false, true, 1, Map.of(voter, "first"));
     }
 
     @Test

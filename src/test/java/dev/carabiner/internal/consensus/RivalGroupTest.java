@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.consensus.group.RivalCheck;
-import dev.carabiner.internal.consensus.packets.Intent;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
+import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
@@ -31,7 +31,8 @@ class RivalGroupTest {
     private final RivalCheck check = new RivalCheck((to, packet) -> asked.add((Packet.Call) packet));
 
     private static void hear(Consensus member, String from, Generation generation, String leader) {
-        Packet.News news = new Packet.News(generation, true, leader, Intent.STAYS, false, true, 2, Map.of());
+        Packet.Announcement news =
+                new Packet.Announcement(generation, true, leader, VotingStatus.ELIGIBLE, false, true, 2, Map.of());
         member.receive(from, PacketCodec.encode(news, Format.NEWEST));
     }
 

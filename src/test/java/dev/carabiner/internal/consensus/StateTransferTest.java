@@ -63,7 +63,7 @@ class StateTransferTest {
     private Optional<Packet.Start> run(UnaryOperator<Packet.Piece> way) {
         assertThat(generations.begins(start)).isTrue();
         transfer.request("a", GENERATION);
-        transfer.onRequest("b", (Packet.Ask) sent.remove());
+        transfer.onRequest("b", (Packet.StateRequest) sent.remove());
         while (true) {
             Packet.Piece piece = (Packet.Piece) sent.remove();
             assertThat(PacketCodec.encode(piece, Format.NEWEST).length()).isLessThan(1_100);
@@ -75,7 +75,7 @@ class StateTransferTest {
             if (sent.isEmpty()) {
                 return whole;
             }
-            transfer.onRequest("b", (Packet.More) sent.remove());
+            transfer.onRequest("b", (Packet.PieceRequest) sent.remove());
         }
     }
 

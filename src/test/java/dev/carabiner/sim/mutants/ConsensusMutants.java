@@ -243,7 +243,7 @@ final class ConsensusMutants {
                     "any member becomes a voter",
                     "Members that leave or only watch get no seat.",
                     failing("VoterSelectionTest#newcomers_thatAreTooNewOrLeaveOrOnlyWatch_doNotVote"),
-                    edit(SELECTION, "here && intent == Intent.STAYS &&", "here &&")),
+                    edit(SELECTION, "here && intent == VotingStatus.ELIGIBLE &&", "here &&")),
             Mutant.of(
                     "the registers are never parked",
                     "If too few voters stay, a smaller generation keeps the registers.",

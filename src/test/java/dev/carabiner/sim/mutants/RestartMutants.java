@@ -39,7 +39,7 @@ final class RestartMutants {
                     failing("OrderlyRestartTest#two_thatStopAtOnce_needNotComeBack"),
                     edit(
                             "VoterSelection",
-                            "voter.intent() == Intent.STAYS || voter.intent() == Intent.LEAVES",
+                            "voter.intent() == VotingStatus.ELIGIBLE || voter.intent() == VotingStatus.PREPARING_TO_LEAVE",
                             "true")),
             Mutant.of(
                     "a journal gives way without a trace",

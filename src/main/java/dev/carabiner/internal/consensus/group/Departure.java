@@ -2,7 +2,7 @@ package dev.carabiner.internal.consensus.group;
 
 import dev.carabiner.internal.consensus.calls.CounterSession;
 import dev.carabiner.internal.consensus.calls.PendingOperations;
-import dev.carabiner.internal.consensus.packets.Intent;
+import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
@@ -24,7 +24,7 @@ public final class Departure {
     private final Storage storage;
 
     // Owned by the coordination context.
-    private Intent votingStatus;
+    private VotingStatus votingStatus;
     private Optional<Promise<Void>> released = Optional.empty();
     /** The generation whose leader has confirmed that this member leaves. */
     private Optional<Generation> knownIn = Optional.empty();
@@ -35,7 +35,7 @@ public final class Departure {
     /** @param votingStatus of this member until it leaves */
     public Departure(
             String self,
-            Intent votingStatus,
+            VotingStatus votingStatus,
             GenerationTracker generations,
             PendingOperations operations,
             CounterSession counters,
@@ -44,7 +44,7 @@ public final class Departure {
         this.storage = storage;
         this.self = self;
         this.votingStatus = votingStatus;
-        this.mayReturn = votingStatus == Intent.STAYS;
+        this.mayReturn = votingStatus == VotingStatus.ELIGIBLE;
         this.generations = generations;
         this.operations = operations;
         this.counters = counters;
@@ -52,11 +52,11 @@ public final class Departure {
     }
 
     /** Returns the status to announce. A member whose disk has failed is not eligible to vote. */
-    public Intent votingStatus() {
+    public VotingStatus votingStatus() {
         if (keepsSeat()) {
-            return votingStatus == Intent.GOES ? Intent.STOPS : Intent.STAYS;
+            return votingStatus == VotingStatus.LEAVING ? VotingStatus.STOPPING : VotingStatus.ELIGIBLE;
         }
-        return votingStatus == Intent.STAYS && !storage.isSound() ? Intent.WATCHES : votingStatus;
+        return votingStatus == VotingStatus.ELIGIBLE && !storage.isSound() ? VotingStatus.NON_VOTING : votingStatus;
     }
 
     private boolean keepsSeat() {
@@ -70,16 +70,16 @@ public final class Departure {
 
     /** Offers this member's seat to others. Returns false if it is leaving already. */
     public boolean prepare() {
-        if (votingStatus == Intent.GOES) {
+        if (votingStatus == VotingStatus.LEAVING) {
             return false;
         }
-        votingStatus = Intent.LEAVES;
+        votingStatus = VotingStatus.PREPARING_TO_LEAVE;
         return true;
     }
 
     /** Starts to leave. Completes when the others no longer need this member. */
     public Future<Void> begin() {
-        votingStatus = Intent.GOES;
+        votingStatus = VotingStatus.LEAVING;
         counters.close();
         Promise<Void> left = released.orElseGet(Promise::promise);
         released = Optional.of(left);

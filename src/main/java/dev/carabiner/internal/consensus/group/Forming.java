@@ -103,11 +103,11 @@ final class Forming {
     void recallPromise() {
         ownPromise
                 .filter(mine -> mine.group().isEmpty())
-                .ifPresent(mine -> sender.send(mine.to(), new Packet.Recall(mine.number())));
+                .ifPresent(mine -> sender.send(mine.to(), new Packet.PromiseRecalled(mine.number())));
     }
 
     private void returnAll() {
-        heldPromises.forEach((id, number) -> sender.send(id, new Packet.Returned(number)));
+        heldPromises.forEach((id, number) -> sender.send(id, new Packet.PromiseReturned(number)));
         heldPromises.clear();
     }
 
@@ -123,7 +123,7 @@ final class Forming {
     /** Holds another member's promise, or returns it if this member is not free. */
     void onPromise(String from, long number) {
         if (proposal.isPresent() || ownPromise.isPresent()) {
-            sender.send(from, new Packet.Returned(number));
+            sender.send(from, new Packet.PromiseReturned(number));
         } else {
             heldPromises.put(from, number);
         }
@@ -132,9 +132,9 @@ final class Forming {
     /** Returns a recalled promise, unless this member has made a proposal with it. */
     void onRecalled(String from, long number) {
         if (proposal.isEmpty() && heldPromises.remove(from, number)) {
-            sender.send(from, new Packet.Returned(number));
+            sender.send(from, new Packet.PromiseReturned(number));
         } else if (!heldPromises.containsKey(from)) {
-            sender.send(from, new Packet.Returned(number));
+            sender.send(from, new Packet.PromiseReturned(number));
         }
     }
 
@@ -150,7 +150,7 @@ final class Forming {
                         && mine.group().isEmpty())
                 .ifPresent(mine -> {
                     ownPromise = Optional.of(new OwnPromise(from, number, Optional.of(group), nowNanos));
-                    sender.send(from, new Packet.Taken(group));
+                    sender.send(from, new Packet.ProposalAccepted(group));
                 });
     }
 
@@ -173,7 +173,7 @@ final class Forming {
         begun.ifPresent(generation -> {
             heldPromises.forEach((id, number) -> {
                 if (!generation.voters().contains(id)) {
-                    sender.send(id, new Packet.Returned(number));
+                    sender.send(id, new Packet.PromiseReturned(number));
                 }
             });
             heldPromises.clear();

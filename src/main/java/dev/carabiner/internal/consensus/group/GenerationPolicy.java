@@ -39,7 +39,7 @@ public record GenerationPolicy(
         void download(String source, Generation generation);
 
         /** Enters a later generation at once, without a seat and without the registers. */
-        void follow(Packet.News announcement);
+        void follow(Packet.Announcement announcement);
 
         /** Leaves the group. The member may then join or form another one. */
         void leaveGroup(String reason);
@@ -59,7 +59,7 @@ public record GenerationPolicy(
     }
 
     /** Handles the announcement of any generation but the present one. */
-    public void onOtherGeneration(String from, Packet.News announcement, Optional<Seat> seat, long nowNanos) {
+    public void onOtherGeneration(String from, Packet.Announcement announcement, Optional<Seat> seat, long nowNanos) {
         Generation announced = announcement.generation();
         generations
                 .renounce(announced, generations.isForeign(announced) || joining.hasMissed(announcement))
@@ -82,14 +82,14 @@ public record GenerationPolicy(
      * Moves to a later generation. A voter needs its registers. So does a member that may have to
      * continue alone (the plan is not strict) or to vote soon (voters are lacking).
      */
-    private void catchUp(String from, Packet.News announcement, Optional<Seat> seat) {
+    private void catchUp(String from, Packet.Announcement announcement, Optional<Seat> seat) {
         Generation announced = announcement.generation();
         boolean whole = announced.members().count() >= plan.seats();
         // A former voter keeps registers until the new generation commits, which it may never do.
         boolean needed = announced.voters().contains(self)
                 || ((seat.isPresent() || storage.seat().isPresent()) && !announcement.committed());
         if (!plan.strict() || !whole || needed) {
-            if (announcement.holds()) {
+            if (announcement.hasRegisters()) {
                 member.download(from, announced);
             }
         } else if (generations.follows(announced)) {
@@ -98,7 +98,7 @@ public record GenerationPolicy(
     }
 
     /** One of two groups has to end. This member probes the other's leader before it yields. */
-    private void onForeignGroup(String from, Packet.News announcement, long nowNanos) {
+    private void onForeignGroup(String from, Packet.Announcement announcement, long nowNanos) {
         if (!announcement.committed() || announcement.leader().isEmpty()) {
             return;
         }

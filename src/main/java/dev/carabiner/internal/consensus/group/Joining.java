@@ -1,8 +1,8 @@
 package dev.carabiner.internal.consensus.group;
 
-import dev.carabiner.internal.consensus.packets.Intent;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
@@ -74,27 +74,28 @@ public final class Joining {
                     present.filter(known -> known.voters().contains(from)).isPresent();
             // A later generation has given it a seat already. Another seal would restart its
             // download.
-            boolean loading = present.filter(known -> known.isAtLeast(fresh.left(), fresh.reached() + 1))
+            boolean loading = present.filter(known -> known.isAtLeast(fresh.lastLeftGroup(), fresh.reached() + 1))
                     .isPresent();
             // Any other fresh member becomes a candidate only once it announces this group.
-            others.liveness().heard(from, unseated ? Intent.STAYS : Intent.WATCHES, !unseated || loading, now);
+            others.liveness()
+                    .heard(from, unseated ? VotingStatus.ELIGIBLE : VotingStatus.NON_VOTING, !unseated || loading, now);
             fresh.others().stream().filter(id -> !id.equals(self)).forEach(peers::meet);
-            others.isFresh(from, fresh.founds() && fresh.founders() == peers.founders(), now);
+            others.isFresh(from, fresh.mayForm() && fresh.founderCount() == peers.founders(), now);
         } else if (packet instanceof Packet.Promise promise) {
             forming.onPromise(from, promise.number());
-        } else if (packet instanceof Packet.Recall recall) {
+        } else if (packet instanceof Packet.PromiseRecalled recall) {
             forming.onRecalled(from, recall.number());
-        } else if (packet instanceof Packet.Returned returned) {
+        } else if (packet instanceof Packet.PromiseReturned returned) {
             forming.onReturned(from, returned.number());
         } else if (packet instanceof Packet.Proposal proposal && !knowsOfGroup()) {
             forming.onProposal(from, proposal.number(), proposal.group(), now);
-        } else if (packet instanceof Packet.Taken accepted && !knowsOfGroup()) {
+        } else if (packet instanceof Packet.ProposalAccepted accepted && !knowsOfGroup()) {
             forming.onAccepted(from, accepted.group()).ifPresent(bootstrap);
         }
     }
 
     /** Handles an announcement while this member is fresh. Returns whether it can join now. */
-    public boolean onAnnouncement(String from, Packet.News announcement) {
+    public boolean onAnnouncement(String from, Packet.Announcement announcement) {
         Generation announced = announcement.generation();
         if (isStillForming(announcement)) {
             return false;
@@ -104,7 +105,7 @@ public final class Joining {
             // that.
             boolean keeps = announced.voters().contains(from)
                     ? !announcement.unseated()
-                    : VoterIds.isDurable(from) && announcement.holds();
+                    : VoterIds.isDurable(from) && announcement.hasRegisters();
             // The sender stays in its generation for as long as a durable voter may come back.
             Optional<String> keeper = keeps
                     ? Optional.of(from)
@@ -129,12 +130,12 @@ public final class Joining {
         return true;
     }
 
-    private static boolean isStillForming(Packet.News announcement) {
+    private static boolean isStillForming(Packet.Announcement announcement) {
         return !announcement.committed() && announcement.generation().isFirst();
     }
 
     /** Whether the announced group forms without this member, even if it names it as a voter. */
-    public boolean hasMissed(Packet.News announcement) {
+    public boolean hasMissed(Packet.Announcement announcement) {
         return isStillForming(announcement)
                 && !forming.hasPromised(announcement.generation().voters().get(0));
     }
@@ -159,13 +160,13 @@ public final class Joining {
     }
 
     /** Continues forming a group, if this member may, and announces that it is fresh. */
-    public void tick(Intent votingStatus, GenerationTracker generations) {
+    public void tick(VotingStatus votingStatus, GenerationTracker generations) {
         forming.expire(ticker.nanoTime());
         int founders = peers.founders();
         Predicate<String> isFounder = id -> founders == 0 || peers.isFounder(id);
         Collection<String> connected = peers.connected();
         boolean entitled = formsAlone || (peers.mayForm() && isFounder.test(self));
-        boolean mayForm = votingStatus == Intent.STAYS && entitled && !knowsOfGroup();
+        boolean mayForm = votingStatus == VotingStatus.ELIGIBLE && entitled && !knowsOfGroup();
         if (mayForm) {
             form(founders, connected, isFounder);
         }

@@ -1,9 +1,9 @@
 package dev.carabiner.internal.consensus.group;
 
 import dev.carabiner.internal.consensus.calls.PendingOperations;
-import dev.carabiner.internal.consensus.packets.Intent;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.seat.Seat;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
@@ -65,7 +65,7 @@ public final class LeaderDuties {
         Generation present = seat.generation();
         livenessCheck.expire(nowNanos).forEach(id -> others.liveness().missed(id, nowNanos));
         List<VoterSelection.Candidate> members = others.candidates(nowNanos);
-        boolean stops = others.liveness().intentOf(self) == Intent.STOPS;
+        boolean stops = others.liveness().intentOf(self) == VotingStatus.STOPPING;
         nextVoters(present, members)
                 .or(() -> Optional.of(present.voters())
                         .filter(same -> stops && VoterSelection.quorumStays(present, members)))
@@ -93,7 +93,7 @@ public final class LeaderDuties {
 
     private String successor(List<String> voters) {
         return voters.stream()
-                .filter(id -> isReachable(id) && !others.liveness().intentOf(id).isGoing())
+                .filter(id -> isReachable(id) && !others.liveness().intentOf(id).isShuttingDown())
                 .findFirst()
                 .orElse("");
     }
@@ -103,20 +103,22 @@ public final class LeaderDuties {
         Optional<Generation> votesIn =
                 seat.map(Seat::generation).filter(present -> present.voters().contains(member));
         if (votesIn.isEmpty()) {
-            others.liveness().heard(member, Intent.GOES, true, nowNanos);
+            others.liveness().heard(member, VotingStatus.LEAVING, true, nowNanos);
             return true;
         }
         List<VoterSelection.Candidate> members = others.candidates(nowNanos);
-        return others.liveness().intentOf(member) == Intent.STOPS
+        return others.liveness().intentOf(member) == VotingStatus.STOPPING
                 && VoterSelection.quorumStays(votesIn.get(), members)
                 && nextVoters(votesIn.get(), members).isEmpty();
     }
 
     /** Hands the leadership to a voter that reaches more members. Call this only on the leader. */
-    public void onAnnouncement(String voter, Packet.News announcement, long nowNanos) {
-        boolean follows = announcement.intent() == Intent.STAYS && !announcement.unseated();
+    public void onAnnouncement(String voter, Packet.Announcement announcement, long nowNanos) {
+        boolean follows = announcement.votingStatus() == VotingStatus.ELIGIBLE && !announcement.unseated();
         if (placement.shouldLead(
-                voter, follows && announcement.hears() > others.liveness().countHere(), nowNanos)) {
+                voter,
+                follows && announcement.reachableCount() > others.liveness().countHere(),
+                nowNanos)) {
             var unused =
                     operations.once(new Operation.Seal(announcement.generation().voters(), voter));
         }

@@ -117,15 +117,15 @@ public final class QuorumLossPolicy {
      * Returns the packet to broadcast if only an operator can help this member: it has the
      * registers, and their generation can never commit again.
      */
-    public Optional<Packet.Lost> quorumLostReport(View view) {
+    public Optional<Packet.QuorumLost> quorumLostReport(View view) {
         Generation present = view.present();
         if (!plan.strict() || !view.isLeaderless(LEADERLESS_TIMEOUT) || !isProvenLost(present)) {
             return Optional.empty();
         }
         return view.copy().isPresent()
-                ? Optional.of(new Packet.Lost(present.group(), present.number(), 0, 0))
+                ? Optional.of(new Packet.QuorumLost(present.group(), present.number(), 0, 0))
                 : view.seat().filter(Seat::mayHaveServed).map(seat -> seat.logEnd()
-                        .asLost());
+                        .asQuorumLost());
     }
 
     private boolean isProvenLost(Generation present) {

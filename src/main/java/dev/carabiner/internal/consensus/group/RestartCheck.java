@@ -74,7 +74,7 @@ public final class RestartCheck {
     }
 
     /** Handles an announcement of the present generation. */
-    public void onAnnouncement(String from, Packet.News announcement) {
+    public void onAnnouncement(String from, Packet.Announcement announcement) {
         otherHasLed |= announcement.committed() && announcement.leader().equals(from);
     }
 

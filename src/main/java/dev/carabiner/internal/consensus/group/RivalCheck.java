@@ -55,7 +55,7 @@ public final class RivalCheck {
         }
         Optional<Probe> sent = inFlight.filter(probe -> probe.leader().equals(from));
         end();
-        return sent.filter(probe -> reply.answer() instanceof Answer.Applied).map(Probe::generation);
+        return sent.filter(probe -> reply.result() instanceof Answer.Applied).map(Probe::generation);
     }
 
     /** Forgets the probe in flight, so that its reply has no effect. */

@@ -47,19 +47,19 @@ public final class StateTransfer {
                 .isPresent();
         if (!inProgress) {
             download = Optional.of(new Download(source, generation, new Registers(), 0, now));
-            sender.send(source, new Packet.Ask(generation.group(), generation.number()));
+            sender.send(source, new Packet.StateRequest(generation.group(), generation.number()));
         }
     }
 
     /** Sends the registers of the requested generation or a later one, or their first piece. */
-    public void onRequest(String from, Packet.Ask request) {
+    public void onRequest(String from, Packet.StateRequest request) {
         generations
                 .start()
                 .filter(start -> start.generation().isAtLeast(request.group(), request.generation()))
                 .ifPresent(start -> send(from, start, 0));
     }
 
-    public void onRequest(String from, Packet.More request) {
+    public void onRequest(String from, Packet.PieceRequest request) {
         generations
                 .start()
                 .filter(start -> start.generation().equals(request.generation()))
@@ -76,7 +76,9 @@ public final class StateTransfer {
             sender.send(
                     to,
                     new Packet.Piece(
-                            new Packet.Start(start.generation(), start.first(), pieces.get(index)), index, digest));
+                            new Packet.Start(start.generation(), start.preferredLeader(), pieces.get(index)),
+                            index,
+                            digest));
         }
     }
 
@@ -93,13 +95,13 @@ public final class StateTransfer {
         registers.append(piece.part().registers());
         if (piece.digest().isEmpty()) {
             download = Optional.of(new Download(from, generation, registers, piece.index() + 1, ticker.nanoTime()));
-            sender.send(from, new Packet.More(generation, piece.index() + 1));
+            sender.send(from, new Packet.PieceRequest(generation, piece.index() + 1));
             return Optional.empty();
         }
         download = Optional.empty();
         return piece.digest()
                 .filter(digest -> digest == registers.digest())
-                .map(digest -> new Packet.Start(generation, piece.part().first(), registers));
+                .map(digest -> new Packet.Start(generation, piece.part().preferredLeader(), registers));
     }
 
     /** Cancels the download if it is for the generation that was entered, or an earlier one. */

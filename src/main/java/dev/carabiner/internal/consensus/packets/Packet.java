@@ -15,7 +15,7 @@ public sealed interface Packet {
     record Raft(String group, long generation, RaftMessage message) implements Packet {}
 
     /** The sender has a seat in this generation, and its leader has been silent for the timeout. */
-    record Silence(String group, long generation) implements Packet {}
+    record NoLeader(String group, long generation) implements Packet {}
 
     /**
      * The sender's present generation. It is sent at each tick, and so also serves as a heartbeat.
@@ -23,21 +23,21 @@ public sealed interface Packet {
      * @param committed whether the generation has committed an entry; from a leader, in its term
      * @param leader as far as the sender knows; empty if there is none
      * @param unseated whether the sender is a voter of the generation, but has no seat
-     * @param holds whether the sender has the registers with which the generation started
-     * @param hears how many members the sender reaches, itself included
+     * @param hasRegisters whether the sender has the registers with which the generation started
+     * @param reachableCount how many members the sender reaches, itself included
      * @param names of the voters, as far as the sender knows them: see {@code SameNameCheck}
      */
-    record News(
+    record Announcement(
             Generation generation,
             boolean committed,
             String leader,
-            Intent intent,
+            VotingStatus votingStatus,
             boolean unseated,
-            boolean holds,
-            int hears,
+            boolean hasRegisters,
+            int reachableCount,
             Map<String, String> names)
             implements Packet {
-        public News {
+        public Announcement {
             names = Map.copyOf(names);
         }
     }
@@ -56,23 +56,23 @@ public sealed interface Packet {
      *
      * @param lastTerm of the last entry of its log
      */
-    record Lost(String group, long generation, int lastTerm, long lastIndex) implements Packet {}
+    record QuorumLost(String group, long generation, int lastTerm, long lastIndex) implements Packet {}
 
     /** The sender has resumed from its journal, and requests the receiver's {@link LogEnd}. */
     record Restarted() implements Packet {}
 
     /** Where the sender's log ends, for {@code RestartCheck}. No seat: terms and index are 0. */
     record LogEnd(String group, long generation, int term, int lastTerm, long lastIndex) implements Packet {
-        public Lost asLost() {
-            return new Lost(group, generation, lastTerm, lastIndex);
+        public QuorumLost asQuorumLost() {
+            return new QuorumLost(group, generation, lastTerm, lastIndex);
         }
     }
 
     /** Requests the registers with which an announced generation starts. */
-    record Ask(String group, long generation) implements Packet {}
+    record StateRequest(String group, long generation) implements Packet {}
 
     /** The registers with which a generation starts, and its preferred leader (empty if none). */
-    record Start(Generation generation, String first, Registers registers) implements Packet {}
+    record Start(Generation generation, String preferredLeader, Registers registers) implements Packet {}
 
     /**
      * One of the pieces of a {@link Start} that is too large for one packet.
@@ -82,7 +82,7 @@ public sealed interface Packet {
     record Piece(Start part, int index, Optional<Long> digest) implements Packet {}
 
     /** Requests the next piece. */
-    record More(Generation generation, int index) implements Packet {}
+    record PieceRequest(Generation generation, int index) implements Packet {}
 
     /** An operator wants the receiver to start a new group from its registers of this one. */
     record BeginAnew(String group) implements Packet {}
@@ -90,14 +90,15 @@ public sealed interface Packet {
     /**
      * The sender knows of no group.
      *
-     * @param founds whether it may take part in forming one
-     * @param founders the number of addresses at which it expects those that may form one
+     * @param mayForm whether it may take part in forming one
+     * @param founderCount the number of addresses at which it expects those that may form one
      * @param others members that it is connected to, for the receiver may not have found them
-     * @param left the group that it left last; empty if there is none
+     * @param lastLeftGroup the group that it left last; empty if there is none
      * @param reached the number of the latest generation of that group in which it can have no
      *     seat any more
      */
-    record Fresh(boolean founds, int founders, List<String> others, String left, long reached) implements Packet {
+    record Fresh(boolean mayForm, int founderCount, List<String> others, String lastLeftGroup, long reached)
+            implements Packet {
         public Fresh {
             others = List.copyOf(others);
         }
@@ -107,16 +108,16 @@ public sealed interface Packet {
     record Promise(long number) implements Packet {}
 
     /** The sender wants its promise back. */
-    record Recall(long number) implements Packet {}
+    record PromiseRecalled(long number) implements Packet {}
 
     /** The receiver has its promise back. */
-    record Returned(long number) implements Packet {}
+    record PromiseReturned(long number) implements Packet {}
 
     /** The sender proposes a group to all members whose promises it holds. */
     record Proposal(long number, String group) implements Packet {}
 
     /** The sender has accepted the proposal for this group, and joins no other group. */
-    record Taken(String group) implements Packet {}
+    record ProposalAccepted(String group) implements Packet {}
 
     /** Checks that the receiver is alive: see {@code LivenessCheck} and {@code SameNameCheck}. */
     record Ping(long number) implements Packet {}
@@ -127,5 +128,5 @@ public sealed interface Packet {
     /** An operation for the leader of a generation. */
     record Call(long id, String group, long generation, Operation operation) implements Packet {}
 
-    record Reply(long id, Answer answer) implements Packet {}
+    record Reply(long id, Answer result) implements Packet {}
 }

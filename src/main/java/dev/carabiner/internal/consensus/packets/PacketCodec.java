@@ -15,25 +15,25 @@ import java.util.stream.Stream;
 /** Writes and reads packets. */
 public final class PacketCodec {
     private static final int RAFT = 1;
-    private static final int SILENCE = 2;
-    private static final int NEWS = 3;
-    private static final int ASK = 4;
+    private static final int NO_LEADER = 2;
+    private static final int ANNOUNCEMENT = 3;
+    private static final int STATE_REQUEST = 4;
     private static final int START = 5;
     private static final int CALL = 6;
     private static final int REPLY = 7;
     private static final int FRESH = 8;
     private static final int PROMISE = 9;
-    private static final int RECALL = 10;
-    private static final int RETURNED = 11;
+    private static final int PROMISE_RECALLED = 10;
+    private static final int PROMISE_RETURNED = 11;
     private static final int PROPOSAL = 12;
-    private static final int TAKEN = 13;
+    private static final int PROPOSAL_ACCEPTED = 13;
     private static final int PING = 14;
     private static final int PONG = 15;
     private static final int PIECE = 16;
-    private static final int MORE = 17;
+    private static final int PIECE_REQUEST = 17;
     private static final int BEGIN_ANEW = 18;
     private static final int LEFT = 19;
-    private static final int LOST = 20;
+    private static final int QUORUM_LOST = 20;
     private static final int RESTARTED = 21;
     private static final int LOG_END = 22;
 
@@ -48,25 +48,25 @@ public final class PacketCodec {
         if (packet instanceof Packet.Raft raft) {
             out.tag(RAFT).text(raft.group()).number(raft.generation());
             RaftMessages.write(out, raft.message());
-        } else if (packet instanceof Packet.Silence silence) {
-            out.tag(SILENCE).text(silence.group()).number(silence.generation());
-        } else if (packet instanceof Packet.News news) {
-            write(out.tag(NEWS), news);
-        } else if (packet instanceof Packet.Ask ask) {
-            out.tag(ASK).text(ask.group()).number(ask.generation());
+        } else if (packet instanceof Packet.NoLeader noLeader) {
+            out.tag(NO_LEADER).text(noLeader.group()).number(noLeader.generation());
+        } else if (packet instanceof Packet.Announcement announcement) {
+            write(out.tag(ANNOUNCEMENT), announcement);
+        } else if (packet instanceof Packet.StateRequest request) {
+            out.tag(STATE_REQUEST).text(request.group()).number(request.generation());
         } else if (packet instanceof Packet.Start start) {
             write(out.tag(START), start);
         } else if (packet instanceof Packet.Piece piece) {
             write(out.tag(PIECE), piece.part());
             out.number(piece.index()).optional(piece.digest(), BinaryWriter::number);
-        } else if (packet instanceof Packet.More more) {
-            write(out.tag(MORE), more.generation());
-            out.number(more.index());
+        } else if (packet instanceof Packet.PieceRequest request) {
+            write(out.tag(PIECE_REQUEST), request.generation());
+            out.number(request.index());
         } else if (packet instanceof Packet.Call call) {
             out.tag(CALL).number(call.id()).text(call.group()).number(call.generation());
             OperationCodec.write(out, call.operation());
         } else if (packet instanceof Packet.Reply reply) {
-            write(out.tag(REPLY).number(reply.id()), reply.answer());
+            write(out.tag(REPLY).number(reply.id()), reply.result());
         } else if (packet instanceof Packet.Ping ping) {
             out.tag(PING).number(ping.number());
         } else if (packet instanceof Packet.Pong pong) {
@@ -79,24 +79,24 @@ public final class PacketCodec {
 
     private static void writeForming(BinaryWriter out, Packet packet) {
         if (packet instanceof Packet.Fresh fresh) {
-            out.tag(FRESH).flag(fresh.founds()).number(fresh.founders()).list(fresh.others(), BinaryWriter::text);
-            out.text(fresh.left()).number(fresh.reached());
+            out.tag(FRESH).flag(fresh.mayForm()).number(fresh.founderCount()).list(fresh.others(), BinaryWriter::text);
+            out.text(fresh.lastLeftGroup()).number(fresh.reached());
         } else if (packet instanceof Packet.Promise promise) {
             out.tag(PROMISE).number(promise.number());
-        } else if (packet instanceof Packet.Recall recall) {
-            out.tag(RECALL).number(recall.number());
-        } else if (packet instanceof Packet.Returned returned) {
-            out.tag(RETURNED).number(returned.number());
+        } else if (packet instanceof Packet.PromiseRecalled recall) {
+            out.tag(PROMISE_RECALLED).number(recall.number());
+        } else if (packet instanceof Packet.PromiseReturned returned) {
+            out.tag(PROMISE_RETURNED).number(returned.number());
         } else if (packet instanceof Packet.Proposal proposal) {
             out.tag(PROPOSAL).number(proposal.number()).text(proposal.group());
-        } else if (packet instanceof Packet.Taken taken) {
-            out.tag(TAKEN).text(taken.group());
+        } else if (packet instanceof Packet.ProposalAccepted accepted) {
+            out.tag(PROPOSAL_ACCEPTED).text(accepted.group());
         } else if (packet instanceof Packet.BeginAnew anew) {
             out.tag(BEGIN_ANEW).text(anew.group());
         } else if (packet instanceof Packet.Left left) {
             out.tag(LEFT).text(left.group()).number(left.reached()).flag(left.served());
-        } else if (packet instanceof Packet.Lost lost) {
-            out.tag(LOST).text(lost.group()).number(lost.generation());
+        } else if (packet instanceof Packet.QuorumLost lost) {
+            out.tag(QUORUM_LOST).text(lost.group()).number(lost.generation());
             out.number(lost.lastTerm()).number(lost.lastIndex());
         } else if (packet instanceof Packet.Restarted) {
             out.tag(RESTARTED);
@@ -124,28 +124,28 @@ public final class PacketCodec {
                         String group = in.text();
                         yield new Packet.Raft(group, in.number(), RaftMessages.read(in, group, new Voter(from)));
                     }
-                    case SILENCE -> new Packet.Silence(in.text(), in.number());
-                    case NEWS -> news(in);
-                    case ASK -> new Packet.Ask(in.text(), in.number());
+                    case NO_LEADER -> new Packet.NoLeader(in.text(), in.number());
+                    case ANNOUNCEMENT -> announcement(in);
+                    case STATE_REQUEST -> new Packet.StateRequest(in.text(), in.number());
                     case START -> start(in);
                     case PIECE -> new Packet.Piece(start(in), in.smallNumber(), in.optional(BinaryReader::number));
-                    case MORE -> new Packet.More(generation(in), in.smallNumber());
+                    case PIECE_REQUEST -> new Packet.PieceRequest(generation(in), in.smallNumber());
                     case BEGIN_ANEW -> new Packet.BeginAnew(in.text());
                     case LEFT -> new Packet.Left(in.text(), in.number(), in.flag());
-                    case LOST -> new Packet.Lost(in.text(), in.number(), in.smallNumber(), in.number());
+                    case QUORUM_LOST -> new Packet.QuorumLost(in.text(), in.number(), in.smallNumber(), in.number());
                     case RESTARTED -> new Packet.Restarted();
                     case LOG_END ->
                         new Packet.LogEnd(in.text(), in.number(), in.smallNumber(), in.smallNumber(), in.number());
                     case CALL -> new Packet.Call(in.number(), in.text(), in.number(), OperationCodec.read(in));
-                    case REPLY -> new Packet.Reply(in.number(), answer(in));
+                    case REPLY -> new Packet.Reply(in.number(), result(in));
                     case FRESH ->
                         new Packet.Fresh(
                                 in.flag(), in.smallNumber(), in.list(BinaryReader::text), in.text(), in.number());
                     case PROMISE -> new Packet.Promise(in.number());
-                    case RECALL -> new Packet.Recall(in.number());
-                    case RETURNED -> new Packet.Returned(in.number());
+                    case PROMISE_RECALLED -> new Packet.PromiseRecalled(in.number());
+                    case PROMISE_RETURNED -> new Packet.PromiseReturned(in.number());
                     case PROPOSAL -> new Packet.Proposal(in.number(), in.text());
-                    case TAKEN -> new Packet.Taken(in.text());
+                    case PROPOSAL_ACCEPTED -> new Packet.ProposalAccepted(in.text());
                     case PING -> new Packet.Ping(in.number());
                     case PONG -> new Packet.Pong(in.number());
                     default -> throw new IllegalArgumentException("packet of kind " + kind + " (expected: 1 to 22)");
@@ -154,20 +154,25 @@ public final class PacketCodec {
         return packet;
     }
 
-    private static void write(BinaryWriter out, Packet.News news) {
-        write(out, news.generation());
-        out.flag(news.committed()).text(news.leader()).tag(news.intent().code());
-        out.flag(news.unseated()).flag(news.holds()).number(news.hears());
-        news.generation().voters().forEach(id -> out.text(news.names().getOrDefault(id, "")));
+    private static void write(BinaryWriter out, Packet.Announcement announcement) {
+        write(out, announcement.generation());
+        out.flag(announcement.committed())
+                .text(announcement.leader())
+                .tag(announcement.votingStatus().code());
+        out.flag(announcement.unseated()).flag(announcement.hasRegisters()).number(announcement.reachableCount());
+        announcement
+                .generation()
+                .voters()
+                .forEach(id -> out.text(announcement.names().getOrDefault(id, "")));
     }
 
-    private static Packet.News news(BinaryReader in) {
+    private static Packet.Announcement announcement(BinaryReader in) {
         Generation generation = generation(in);
-        return new Packet.News(
+        return new Packet.Announcement(
                 generation,
                 in.flag(),
                 in.text(),
-                Intent.of(in.tag()),
+                VotingStatus.of(in.tag()),
                 in.flag(),
                 in.flag(),
                 in.smallNumber(),
@@ -184,7 +189,7 @@ public final class PacketCodec {
 
     private static void write(BinaryWriter out, Packet.Start start) {
         write(out, start.generation());
-        start.registers().write(out.text(start.first()));
+        start.registers().write(out.text(start.preferredLeader()));
     }
 
     private static Packet.Start start(BinaryReader in) {
@@ -199,19 +204,19 @@ public final class PacketCodec {
         return new Generation(in.text(), in.number(), in.list(BinaryReader::text));
     }
 
-    private static void write(BinaryWriter out, Answer answer) {
-        if (answer instanceof Answer.Applied applied) {
+    private static void write(BinaryWriter out, Answer result) {
+        if (result instanceof Answer.Applied applied) {
             OperationCodec.write(out.tag(APPLIED), applied.at());
             OperationCodec.write(out, applied.version());
             out.optional(applied.value(), BinaryWriter::bytes);
-        } else if (answer instanceof Answer.Refused refused) {
+        } else if (result instanceof Answer.Refused refused) {
             out.tag(REFUSED).tag(refused.reason().code());
         } else {
             out.tag(UNKNOWN);
         }
     }
 
-    private static Answer answer(BinaryReader in) {
+    private static Answer result(BinaryReader in) {
         int kind = in.tag();
         return switch (kind) {
             case APPLIED ->

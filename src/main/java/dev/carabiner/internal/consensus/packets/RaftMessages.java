@@ -137,7 +137,7 @@ public final class RaftMessages {
     }
 
     /** Returns the refusal as a response to the append that starts at this index. */
-    public static RaftMessage expecting(AppendEntriesFailureResponse refusal, long nextIndex) {
+    public static RaftMessage withExpectedIndex(AppendEntriesFailureResponse refusal, long nextIndex) {
         return MODEL.createAppendEntriesFailureResponseBuilder()
                 .setGroupId(refusal.getGroupId())
                 .setSender(refusal.getSender())
@@ -162,24 +162,24 @@ public final class RaftMessages {
     }
 
     /** Returns the request with this commit index. */
-    public static RaftMessage committing(AppendEntriesRequest append, long index) {
+    public static RaftMessage withCommitIndex(AppendEntriesRequest append, long index) {
         return index == append.getCommitIndex()
                 ? append
                 : builder(append).setCommitIndex(index).build();
     }
 
     /** Returns a builder for a copy of the request. */
-    public static AppendEntriesRequest.AppendEntriesRequestBuilder builder(AppendEntriesRequest like) {
+    public static AppendEntriesRequest.AppendEntriesRequestBuilder builder(AppendEntriesRequest template) {
         return MODEL.createAppendEntriesRequestBuilder()
-                .setGroupId(like.getGroupId())
-                .setSender(like.getSender())
-                .setTerm(like.getTerm())
-                .setPreviousLogTerm(like.getPreviousLogTerm())
-                .setPreviousLogIndex(like.getPreviousLogIndex())
-                .setCommitIndex(like.getCommitIndex())
-                .setQuerySequenceNumber(like.getQuerySequenceNumber())
-                .setFlowControlSequenceNumber(like.getFlowControlSequenceNumber())
-                .setLogEntries(like.getLogEntries());
+                .setGroupId(template.getGroupId())
+                .setSender(template.getSender())
+                .setTerm(template.getTerm())
+                .setPreviousLogTerm(template.getPreviousLogTerm())
+                .setPreviousLogIndex(template.getPreviousLogIndex())
+                .setCommitIndex(template.getCommitIndex())
+                .setQuerySequenceNumber(template.getQuerySequenceNumber())
+                .setFlowControlSequenceNumber(template.getFlowControlSequenceNumber())
+                .setLogEntries(template.getLogEntries());
     }
 
     private static RaftMessage append(BinaryReader in, String group, Voter sender, int term) {

@@ -179,7 +179,7 @@ final class Replication {
         }
         follower.stepBack = Math.min(2 * follower.stepBack + 1, log.lastIndex());
         // MicroRaft sends the next append only if the rejection matches its own last append.
-        return RaftMessages.expecting(refusal, follower.append.getPreviousLogIndex() + 1);
+        return RaftMessages.withExpectedIndex(refusal, follower.append.getPreviousLogIndex() + 1);
     }
 
     /** Whether a follower lacks an entry that it acknowledged: its journal is an old copy. */

@@ -285,7 +285,7 @@ public final class Seat {
             if (append.getTerm() >= term) {
                 heard();
             }
-            node.handle(RaftMessages.committing(append, committed(append)));
+            node.handle(RaftMessages.withCommitIndex(append, committed(append)));
         } else if (message instanceof AppendEntriesFailureResponse refusal) {
             if (refusal.getTerm() == term && replication.hasForgotten(from, refusal)) {
                 enterTerm(term + 1); // Step down: only a new leader resends acknowledged entries.

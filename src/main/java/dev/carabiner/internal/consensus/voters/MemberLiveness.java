@@ -1,6 +1,6 @@
 package dev.carabiner.internal.consensus.voters;
 
-import dev.carabiner.internal.consensus.packets.Intent;
+import dev.carabiner.internal.consensus.packets.VotingStatus;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,7 +21,7 @@ public final class MemberLiveness {
 
     private static final class Entry {
         private long heardNanos;
-        private Intent intent = Intent.STAYS;
+        private VotingStatus intent = VotingStatus.ELIGIBLE;
         private Location location = Location.UNKNOWN;
         /** Whether the member is reachable. {@link #sinceNanos} is when that last changed. */
         private boolean here;
@@ -44,7 +44,7 @@ public final class MemberLiveness {
      *
      * @param seated false if it should have a seat and has none
      */
-    public void heard(String id, Intent intent, boolean seated, long nowNanos) {
+    public void heard(String id, VotingStatus intent, boolean seated, long nowNanos) {
         Entry entry = members.computeIfAbsent(id, first -> new Entry(nowNanos));
         entry.heardNanos = nowNanos;
         entry.intent = intent;
@@ -148,9 +148,9 @@ public final class MemberLiveness {
     }
 
     /** Returns the status that a member has announced last. */
-    public Intent intentOf(String id) {
+    public VotingStatus intentOf(String id) {
         Entry entry = members.get(id);
-        return entry == null ? Intent.STAYS : entry.intent;
+        return entry == null ? VotingStatus.ELIGIBLE : entry.intent;
     }
 
     /** Whether the member is a voter, or was reachable within the last minute. */
@@ -172,7 +172,7 @@ public final class MemberLiveness {
     /** Returns the members that have not announced that they leave, including silent ones. */
     Stream<String> staying() {
         return members.entrySet().stream()
-                .filter(each -> !each.getValue().intent.isGoing())
+                .filter(each -> !each.getValue().intent.isShuttingDown())
                 .map(Map.Entry::getKey);
     }
 }

@@ -56,7 +56,7 @@ public final class Namesakes {
     }
 
     /** Records the names of the voters that another member knows. */
-    public void hears(Packet.News news, long nowNanos) {
+    public void hears(Packet.Announcement news, long nowNanos) {
         note(news.names(), nowNanos);
     }
 

@@ -1,8 +1,8 @@
 package dev.carabiner.internal.consensus.voters;
 
-import dev.carabiner.internal.consensus.packets.Intent;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketSender;
+import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
@@ -67,7 +67,7 @@ public final class OtherMembers {
     }
 
     /** Records a member's announcement. {@code own} has the generation of this member. */
-    public void hears(String id, Packet.News news, GenerationTracker own, long nowNanos) {
+    public void hears(String id, Packet.Announcement news, GenerationTracker own, long nowNanos) {
         boolean foreign = own.isForeign(news.generation());
         fresh.remove(id);
         boolean unused = foreign ? elsewhere.add(id) : elsewhere.remove(id);
@@ -76,7 +76,7 @@ public final class OtherMembers {
                 && news.generation().isCarriedBy(id);
         carrier = carries ? Optional.of(id) : carrier.filter(known -> !known.equals(id));
         // A member of another group does not vote in this one.
-        Intent intent = foreign ? Intent.WATCHES : news.intent();
+        VotingStatus intent = foreign ? VotingStatus.NON_VOTING : news.votingStatus();
         liveness.heard(id, intent, !(news.unseated() && own.isPresent(news.generation())), nowNanos);
         namesakes.hears(news, nowNanos);
         if (own.isPresent(news.generation()) && news.generation().voters().contains(id)) {

@@ -14,16 +14,17 @@ import java.util.Optional;
  */
 public final class Survivors {
     /** The voter with the longest history has lost the fewest commits. */
-    private static final Comparator<Packet.Lost> PROGRESS = Comparator.comparingLong(Packet.Lost::generation)
-            .thenComparingInt(Packet.Lost::lastTerm)
-            .thenComparingLong(Packet.Lost::lastIndex);
+    private static final Comparator<Packet.QuorumLost> PROGRESS = Comparator.comparingLong(
+                    Packet.QuorumLost::generation)
+            .thenComparingInt(Packet.QuorumLost::lastTerm)
+            .thenComparingLong(Packet.QuorumLost::lastIndex);
 
     private final String self;
     private final Contacts contacts;
     private final PacketSender sender;
     private final Map<String, Heard> survivors = new HashMap<>();
 
-    private record Heard(Packet.Lost lost, long nanos) {}
+    private record Heard(Packet.QuorumLost lost, long nanos) {}
 
     Survivors(String self, Contacts contacts, PacketSender sender) {
         this.self = self;
@@ -32,12 +33,12 @@ public final class Survivors {
     }
 
     /** Notifies all members that this member is a survivor. Call this at each tick while it is. */
-    public void announce(Packet.Lost lost, long nowNanos) {
+    public void announce(Packet.QuorumLost lost, long nowNanos) {
         heard(self, lost, nowNanos);
         contacts.connected().forEach(id -> sender.send(id, lost));
     }
 
-    public void heard(String id, Packet.Lost lost, long nowNanos) {
+    public void heard(String id, Packet.QuorumLost lost, long nowNanos) {
         survivors.put(id, new Heard(lost, nowNanos));
     }
 

@@ -1,6 +1,6 @@
 package dev.carabiner.internal.consensus.voters;
 
-import dev.carabiner.internal.consensus.packets.Intent;
+import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import java.time.Duration;
@@ -49,11 +49,12 @@ public final class VoterSelection {
             boolean founder,
             boolean here,
             Duration since,
-            Intent intent,
+            VotingStatus intent,
             Duration unseated,
             Location location) {
         static Candidate unknown(String id) {
-            return new Candidate(id, true, false, Duration.ZERO, Intent.STAYS, Duration.ZERO, Location.UNKNOWN);
+            return new Candidate(
+                    id, true, false, Duration.ZERO, VotingStatus.ELIGIBLE, Duration.ZERO, Location.UNKNOWN);
         }
 
         boolean isDurable() {
@@ -62,8 +63,8 @@ public final class VoterSelection {
 
         /** Hides that a voter is stopping, so that it is replaced only once it is gone. */
         Candidate asIfItCrashed() {
-            return intent == Intent.STOPS
-                    ? new Candidate(id, founder, here, since, Intent.STAYS, unseated, location)
+            return intent == VotingStatus.STOPPING
+                    ? new Candidate(id, founder, here, since, VotingStatus.ELIGIBLE, unseated, location)
                     : this;
         }
 
@@ -72,11 +73,11 @@ public final class VoterSelection {
         }
 
         boolean lacksSeat() {
-            return here && intent != Intent.WATCHES && unseated.compareTo(UNSEATED_TIMEOUT) >= 0;
+            return here && intent != VotingStatus.NON_VOTING && unseated.compareTo(UNSEATED_TIMEOUT) >= 0;
         }
 
         boolean mayBegin() {
-            return here && intent == Intent.STAYS && since.compareTo(VOTE_DELAY) >= 0;
+            return here && intent == VotingStatus.ELIGIBLE && since.compareTo(VOTE_DELAY) >= 0;
         }
     }
 
@@ -87,7 +88,7 @@ public final class VoterSelection {
      * unless all voters are reachable and only the new one is a founder, or else durable. If
      * candidates are lacking but a majority is reachable, seats stay with voters that are gone, or
      * become vacant. With less than a majority, the generation shrinks to an odd number of those
-     * that remain. A voter that {@linkplain Intent#STOPS stops} beside a quorum gives its seat only
+     * that remain. A voter that {@linkplain VotingStatus#STOPPING stops} beside a quorum gives its seat only
      * to a durable member.
      *
      * @param members all that the leader knows, itself included
@@ -129,7 +130,8 @@ public final class VoterSelection {
                         .filter(member -> member.here()
                                 && !member.lacksSeat()
                                 && present.voters().contains(member.id()))
-                        .filter(voter -> voter.intent() == Intent.STAYS || voter.intent() == Intent.LEAVES)
+                        .filter(voter -> voter.intent() == VotingStatus.ELIGIBLE
+                                || voter.intent() == VotingStatus.PREPARING_TO_LEAVE)
                         .count()
                 >= present.majority();
     }
@@ -194,7 +196,7 @@ public final class VoterSelection {
         List<String> here = Stream.of(
                         ranked.map(Candidate::id),
                         ids(newcomers, newcomer -> !whole || !mayDisplace(newcomer)),
-                        ids(voters, voter -> !voter.isGone() && voter.intent() == Intent.LEAVES))
+                        ids(voters, voter -> !voter.isGone() && voter.intent() == VotingStatus.PREPARING_TO_LEAVE))
                 .flatMap(Function.identity())
                 .toList();
         int seats = !plan.strict() && here.size() == 1 ? 1 : plan.seats();
@@ -203,7 +205,10 @@ public final class VoterSelection {
         }
         List<String> next = new ArrayList<>(here.subList(0, Math.min(seats, here.size())));
         if (seats > 1) {
-            ids(voters, voter -> voter.intent() == Intent.STOPS || (voter.isGone() && voter.intent() != Intent.GOES))
+            ids(
+                            voters,
+                            voter -> voter.intent() == VotingStatus.STOPPING
+                                    || (voter.isGone() && voter.intent() != VotingStatus.LEAVING))
                     .limit(seats - next.size())
                     .forEach(next::add);
         }
@@ -215,7 +220,7 @@ public final class VoterSelection {
     }
 
     private static boolean stays(Candidate voter) {
-        return !voter.isGone() && voter.intent() == Intent.STAYS;
+        return !voter.isGone() && voter.intent() == VotingStatus.ELIGIBLE;
     }
 
     private static Stream<String> ids(List<Candidate> voters, Predicate<Candidate> filter) {

@@ -52,7 +52,7 @@ class FormingTest {
         now += 2 * SECOND;
         look("c", "d");
 
-        assertThat(sent).containsExactlyInAnyOrder("c Returned[number=7]", "d Returned[number=8]");
+        assertThat(sent).containsExactlyInAnyOrder("c PromiseReturned[number=7]", "d PromiseReturned[number=8]");
         assertThat(forming.isFree()).isTrue();
     }
 
@@ -63,22 +63,22 @@ class FormingTest {
         sent.clear();
 
         look("a1", "a2", "c");
-        assertThat(sent).containsExactly("a2 Recall[number=1]");
+        assertThat(sent).containsExactly("a2 PromiseRecalled[number=1]");
         assertThat(forming.isFree()).isFalse();
         forming.onReturned("a2", 1);
         look("a1", "a2", "c");
 
-        assertThat(sent).containsExactly("a2 Recall[number=1]", "a1 Promise[number=2]");
+        assertThat(sent).containsExactly("a2 PromiseRecalled[number=1]", "a1 Promise[number=2]");
     }
 
     @Test
     void promise_thatWasTakenUp_bindsUntilItsTimeIsOver() {
         look("a");
         forming.onProposal("a", 1, "1/a", now);
-        assertThat(sent).last().isEqualTo("a Taken[group=1/a]");
+        assertThat(sent).last().isEqualTo("a ProposalAccepted[group=1/a]");
         assertThat(forming.awaits("a", "1/a")).isTrue();
         forming.recallPromise();
-        assertThat(sent).last().isEqualTo("a Taken[group=1/a]");
+        assertThat(sent).last().isEqualTo("a ProposalAccepted[group=1/a]");
 
         now += 5 * SECOND;
         look();

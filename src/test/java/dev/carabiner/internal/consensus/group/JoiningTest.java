@@ -2,8 +2,8 @@ package dev.carabiner.internal.consensus.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.consensus.packets.Intent;
 import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
 import dev.carabiner.internal.consensus.voters.OpenContacts;
@@ -45,7 +45,7 @@ class JoiningTest {
 
     @Test
     void member_besideOneThatSaysNothing_waits() {
-        joining(new VoterPlan(3, false)).tick(Intent.STAYS, new GenerationTracker("a"));
+        joining(new VoterPlan(3, false)).tick(VotingStatus.ELIGIBLE, new GenerationTracker("a"));
 
         assertThat(formed).isEmpty();
     }
@@ -54,7 +54,7 @@ class JoiningTest {
     void member_besideOneThatNeverVotes_beginsAlone() {
         Joining joining = joining(new VoterPlan(3, false));
         joining.receive("b", new Packet.Fresh(false, 0, List.of(), "", 0), Optional.empty());
-        joining.tick(Intent.STAYS, new GenerationTracker("a"));
+        joining.tick(VotingStatus.ELIGIBLE, new GenerationTracker("a"));
 
         assertThat(formed).singleElement().satisfies(first -> assertThat(first.voters())
                 .containsExactly("a"));

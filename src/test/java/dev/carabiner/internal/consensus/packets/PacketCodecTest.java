@@ -33,25 +33,25 @@ class PacketCodecTest {
     }
 
     private static final List<Packet> PACKETS = List.of(
-            new Packet.Silence("g", 1),
-            new Packet.News(GENERATION, true, "b", Intent.LEAVES, true, false, 0, Map.of()),
+            new Packet.NoLeader("g", 1),
+            new Packet.Announcement(GENERATION, true, "b", VotingStatus.PREPARING_TO_LEAVE, true, false, 0, Map.of()),
             new Packet.Piece(new Packet.Start(GENERATION, "a", registers()), 2, Optional.of(77L)),
-            new Packet.More(GENERATION, 3),
+            new Packet.PieceRequest(GENERATION, 3),
             new Packet.BeginAnew("1/a"),
             new Packet.Left("1/a", 7, true),
-            new Packet.Lost("1/a", 7, 3, 900),
+            new Packet.QuorumLost("1/a", 7, 3, 900),
             new Packet.Restarted(),
             new Packet.LogEnd("1/a", 7, 4, 3, 900),
             new Packet.Ping(-5),
             new Packet.Call(-1, "g", 3, new Operation.Forget("")),
             new Packet.Call(9, "g", 3, new Operation.Raise(1L << 50)),
-            new Packet.Ask("g", 2),
+            new Packet.StateRequest("g", 2),
             new Packet.Fresh(true, 5, List.of("b", "c"), "1/a", 7),
             new Packet.Promise(1),
-            new Packet.Recall(2),
-            new Packet.Returned(3),
+            new Packet.PromiseRecalled(2),
+            new Packet.PromiseReturned(3),
             new Packet.Proposal(4, "1/a"),
-            new Packet.Taken("1/a"),
+            new Packet.ProposalAccepted("1/a"),
             new Packet.Ping(5),
             new Packet.Pong(5),
             new Packet.Call(9, "g", 3, new Operation.Forget("m")),
@@ -102,7 +102,8 @@ class PacketCodecTest {
 
     @Test
     void news_haveTheNamesOfTheVoters() {
-        Packet.News news = new Packet.News(GENERATION, true, "b", Intent.STAYS, false, true, 3, Map.of("b", "n1"));
+        Packet.Announcement news = new Packet.Announcement(
+                GENERATION, true, "b", VotingStatus.ELIGIBLE, false, true, 3, Map.of("b", "n1"));
 
         assertThat(PacketCodec.decode("a", PacketCodec.encode(news, 4))).isEqualTo(news);
     }

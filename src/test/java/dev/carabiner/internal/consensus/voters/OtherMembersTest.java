@@ -2,8 +2,8 @@ package dev.carabiner.internal.consensus.voters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.consensus.packets.Intent;
 import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
 import java.util.List;
@@ -20,7 +20,7 @@ final class OtherMembersTest {
 
         others.hears(
                 "b",
-                new Packet.News(generation, true, "", Intent.STAYS, false, true, 1, names),
+                new Packet.Announcement(generation, true, "", VotingStatus.ELIGIBLE, false, true, 1, names),
                 new GenerationTracker("a"),
                 0);
 

@@ -2,7 +2,7 @@ package dev.carabiner.internal.consensus.voters;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.consensus.packets.Intent;
+import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.voters.VoterSelection.Candidate;
 import java.time.Duration;
@@ -17,23 +17,23 @@ class VoterSelectionTest {
     private static final VoterPlan FOLLOWS = new VoterPlan(3, false);
 
     private static Candidate here(String id, int seconds) {
-        return member(id, true, seconds, Intent.STAYS);
+        return member(id, true, seconds, VotingStatus.ELIGIBLE);
     }
 
     private static Candidate away(String id, int seconds) {
-        return member(id, false, seconds, Intent.STAYS);
+        return member(id, false, seconds, VotingStatus.ELIGIBLE);
     }
 
-    private static Candidate member(String id, boolean here, int seconds, Intent intent) {
+    private static Candidate member(String id, boolean here, int seconds, VotingStatus intent) {
         return new Candidate(id, true, here, Duration.ofSeconds(seconds), intent, Duration.ZERO, Location.UNKNOWN);
     }
 
     private static Candidate leaves(String id) {
-        return member(id, true, 9, Intent.LEAVES);
+        return member(id, true, 9, VotingStatus.PREPARING_TO_LEAVE);
     }
 
     private static Candidate goes(String id) {
-        return member(id, true, 9, Intent.GOES);
+        return member(id, true, 9, VotingStatus.LEAVING);
     }
 
     private static Optional<List<String>> next(VoterPlan plan, List<String> voters, Candidate... members) {
@@ -70,7 +70,7 @@ class VoterSelectionTest {
 
     @Test
     void newcomers_thatAreTooNewOrLeaveOrOnlyWatch_doNotVote() {
-        Candidate watches = member("f", true, 9, Intent.WATCHES);
+        Candidate watches = member("f", true, 9, VotingStatus.NON_VOTING);
         assertThat(next(here("a", 9), here("b", 9), away("c", 9), here("d", 0), leaves("e"), watches))
                 .isEmpty();
     }
@@ -107,7 +107,7 @@ class VoterSelectionTest {
     @Test
     void voter_withoutTheSeatThatItShouldHave_getsOneInANewGeneration() {
         Candidate unseated = new Candidate(
-                "c", true, true, Duration.ofSeconds(9), Intent.STAYS, Duration.ofSeconds(1), Location.UNKNOWN);
+                "c", true, true, Duration.ofSeconds(9), VotingStatus.ELIGIBLE, Duration.ofSeconds(1), Location.UNKNOWN);
         assertThat(next(here("a", 9), here("b", 9), unseated)).contains(List.of("a", "b", "c"));
     }
 
@@ -121,8 +121,8 @@ class VoterSelectionTest {
 
     @Test
     void founder_takesThePlaceOfAnotherMember_whenItHasBeenHereForLongAndAllIsWell() {
-        Candidate guest =
-                new Candidate("c", false, true, Duration.ofSeconds(99), Intent.STAYS, Duration.ZERO, Location.UNKNOWN);
+        Candidate guest = new Candidate(
+                "c", false, true, Duration.ofSeconds(99), VotingStatus.ELIGIBLE, Duration.ZERO, Location.UNKNOWN);
 
         assertThat(next(here("a", 9), here("b", 9), guest, here("d", 30)))
                 .hasValueSatisfying(voters -> assertThat(voters).containsExactly("a", "b", "d"));

@@ -1,27 +1,27 @@
 package dev.carabiner.internal.consensus.packets;
 
 /** Whether a member is available as a voter, as it announces to the others. */
-public enum Intent {
+public enum VotingStatus {
     /** It stays, and may vote. */
-    STAYS(0),
+    ELIGIBLE(0),
     /** It stays, but must not vote. */
-    WATCHES(1),
+    NON_VOTING(1),
     /** It is about to leave, and still uses the registers. Another member should get its seat. */
-    LEAVES(2),
+    PREPARING_TO_LEAVE(2),
     /** It no longer needs the registers, and shuts down as soon as it has no seat. */
-    GOES(3),
+    LEAVING(3),
     /** It shuts down, but keeps its seat in its journal if a quorum stays. Since format 5. */
-    STOPS(4);
+    STOPPING(4);
 
     private final int code;
 
-    Intent(int code) {
+    VotingStatus(int code) {
         this.code = code;
     }
 
     /** Whether the member no longer needs the registers. */
-    public boolean isGoing() {
-        return this == GOES || this == STOPS;
+    public boolean isShuttingDown() {
+        return this == LEAVING || this == STOPPING;
     }
 
     /** Returns its number on the wire. */
@@ -29,10 +29,10 @@ public enum Intent {
         return code;
     }
 
-    static Intent of(int code) {
-        for (Intent intent : values()) {
-            if (intent.code == code) {
-                return intent;
+    static VotingStatus of(int code) {
+        for (VotingStatus status : values()) {
+            if (status.code == code) {
+                return status;
             }
         }
         throw new IllegalArgumentException("intent: " + code + " (expected: 0 to 4)");
