@@ -227,7 +227,7 @@ public final class SimGroup {
         }
 
         @Override
-        public void applied(String member, Version at, Operation operation, Answer answer) {
+        public void onApplied(String member, Version at, Operation operation, Answer answer) {
             Runnable commit = values.applied(at, operation.plain(), answer);
             journal.ifPresentOrElse(own -> own.applied(at, operation.plain(), answer, commit), commit);
             // While voters leave, a seal may be under way that makes this member the only one.
@@ -240,7 +240,7 @@ public final class SimGroup {
         }
 
         @Override
-        public void begins(String member, Generation generation, Object state) {
+        public void onGeneration(String member, Generation generation, Object state) {
             scheduler.detail(() -> member + " begins " + generation + " " + generation.voters());
             journal.ifPresent(own -> own.begins(generation));
             if (values.begins(generation, survivorLags)) {
@@ -251,13 +251,13 @@ public final class SimGroup {
         }
 
         @Override
-        public void leaves(String member, Generation generation) {
+        public void onLeave(String member, Generation generation) {
             scheduler.note(member + " leaves " + generation);
             values.leaves();
         }
 
         @Override
-        public void leads(String member, Generation generation, int term) {
+        public void onElected(String member, Generation generation, int term) {
             scheduler.detail(() -> member + " leads " + generation + " in term " + term);
             if (generation.number() > lastLed) {
                 lastLed = generation.number();

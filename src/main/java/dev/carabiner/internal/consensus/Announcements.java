@@ -28,7 +28,7 @@ record Announcements(
             Packet.Announcement announcement = new Packet.Announcement(
                     present,
                     generations.hasCommitted()
-                            && seat.filter(ownSeat -> ownSeat.isLeader() && !ownSeat.isConfirmed())
+                            && seat.filter(ownSeat -> ownSeat.isLeader() && !ownSeat.isConfirmedLeader())
                                     .isEmpty(),
                     leader.orElse(""),
                     departure.votingStatus(),

@@ -144,7 +144,12 @@ public final class Consensus {
 
     public Register register(String name) {
         return new VersionedRegister(
-                name, operations, batcher, this::proposeAsLeader, environment.tokens(), () -> seat.map(Seat::now));
+                name,
+                operations,
+                batcher,
+                this::proposeAsLeader,
+                environment.tokens(),
+                () -> seat.map(Seat::registers));
     }
 
     /**
@@ -202,7 +207,7 @@ public final class Consensus {
     }
 
     public long registerBytes() {
-        return seat.map(ownSeat -> ownSeat.now().bytes()).orElse(0L);
+        return seat.map(ownSeat -> ownSeat.registers().bytes()).orElse(0L);
     }
 
     boolean hasSeat() {
@@ -234,7 +239,7 @@ public final class Consensus {
         if (packet instanceof Packet.Raft raft) {
             seatIn(raft.group(), raft.generation()).ifPresent(ownSeat -> ownSeat.receive(from, raft.message()));
         } else if (packet instanceof Packet.NoLeader silence) {
-            seatIn(silence.group(), silence.generation()).ifPresent(ownSeat -> ownSeat.heardSilence(from));
+            seatIn(silence.group(), silence.generation()).ifPresent(ownSeat -> ownSeat.onNoLeaderReport(from));
         } else if (packet instanceof Packet.Call call) {
             onForwardedCall(from, call);
         } else if (packet instanceof Packet.Reply reply) {
@@ -309,7 +314,7 @@ public final class Consensus {
             return;
         }
         Generation generation = start.generation();
-        environment.listener().begins(self, generation, start.registers());
+        environment.listener().onGeneration(self, generation, start.registers());
         enterGeneration(generation);
         if (generations.isVoter()) {
             SeatState state = new SeatState(start);
@@ -403,7 +408,7 @@ public final class Consensus {
         joining.onDisconnected(peer);
         others.closed(peer, now());
         announcedLeader = announcedLeader.filter(id -> !id.equals(peer));
-        seat.ifPresent(ownSeat -> ownSeat.lost(peer));
+        seat.ifPresent(ownSeat -> ownSeat.onDisconnected(peer));
         operations.onDisconnected(peer);
     }
 
@@ -541,8 +546,8 @@ public final class Consensus {
                     generation().map(Generation::toString).orElse("no group"),
                     reason);
             Optional<Generation> left = generation();
-            left.ifPresent(last -> environment.listener().leaves(self, last));
-            Registers known = seat.map(Seat::now)
+            left.ifPresent(last -> environment.listener().onLeave(self, last));
+            Registers known = seat.map(Seat::registers)
                     .or(() -> generations.start().map(Packet.Start::registers))
                     .orElseGet(Registers::new);
             boolean served = seat.map(Seat::mayHaveServed).orElse(true);
@@ -604,12 +609,12 @@ public final class Consensus {
         }
 
         @Override
-        public void tellSilence(String to) {
+        public void reportNoLeader(String to) {
             Consensus.this.send(to, new Packet.NoLeader(generation.group(), generation.number()));
         }
 
         @Override
-        public void answered(long call, Answer result) {
+        public void onResult(long call, Answer result) {
             operations.onResult(call, result);
         }
 
@@ -619,12 +624,12 @@ public final class Consensus {
         }
 
         @Override
-        public void committed() {
+        public void onFirstCommit() {
             generations.commits();
         }
 
         @Override
-        public void leads() {
+        public void onElected() {
             LOG.log(Level.DEBUG, "registers: this member leads {0}", generation);
             duties.onElected(now());
             if (restart.leadsUnconfirmed()) {
@@ -636,7 +641,7 @@ public final class Consensus {
         }
 
         @Override
-        public void sealed(Operation.Seal seal, Registers registers) {
+        public void onSealed(Operation.Seal seal, Registers registers) {
             if (seal.voters().isEmpty()) {
                 transitions.abandonGroup("another group of this cluster is older");
             } else {
@@ -645,14 +650,14 @@ public final class Consensus {
         }
 
         @Override
-        public void failed(Throwable cause) {
+        public void onFailed(Throwable cause) {
             if (!storage.survives(cause)) {
                 transitions.leaveGroup("it could not apply an entry: " + cause);
             }
         }
 
         @Override
-        public void full() {
+        public void onLogFull() {
             var unused = seal(generation.voters(), self);
         }
     }

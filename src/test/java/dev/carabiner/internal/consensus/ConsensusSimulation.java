@@ -106,7 +106,7 @@ final class ConsensusSimulation {
         private final Map<String, Version> lastAnswered = new HashMap<>();
 
         @Override
-        public void begins(String member, Generation generation, Object registers) {
+        public void onGeneration(String member, Generation generation, Object registers) {
             Object known = starts.putIfAbsent(generation, registers);
             groupAt.put(generation.number(), generation.group());
             if (known == null && generation.isFirst()) {
@@ -121,7 +121,7 @@ final class ConsensusSimulation {
         }
 
         @Override
-        public void leads(String member, Generation generation, int term) {
+        public void onElected(String member, Generation generation, int term) {
             String before = leaders.putIfAbsent(generation + " " + term, member);
             if (before == null) {
                 scheduler.note(member + " leads " + generation + " in term " + term);
@@ -133,7 +133,7 @@ final class ConsensusSimulation {
         }
 
         @Override
-        public void applied(String member, Version at, Operation operation, Answer answer) {
+        public void onApplied(String member, Version at, Operation operation, Answer answer) {
             try {
                 check(member, at, operation, answer);
             } catch (AssertionError violation) {
@@ -279,7 +279,7 @@ final class ConsensusSimulation {
     private final class Member implements MemberBus, OpenContacts {
         private final String id;
         private final int place;
-        private Duration timeout = Seat.TIMEOUT;
+        private Duration timeout = Seat.ELECTION_TIMEOUT;
         private final SimContext context;
         private final Consensus consensus;
         private final long searchedNanos = scheduler.nowNanos()
@@ -505,7 +505,7 @@ final class ConsensusSimulation {
                     all.forEach(each -> joinLater(each.place));
                 }
             }
-            case 13 -> member.timeout = scheduler.between(Seat.TIMEOUT, Seat.TIMEOUT.multipliedBy(3));
+            case 13 -> member.timeout = scheduler.between(Seat.ELECTION_TIMEOUT, Seat.ELECTION_TIMEOUT.multipliedBy(3));
             default -> {}
         }
     }

@@ -54,7 +54,7 @@ final class ConsensusTestCluster {
     /** Sees each packet after it has arrived. */
     Consumer<Packet> arrived = packet -> {};
 
-    Duration timeout = Seat.TIMEOUT;
+    Duration timeout = Seat.ELECTION_TIMEOUT;
 
     /** How long the next member is paused, in the middle of its periodic check. */
     long pauseMillis;

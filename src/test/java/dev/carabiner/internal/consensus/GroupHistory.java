@@ -143,7 +143,7 @@ final class GroupHistory implements ConsensusListener {
     }
 
     @Override
-    public void begins(String member, Generation generation, Object registers) {
+    public void onGeneration(String member, Generation generation, Object registers) {
         scheduler.note(member + " begins " + generation + " " + generation.voters());
         long count = count((Answer.Applied) ((Registers) registers).apply(Version.NONE, new Operation.Read(REGISTER)));
         Group group = group(generation.group());
@@ -175,7 +175,7 @@ final class GroupHistory implements ConsensusListener {
     }
 
     @Override
-    public void leaves(String member, Generation generation) {
+    public void onLeave(String member, Generation generation) {
         scheduler.note(member + " leaves " + generation);
         Part part = part(member);
         boolean open = part.applied.compareTo(new Version(generation.number(), Generation.OPENING)) >= 0;
@@ -204,7 +204,7 @@ final class GroupHistory implements ConsensusListener {
     }
 
     @Override
-    public void applied(String id, Version at, Operation operation, Answer answer) {
+    public void onApplied(String id, Version at, Operation operation, Answer answer) {
         Member member = hosts.life(id);
         Generation generation = member.consensus.generation().orElseThrow();
         Group group = group(generation.group());

@@ -148,7 +148,7 @@ final class GroupHosts {
         final int host;
         final SimContext context;
         final Consensus consensus;
-        Duration timeout = Seat.TIMEOUT;
+        Duration timeout = Seat.ELECTION_TIMEOUT;
         /** Whether it fails to apply its next entry. */
         boolean failing;
 

@@ -162,7 +162,8 @@ final class GroupSimulation {
                 one.ifPresent(
                         from -> any(all).filter(to -> to != from).ifPresent(to -> network.cutOneWay(from.id, to.id)));
             case 12 ->
-                one.ifPresent(member -> member.timeout = scheduler.between(Seat.TIMEOUT, Seat.TIMEOUT.multipliedBy(3)));
+                one.ifPresent(member -> member.timeout =
+                        scheduler.between(Seat.ELECTION_TIMEOUT, Seat.ELECTION_TIMEOUT.multipliedBy(3)));
             case 13 -> one.ifPresent(this::beginAnewIfSound);
             default -> hosts.partition(List.of());
         }

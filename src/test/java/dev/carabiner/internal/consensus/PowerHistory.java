@@ -217,7 +217,7 @@ final class PowerHistory implements ConsensusListener {
     }
 
     @Override
-    public void begins(String member, Generation generation, Object registers) {
+    public void onGeneration(String member, Generation generation, Object registers) {
         scheduler.note(member + " begins " + generation.number() + " " + generation.voters());
         boolean isNew = generations.put(generation.number(), generation) == null;
         isFirstOrSame(List.of(generation.group(), generation.number()), List.of(generation, registers));
@@ -228,14 +228,14 @@ final class PowerHistory implements ConsensusListener {
     }
 
     @Override
-    public void leads(String member, Generation generation, int term) {
+    public void onElected(String member, Generation generation, int term) {
         scheduler.note(member + " leads " + generation.number() + " in term " + term);
         isFirstOrSame(List.of(generation, term), member);
         reaches(Moment.LEADER);
     }
 
     @Override
-    public void leaves(String member, Generation generation) {
+    public void onLeave(String member, Generation generation) {
         scheduler.note(member + " leaves " + generation);
         if (kept.equals(Optional.of(generation.group()))
                 && VoterIds.isDurable(member)
@@ -247,7 +247,7 @@ final class PowerHistory implements ConsensusListener {
     }
 
     @Override
-    public void applied(String member, Version at, Operation operation, Answer answer) {
+    public void onApplied(String member, Version at, Operation operation, Answer answer) {
         Incarnation process = hosts.processOf(member);
         // A single voter applies an entry before the sync, and tells nobody until then. Its answers are checked.
         if (Objects.requireNonNull(generations.get(at.generation())).voters().size() > 1) {

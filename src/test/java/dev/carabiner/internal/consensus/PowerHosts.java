@@ -220,7 +220,7 @@ final class PowerHosts {
 
         private void open() {
             ConsensusEnvironment environment = new ConsensusEnvironment(
-                    context, context, random, logLimits, history, GroupHosts.CLOCK_FLOORS, () -> Seat.TIMEOUT);
+                    context, context, random, logLimits, history, GroupHosts.CLOCK_FLOORS, () -> Seat.ELECTION_TIMEOUT);
             if (!host.durable) {
                 begin(environment);
                 return;

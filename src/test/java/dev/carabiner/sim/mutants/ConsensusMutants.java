@@ -54,7 +54,7 @@ final class ConsensusMutants {
                     "a leader that was replaced sends what it held back",
                     "An append carries only entries from the log of its leader.",
                     failing("SeatTest#append_thatWaitsWhenAnotherLeaderReplacesTheLog_neverLeaves"),
-                    edit(SEAT, "replication.end(); } else if", "} else if")),
+                    edit(SEAT, "replication.reset(); } else if", "} else if")),
             Mutant.of(
                     "the second follower gets no entries",
                     "A follower that fails delays a commit by a moment only.",
@@ -64,7 +64,7 @@ final class ConsensusMutants {
                     "answers of earlier terms count",
                     "An answer counts only in the term in which it was asked for.",
                     failing("SeatTest#answer_ofAnEarlierTerm_countsForNoEntryThatHasReplacedIt"),
-                    edit(SEAT, "if (isAnswer(message) && message.getTerm() < term) {", "if (false) {")),
+                    edit(SEAT, "if (isResponse(message) && message.getTerm() < term) {", "if (false) {")),
             Mutant.of(
                     "a late append sets the commit index back",
                     "What is committed stays committed.",
@@ -93,12 +93,12 @@ final class ConsensusMutants {
                     "a leader counts as known after its connection has closed",
                     "Nothing is sent to a leader that is gone, for no answer would come.",
                     failing("SeatTest#leader_whoseConnectionHasClosed_isNamedOnlyOnceItIsHeardAgain"),
-                    edit(SEAT, "leaderHeardNanos = clock.agedNanos() - LEADER_TIMEOUT.toNanos();", "")),
+                    edit(SEAT, "leaderContactNanos = clock.elapsedNanos() - LEADER_TIMEOUT.toNanos();", "")),
             Mutant.of(
                     "a refusal does not teach its term",
                     "A voter learns of a higher term from any other voter.",
                     failing("SeatTest#refusal_ofAHigherTerm_isLearntOnlyIfAMajorityHearsNoLeader"),
-                    edit(SEAT, "teach(refusal.getTerm());", "")),
+                    edit(SEAT, "forceTermIfLeaderless(refusal.getTerm());", "")),
             Mutant.of(
                     "one voter alone ends a term",
                     "A term ends early only if a majority hears no leader.",
@@ -199,7 +199,7 @@ final class ConsensusMutants {
                     "the log has no bound in bytes",
                     "A generation ends when its log has become long.",
                     failing("RegisterStateMachineTest#log_ofLargeValues_endsSooner"),
-                    edit("LogLimits", "|| written >= 2 * bytes", "")),
+                    edit("LogLimits", "|| logBytes >= 2 * bytes", "")),
             Mutant.of(
                     "a generation begins with old registers",
                     "A generation begins with the registers at the seal.",
@@ -213,7 +213,7 @@ final class ConsensusMutants {
                     edit(
                             SEAT,
                             "returned[0] = true;",
-                            "returned[0] = true; if (operation instanceof Operation.Seal s) { callbacks.sealed(s, withTail()); }")),
+                            "returned[0] = true; if (operation instanceof Operation.Seal s) { listener.onSealed(s, withUnappliedEntries()); }")),
             Mutant.of(
                     "a member without a seat is heard",
                     "A new life of a voter has no part in the generation of the old one.",

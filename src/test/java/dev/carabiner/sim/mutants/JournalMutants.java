@@ -15,7 +15,7 @@ final class JournalMutants {
     private static final String JOURNAL = "Journal";
     private static final String CLUSTER_TEST = "DurableClusterTest#";
     private static final String CONTENT_TEST = "JournalContentTest#";
-    private static final String SEND = "log.afterStored(() -> callbacks.send(to, message));";
+    private static final String SEND = "log.afterStored(() -> listener.send(to, message));";
 
     static final List<Mutant> ALL = List.of(
             Mutant.of(
@@ -26,13 +26,13 @@ final class JournalMutants {
             Mutant.of(
                     "a repeated acknowledgement does not wait for the disk",
                     "The first one may still be waiting.",
-                    edit(SEAT, "private int heardTerm;", "private int heardTerm; private long told;"),
+                    edit(SEAT, "private int contactTerm;", "private int contactTerm; private long told;"),
                     edit(
                             SEAT,
                             SEND,
                             "boolean again = message instanceof AppendEntriesSuccessResponse ok && ok.getLastLogIndex() == told;"
                                     + " if (message instanceof AppendEntriesSuccessResponse ok) { told = ok.getLastLogIndex(); }"
-                                    + " if (again) { callbacks.send(to, message); } else { " + SEND + " }")),
+                                    + " if (again) { listener.send(to, message); } else { " + SEND + " }")),
             sendsAtOnce("a vote", "message instanceof VoteResponse"),
             sendsAtOnce("a vote request", "message instanceof io.microraft.model.message.VoteRequest"),
             Mutant.of(
@@ -45,10 +45,7 @@ final class JournalMutants {
             Mutant.of(
                     "answers do not wait for the disk",
                     "A single voter applies an entry before its sync.",
-                    edit(
-                            SEAT,
-                            "log.afterStored(index, () -> executor.afterwards(task));",
-                            "executor.afterwards(task);")),
+                    edit(SEAT, "log.afterStored(index, () -> executor.whenIdle(task));", "executor.whenIdle(task);")),
             Mutant.of(
                     "term and vote are not written",
                     "A voter could vote twice in a term.",
@@ -153,7 +150,7 @@ final class JournalMutants {
                     "a candidate that may not stand stays one",
                     "Its term would run ahead, and keep the voter with the longest log from standing.",
                     failing(CLUSTER_TEST + "candidate_thatMayNotStandYet_doesNotDelayTheOthers"),
-                    edit(SEAT, "executor.afterwards(() -> enterTerm(message.getTerm() + 1));", "")),
+                    edit(SEAT, "executor.whenIdle(() -> forceTerm(message.getTerm() + 1));", "")),
             Mutant.of(
                     "a leader believes a follower that has forgotten entries",
                     "That follower would never catch up.",
@@ -167,7 +164,7 @@ final class JournalMutants {
                     "elections do not wait for slow disks",
                     "Each would end before its votes are synced.",
                     failing(CLUSTER_TEST + "voters_whoseSyncsAllTakeLongerThanAnElection_stillElectALeader"),
-                    edit(SEAT, "PATIENCE_LIMIT = 8", "PATIENCE_LIMIT = 1"),
+                    edit(SEAT, "BACKOFF_LIMIT = 8", "BACKOFF_LIMIT = 1"),
                     edit(SEAT, "SYNCS_IN_A_TIMEOUT = 4", "SYNCS_IN_A_TIMEOUT = 0")),
             Mutant.of(
                     "durable voters hand their seats to any member",
@@ -181,6 +178,6 @@ final class JournalMutants {
         return Mutant.of(
                 what + " does not wait for the disk",
                 "The journal must have what a message implies.",
-                edit(SEAT, SEND, "if (" + condition + ") { callbacks.send(to, message); } else { " + SEND + " }"));
+                edit(SEAT, SEND, "if (" + condition + ") { listener.send(to, message); } else { " + SEND + " }"));
     }
 }

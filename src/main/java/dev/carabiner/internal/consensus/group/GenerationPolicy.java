@@ -140,7 +140,7 @@ public record GenerationPolicy(
             case CONTINUE_ALONE ->
                 member.continueAlone(
                         view.seat()
-                                .map(Seat::withTail)
+                                .map(Seat::withUnappliedEntries)
                                 .orElseGet(
                                         () -> generations.start().orElseThrow().registers()),
                         false);
@@ -153,7 +153,7 @@ public record GenerationPolicy(
         if (refusal.isEmpty() && voter.equals(self)) {
             QuorumLossPolicy.View view = member.view(nowNanos);
             view.seat()
-                    .map(Seat::withTail)
+                    .map(Seat::withUnappliedEntries)
                     .or(() -> view.copy().map(Packet.Start::registers))
                     .ifPresent(registers -> member.continueAlone(registers, true));
         } else if (refusal.isEmpty()) {

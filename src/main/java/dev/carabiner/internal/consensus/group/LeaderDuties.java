@@ -74,13 +74,13 @@ public final class LeaderDuties {
                     String preferredLeader = !voters.contains(self) ? "" : stops ? successor(voters) : self;
                     var unused = operations.once(new Operation.Seal(voters, preferredLeader));
                 });
-        if (quiet.shouldCompact(seat.logBytes(), seat.now()::bytes, nowNanos)
+        if (quiet.shouldCompact(seat.logBytes(), seat.registers()::bytes, nowNanos)
                 && present.members().allMatch(this::isReachable)) {
             var unused = operations.once(new Operation.Seal(present.voters(), self));
         }
         if (nowNanos - cleanedNanos >= SESSION_CLEANUP_INTERVAL.toNanos()) {
             cleanedNanos = nowNanos;
-            dropSessions(seat.now().counting());
+            dropSessions(seat.registers().counting());
         }
     }
 

@@ -189,7 +189,9 @@ public final class QuorumLossPolicy {
     private boolean hasAllCommits(View view) {
         Generation present = view.present();
         return present.members().filter(id -> !isUnseated(view, id)).count() <= present.majority()
-                && view.seat().stream().flatMap(Seat::successors).allMatch(voters -> neverHadQuorum(present, voters));
+                && view.seat().stream()
+                        .flatMap(Seat::possibleSuccessors)
+                        .allMatch(voters -> neverHadQuorum(present, voters));
     }
 
     /** Ended voters are not enough: a majority of these voters may have sealed to successors. */

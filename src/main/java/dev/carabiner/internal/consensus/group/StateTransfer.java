@@ -34,7 +34,7 @@ public final class StateTransfer {
     public StateTransfer(GenerationTracker generations, ConsensusEnvironment environment, PacketSender sender) {
         this.generations = generations;
         this.ticker = environment.ticker();
-        this.pieceBytes = environment.logLimits().piece();
+        this.pieceBytes = environment.logLimits().pieceBytes();
         this.sender = sender;
     }
 

@@ -50,13 +50,13 @@ final class WrittenFormat implements ConsensusListener {
 
     /** A group that is formed from nothing cannot be rolled back, so it needs no delay. */
     @Override
-    public void begins(String member, Generation generation, Object state) {
+    public void onGeneration(String member, Generation generation, Object state) {
         formed |= generation.isFirst() && state.equals(new Registers());
     }
 
     /** The next group may still write the old format. */
     @Override
-    public void leaves(String member, Generation generation) {
+    public void onLeave(String member, Generation generation) {
         format = Format.OLDEST;
         formed = false;
         sinceNanos = ticker.nanoTime();

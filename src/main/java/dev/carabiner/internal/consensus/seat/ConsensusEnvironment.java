@@ -42,7 +42,7 @@ public record ConsensusEnvironment(
     /** For registers without fencing tokens, with the shortest timeout. */
     public ConsensusEnvironment(
             Timers timers, Ticker ticker, RandomGenerator random, LogLimits logLimits, ConsensusListener listener) {
-        this(timers, ticker, random, logLimits, listener, Tokens.NONE, () -> Seat.TIMEOUT);
+        this(timers, ticker, random, logLimits, listener, Tokens.NONE, () -> Seat.ELECTION_TIMEOUT);
     }
 
     public ConsensusEnvironment(Timers timers, Ticker ticker, RandomGenerator random, LogLimits logLimits) {

@@ -14,13 +14,13 @@ public interface ConsensusListener {
      *
      * @param registers equal to those of another member if their values are equal
      */
-    default void begins(String member, Generation generation, Object registers) {}
+    default void onGeneration(String member, Generation generation, Object registers) {}
 
-    default void leads(String member, Generation generation, int term) {}
+    default void onElected(String member, Generation generation, int term) {}
 
     /** A member is about to leave its group, in which it has reached this generation. */
-    default void leaves(String member, Generation generation) {}
+    default void onLeave(String member, Generation generation) {}
 
     /** A member has applied a log entry. If this method throws, the state machine fails. */
-    default void applied(String member, Version at, Operation operation, Answer answer) {}
+    default void onApplied(String member, Version at, Operation operation, Answer result) {}
 }

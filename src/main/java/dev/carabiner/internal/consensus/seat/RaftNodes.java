@@ -18,7 +18,7 @@ final class RaftNodes {
 
     /** Returns a builder for a follower that resumes with the term, vote and log of a state. */
     static RaftNode.RaftNodeBuilder builder(
-            SeatState state, Voter self, LogLimits logLimits, BiConsumer<String, RaftMessage> post) {
+            SeatState state, Voter self, LogLimits logLimits, BiConsumer<String, RaftMessage> sender) {
         return RaftNode.newBuilder()
                 .setGroupId(state.generation().toString())
                 .setRestoredState(restored(state, self))
@@ -28,13 +28,13 @@ final class RaftNodes {
                         .setLeaderElectionTimeoutMillis(2_000)
                         .setMaxPendingLogEntryCount(logLimits.pending())
                         .setAppendEntriesRequestBatchSize(1_000)
-                        .setCommitCountToTakeSnapshot(logLimits.snapshot())
+                        .setCommitCountToTakeSnapshot(logLimits.snapshotThreshold())
                         .build())
                 .setModelFactory(RaftMessages.MODEL)
                 .setTransport(new Transport() {
                     @Override
                     public void send(RaftEndpoint target, RaftMessage message) {
-                        post.accept(((Voter) target).id(), message);
+                        sender.accept(((Voter) target).id(), message);
                     }
 
                     @Override

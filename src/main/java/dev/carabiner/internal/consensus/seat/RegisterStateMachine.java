@@ -25,17 +25,17 @@ final class RegisterStateMachine implements StateMachine {
     private final LogLimits logLimits;
     private final Tokens tokens;
     private final Consumer<Event> listener;
-    private final Log log;
+    private final EntryListener entryListener;
     private Optional<Operation.Seal> seal = Optional.empty();
     private long lastApplied;
-    private long written;
+    private long appliedBytes;
     private Optional<Throwable> failure = Optional.empty();
 
     enum Event {
         /** The first entry of the generation was applied. */
-        FIRST,
+        FIRST_APPLIED,
         /** The log has reached its limit, so the leader should seal the generation. */
-        FULL,
+        LOG_FULL,
         SEALED,
         /** The registers may differ from those of the other voters. */
         FAILED
@@ -47,19 +47,19 @@ final class RegisterStateMachine implements StateMachine {
             LogLimits logLimits,
             Tokens tokens,
             Consumer<Event> listener,
-            Log log) {
+            EntryListener entryListener) {
         this.generation = generation;
         this.registers = start.copy();
         this.logLimits = logLimits;
         this.tokens = tokens;
         this.listener = listener;
-        this.log = log;
+        this.entryListener = entryListener;
     }
 
     /** Receives each applied entry with its result. */
     @FunctionalInterface
-    interface Log {
-        void applied(Version at, Operation operation, Answer answer);
+    interface EntryListener {
+        void onApplied(Version at, Operation operation, Answer result);
     }
 
     @Override
@@ -70,32 +70,32 @@ final class RegisterStateMachine implements StateMachine {
             return new Answer.Unknown();
         }
         try {
-            Answer answer = answer(at, operation);
-            log.applied(at, (Operation) entry, answer);
-            return answer;
+            Answer result = applyEntry(at, operation);
+            entryListener.onApplied(at, (Operation) entry, result);
+            return result;
         } catch (RuntimeException | Error thrown) { // Such as an OutOfMemoryError.
             fail(thrown);
             return new Answer.Unknown();
         }
     }
 
-    private Answer answer(Version at, Operation operation) {
+    private Answer applyEntry(Version at, Operation operation) {
         long index = at.index();
         lastApplied = index;
-        written += OperationCodec.bytes(operation);
+        appliedBytes += OperationCodec.bytes(operation);
         if (index == 1) {
-            listener.accept(Event.FIRST);
+            listener.accept(Event.FIRST_APPLIED);
         }
         if (seal.isPresent()) {
             return new Answer.Refused(Answer.Reason.SEALED);
         }
         if (operation instanceof Operation.Seal first) {
-            close(first);
-        } else if (logLimits.isOver(index, written)) {
-            close(new Operation.Seal(generation.voters(), ""));
+            applySeal(first);
+        } else if (logLimits.isAtHardLimit(index, appliedBytes)) {
+            applySeal(new Operation.Seal(generation.voters(), ""));
             return new Answer.Refused(Answer.Reason.SEALED);
-        } else if (logLimits.isFull(index, written)) {
-            listener.accept(Event.FULL);
+        } else if (logLimits.isFull(index, appliedBytes)) {
+            listener.accept(Event.LOG_FULL);
         }
         return apply(registers, at, operation);
     }
@@ -117,7 +117,7 @@ final class RegisterStateMachine implements StateMachine {
         return failure.orElseThrow();
     }
 
-    private void close(Operation.Seal last) {
+    private void applySeal(Operation.Seal last) {
         seal = Optional.of(last);
         listener.accept(Event.SEALED);
     }
@@ -127,7 +127,7 @@ final class RegisterStateMachine implements StateMachine {
         return seal.orElseThrow();
     }
 
-    Registers now() {
+    Registers registers() {
         return registers;
     }
 
@@ -136,7 +136,7 @@ final class RegisterStateMachine implements StateMachine {
      *
      * @param entries by their index
      */
-    Registers with(NavigableMap<Long, Operation> entries) {
+    Registers withEntries(NavigableMap<Long, Operation> entries) {
         Registers all = registers.copy();
         for (Map.Entry<Long, Operation> entry : entries.entrySet()) {
             if (entry.getValue() instanceof Operation.Seal) {
@@ -151,8 +151,8 @@ final class RegisterStateMachine implements StateMachine {
     }
 
     /** Returns the approximate size of the applied entries, in bytes. */
-    long written() {
-        return written;
+    long appliedBytes() {
+        return appliedBytes;
     }
 
     long lastApplied() {

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>If such a generation has durable voters, each append costs two syncs. So while one commit
  *       is in flight, new entries wait, and share the next append. The faster follower gets them
  *       all, because no follower applies an entry early. The other one catches up every
- *       {@link #STORED_LAG_LIMIT}, or sooner if a commit is overdue.
+ *       {@link #DURABLE_LAG_LIMIT}, or sooner if a commit is overdue.
  *   <li>It drops an append that only carries the commit index. The next append or heartbeat carries
  *       that index too.
  * </ul>
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * decrements {@code nextIndex} by one for each round trip. This class doubles the step each time.
  *
  * <p>All this is safe, because Raft tolerates late and lost messages, and a leader may send any
- * part of its log. But the entries must be the leader's: the seat calls {@link #end} before another
+ * part of its log. But the entries must be the leader's: the seat calls {@link #reset} before another
  * leader can change its log.
  */
 final class Replication {
@@ -49,9 +49,9 @@ final class Replication {
     static final int HELD_LIMIT = 32;
 
     /** With durable voters: for how long, and by how many entries, the second follower may lag. */
-    static final Duration STORED_LAG_LIMIT = Duration.ofMillis(50);
+    static final Duration DURABLE_LAG_LIMIT = Duration.ofMillis(50);
 
-    static final int STORED_HELD_LIMIT = 512;
+    static final int DURABLE_HELD_LIMIT = 512;
 
     private static final int APPEND_BYTES_LIMIT = 512 << 10;
 
@@ -67,7 +67,7 @@ final class Replication {
 
     // Owned by the coordination context.
     private final Map<String, Follower> followers = new LinkedHashMap<>();
-    private @Nullable Follower quickest;
+    private @Nullable Follower fastest;
 
     /** The last entry that the fastest follower should get at once, rather than its requester. */
     private long awaitedIndex;
@@ -94,7 +94,7 @@ final class Replication {
         private long roundTripNanos;
 
         /** When the oldest unacknowledged append was sent. */
-        private OptionalLong unansweredNanos = OptionalLong.empty();
+        private OptionalLong unackedNanos = OptionalLong.empty();
 
         /** The last entry that this follower should get without a delay. */
         private long urgentIndex;
@@ -105,13 +105,13 @@ final class Replication {
         }
 
         /** Returns the {@code prevLogIndex} to try, as long as no entry has matched. */
-        long soughtIndex() {
+        long probeIndex() {
             return Math.max(0, append.getPreviousLogIndex() - stepBack);
         }
 
         /** Returns the last round trip, or the age of the append in flight if that is longer. */
         long delayNanos(long nowNanos) {
-            return Math.max(roundTripNanos, nowNanos - unansweredNanos.orElse(nowNanos));
+            return Math.max(roundTripNanos, nowNanos - unackedNanos.orElse(nowNanos));
         }
     }
 
@@ -132,7 +132,7 @@ final class Replication {
     void offer(String to, AppendEntriesRequest append) {
         long nowNanos = ticker.nanoTime();
         Follower follower = followers.computeIfAbsent(to, id -> new Follower(id, append));
-        if (tellsOnlyTheCommit(append) && nowNanos - follower.appendedNanos < Seat.HEARTBEAT.toNanos() / 2) {
+        if (isCommitIndexOnly(append) && nowNanos - follower.appendedNanos < Seat.HEARTBEAT_INTERVAL.toNanos() / 2) {
             return;
         }
         follower.appendedNanos = nowNanos;
@@ -142,13 +142,13 @@ final class Replication {
             flushSoon();
         } else if (follower.matchIndex == 0 && follower.stepBack > 0) {
             // The probe carries one entry, because MicroRaft ignores a match at index 0.
-            post(follower, RaftMessages.cut(rest(append, follower.soughtIndex()), 1));
+            transmit(follower, RaftMessages.cut(appendAfter(append, follower.probeIndex()), 1));
         } else {
-            post(follower, append);
+            transmit(follower, append);
         }
     }
 
-    private static boolean tellsOnlyTheCommit(AppendEntriesRequest append) {
+    private static boolean isCommitIndexOnly(AppendEntriesRequest append) {
         // Followers wait for the commit of a generation's first entries, so that is never delayed.
         return append.getLogEntries().isEmpty()
                 && append.getCommitIndex() > Generation.OPENING
@@ -156,7 +156,7 @@ final class Replication {
     }
 
     /** Decides which followers get the next entry at once. Call this before it is appended. */
-    void proposes(Operation operation) {
+    void onPropose(Operation operation) {
         long index = log.lastIndex() + 1;
         Follower requester = requesterOf(operation);
         if (operation.isInternal()) {
@@ -170,37 +170,37 @@ final class Replication {
     }
 
     /** Steps back after a failed consistency check. Returns the response to pass to MicroRaft. */
-    RaftMessage refused(String from, AppendEntriesFailureResponse refusal) {
+    RaftMessage onRejected(String from, AppendEntriesFailureResponse rejection) {
         Follower follower = followers.get(from);
         if (follower == null
                 || follower.matchIndex > 0
-                || refusal.getExpectedNextIndex() != follower.soughtIndex() + 1) {
-            return refusal;
+                || rejection.getExpectedNextIndex() != follower.probeIndex() + 1) {
+            return rejection;
         }
         follower.stepBack = Math.min(2 * follower.stepBack + 1, log.lastIndex());
         // MicroRaft sends the next append only if the rejection matches its own last append.
-        return RaftMessages.withExpectedIndex(refusal, follower.append.getPreviousLogIndex() + 1);
+        return RaftMessages.withExpectedIndex(rejection, follower.append.getPreviousLogIndex() + 1);
     }
 
     /** Whether a follower lacks an entry that it acknowledged: its journal is an old copy. */
-    boolean hasForgotten(String from, AppendEntriesFailureResponse refusal) {
+    boolean hasLostEntries(String from, AppendEntriesFailureResponse rejection) {
         Follower follower = followers.get(from);
         return follower != null
                 && VoterIds.isDurable(from)
                 && follower.matchIndex > 0
-                && refusal.getExpectedNextIndex() <= follower.matchIndex + 1;
+                && rejection.getExpectedNextIndex() <= follower.matchIndex + 1;
     }
 
     /** Records that a follower has acknowledged all entries up to an index. */
-    void matched(String from, long index) {
+    void onAcknowledged(String from, long index) {
         Follower follower = followers.get(from);
         if (follower != null) {
             follower.matchIndex = Math.max(follower.matchIndex, index);
             long now = ticker.nanoTime();
-            follower.unansweredNanos.ifPresent(since -> follower.roundTripNanos = now - since);
-            follower.unansweredNanos = OptionalLong.empty();
-            if (quickest == null || follower.delayNanos(now) < quickest.delayNanos(now)) {
-                quickest = follower;
+            follower.unackedNanos.ifPresent(since -> follower.roundTripNanos = now - since);
+            follower.unackedNanos = OptionalLong.empty();
+            if (fastest == null || follower.delayNanos(now) < fastest.delayNanos(now)) {
+                fastest = follower;
                 flushSoon();
             }
         }
@@ -231,7 +231,7 @@ final class Replication {
         flushing = false;
         for (Follower follower : followers.values()) {
             if (follower.held && isNeeded(follower)) {
-                release(follower);
+                sendHeld(follower);
             } else if (follower.held && !catchingUp) {
                 catchingUp = true;
                 long dueIndex = log.lastIndex();
@@ -245,15 +245,15 @@ final class Replication {
             return false;
         }
         return generation.majority() > 2
-                || log.lastIndex() - follower.sentIndex >= (durable ? STORED_HELD_LIMIT : HELD_LIMIT)
+                || log.lastIndex() - follower.sentIndex >= (durable ? DURABLE_HELD_LIMIT : HELD_LIMIT)
                 || follower.urgentIndex > log.lastApplied()
-                || (follower == quickest && awaitedIndex > log.lastApplied());
+                || (follower == fastest && awaitedIndex > log.lastApplied());
     }
 
     private boolean isCommitInFlight() {
         for (Follower follower : followers.values()) {
             if (follower.sentIndex > log.lastApplied()
-                    && follower.unansweredNanos.isPresent()
+                    && follower.unackedNanos.isPresent()
                     && follower.matchIndex >= Generation.OPENING) {
                 return true;
             }
@@ -266,35 +266,35 @@ final class Replication {
         catchingUp = false;
         boolean mayLag = durable && log.lastApplied() >= dueIndex;
         for (Follower follower : followers.values()) {
-            if (follower.held && mayLag && ticker.nanoTime() - follower.sentNanos < STORED_LAG_LIMIT.toNanos()) {
+            if (follower.held && mayLag && ticker.nanoTime() - follower.sentNanos < DURABLE_LAG_LIMIT.toNanos()) {
                 flushSoon();
             } else if (follower.held) {
-                release(follower);
+                sendHeld(follower);
             }
         }
     }
 
-    private void release(Follower follower) {
+    private void sendHeld(Follower follower) {
         follower.held = false;
-        post(follower, rest(follower.append, follower.append.getPreviousLogIndex()));
+        transmit(follower, appendAfter(follower.append, follower.append.getPreviousLogIndex()));
     }
 
     /**
      * Sends each follower the rest of the log, up to about 4 MiB, and the commit index. Call this
      * when the generation is sealed: a follower that misses the seal has to download all registers.
      */
-    void finish() {
+    void sendRemainingLog() {
         for (Follower follower : followers.values()) {
             int appends = 0;
             do {
-                post(follower, rest(follower.append, follower.sentIndex));
+                transmit(follower, appendAfter(follower.append, follower.sentIndex));
             } while (follower.sentIndex < log.lastApplied() && ++appends < LAST_APPENDS_LIMIT);
         }
     }
 
     /** Returns an append with all entries after an index. This seat must still be the leader. */
-    private AppendEntriesRequest rest(AppendEntriesRequest like, long previousIndex) {
-        return RaftMessages.builder(like)
+    private AppendEntriesRequest appendAfter(AppendEntriesRequest template, long previousIndex) {
+        return RaftMessages.builder(template)
                 .setPreviousLogTerm(log.termAt(previousIndex))
                 .setPreviousLogIndex(previousIndex)
                 .setCommitIndex(log.lastApplied())
@@ -302,24 +302,24 @@ final class Replication {
                 .build();
     }
 
-    private void post(Follower follower, AppendEntriesRequest append) {
+    private void transmit(Follower follower, AppendEntriesRequest append) {
         AppendEntriesRequest fitting = RaftMessages.cut(append, APPEND_BYTES_LIMIT);
         follower.sentIndex =
                 fitting.getPreviousLogIndex() + fitting.getLogEntries().size();
-        if (follower.unansweredNanos.isEmpty()) {
-            follower.unansweredNanos = OptionalLong.of(ticker.nanoTime());
+        if (follower.unackedNanos.isEmpty()) {
+            follower.unackedNanos = OptionalLong.of(ticker.nanoTime());
         }
         follower.sentNanos = ticker.nanoTime();
         send.accept(follower.id, fitting);
         if (!fitting.getLogEntries().isEmpty()) {
-            log.store();
+            log.startSync();
         }
     }
 
     /** Forgets the state of the followers, because this seat is no longer the leader. */
-    void end() {
+    void reset() {
         followers.clear();
-        quickest = null;
+        fastest = null;
         awaitedIndex = 0;
     }
 }

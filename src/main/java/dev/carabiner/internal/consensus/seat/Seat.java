@@ -58,19 +58,19 @@ import java.util.stream.Stream;
  * applied entry, waits until the {@code Storage} has synced the state on which it depends.
  */
 public final class Seat {
-    static final Duration HEARTBEAT = Duration.ofMillis(100);
+    static final Duration HEARTBEAT_INTERVAL = Duration.ofMillis(100);
 
     /** How long a follower waits for its leader, on the {@link SeatClock}, which may run slowly. */
-    public static final Duration TIMEOUT = Duration.ofMillis(500);
+    public static final Duration ELECTION_TIMEOUT = Duration.ofMillis(500);
     /** How long a leader may be silent before this seat ignores it, even if MicroRaft does not. */
-    private static final Duration LEADER_TIMEOUT = TIMEOUT.multipliedBy(2);
+    private static final Duration LEADER_TIMEOUT = ELECTION_TIMEOUT.multipliedBy(2);
 
     private static final Duration ELECTION_DELAY = Duration.ofMillis(150);
     /** How many bytes of operations may be in flight. */
-    private static final long MAX_PENDING_BYTES = 32 << 20;
+    private static final long PENDING_BYTES_LIMIT = 32 << 20;
 
     /** The largest factor by which failed elections widen the random part of the next timeout. */
-    private static final int PATIENCE_LIMIT = 8;
+    private static final int BACKOFF_LIMIT = 8;
 
     /** A response may wait for two syncs of the follower, and then for two of the leader. */
     private static final int SYNCS_IN_A_TIMEOUT = 4;
@@ -84,13 +84,13 @@ public final class Seat {
     private final Timers timers;
     private final boolean parked;
     private final boolean durable;
-    private final SeatListener callbacks;
+    private final SeatListener listener;
     private final RaftNode node;
     private final RegisterStateMachine stateMachine;
     private final SeatLog log;
     private final Storage storage;
     private final Replication replication;
-    private final Map<String, Long> silentNanos = new HashMap<>();
+    private final Map<String, Long> noLeaderReportNanos = new HashMap<>();
 
     /**
      * The timeout that this member's disk needs. A leader keeps the value from its election, so it
@@ -98,11 +98,11 @@ public final class Seat {
      */
     private Duration diskTimeout = Duration.ZERO;
 
-    private long leaderHeardNanos;
-    private long leavesFirstUntilNanos;
-    private int heardTerm;
+    private long leaderContactNanos;
+    private long preVoteAfterNanos;
+    private int contactTerm;
     private long pendingBytes;
-    private boolean founder;
+    private boolean preferred;
     /** Whether this seat has been the leader, and has granted no vote since. */
     private boolean ledLast;
     /** The last term in which this seat was the leader. */
@@ -110,7 +110,7 @@ public final class Seat {
     /** The index of the first entry of that term. */
     private long ledIndex;
 
-    private boolean teaching;
+    private boolean forcingTerm;
     private boolean sealing;
     private boolean ended;
 
@@ -118,55 +118,54 @@ public final class Seat {
      * @param parked whether the generation has too few voters to serve. The seat then accepts only
      *     internal operations
      */
-    public Seat(
-            SeatState state, String self, ConsensusEnvironment environment, boolean parked, SeatListener callbacks) {
+    public Seat(SeatState state, String self, ConsensusEnvironment environment, boolean parked, SeatListener listener) {
         LogLimits logLimits = environment.logLimits();
         this.generation = state.generation();
         this.durable = generation.hasDurableVoter();
-        this.heardTerm = state.term();
+        this.contactTerm = state.term();
         this.self = new Voter(self);
         this.parked = parked;
-        this.callbacks = callbacks;
+        this.listener = listener;
         this.timers = environment.timers();
         this.clock = new SeatClock(
                 environment.ticker(), () -> longer(environment.timeout().get(), diskTimeout));
         this.storage = environment.storage();
         this.executor = new SeatExecutor(timers, clock);
-        int place = generation.voters().indexOf(self);
+        int voterIndex = generation.voters().indexOf(self);
         this.stateMachine = new RegisterStateMachine(
                 generation,
                 state.start().registers(),
                 logLimits,
                 environment.tokens(),
-                this::applied,
-                (at, entry, answer) -> {
-                    environment.listener().applied(self, at, entry.plain(), answer);
-                    if (entry instanceof Operation.Requested own && own.voter() == place) {
-                        afterStored(at.index(), () -> callbacks.answered(own.call(), answer));
+                this::onStateMachineEvent,
+                (at, entry, result) -> {
+                    environment.listener().onApplied(self, at, entry.plain(), result);
+                    if (entry instanceof Operation.Requested own && own.voter() == voterIndex) {
+                        afterStored(at.index(), () -> listener.onResult(own.call(), result));
                     }
                 });
         this.log = new SeatLog(state, environment.storage(), stateMachine::lastApplied);
-        this.replication = new Replication(generation, log, environment, callbacks::send);
-        this.node = RaftNodes.builder(state, this.self, logLimits, this::post)
+        this.replication = new Replication(generation, log, environment, listener::send);
+        this.node = RaftNodes.builder(state, this.self, logLimits, this::onOutgoing)
                 .setExecutor(executor)
                 .setStateMachine(stateMachine)
                 .setStore(log)
-                .setRandom(SeatClock.wide(
+                .setRandom(SeatClock.electionJitter(
                         environment.random(),
                         () -> diskTimeout,
-                        () -> durable ? Math.max(1, Math.min(state.term() - heardTerm, PATIENCE_LIMIT)) : 1))
+                        () -> durable ? Math.max(1, Math.min(state.term() - contactTerm, BACKOFF_LIMIT)) : 1))
                 .setClock(clock)
                 .setRaftNodeReportListener(report -> {
                     int term = report.getTerm().getTerm();
                     if (report.getRole() != RaftRole.LEADER) {
-                        replication.end();
+                        replication.reset();
                     } else if (term != ledTerm) {
                         ledTerm = term;
                         ledLast = true;
-                        environment.listener().leads(self, generation, term);
-                        executor.afterwards(() -> {
+                        environment.listener().onElected(self, generation, term);
+                        executor.whenIdle(() -> {
                             ledIndex = log.lastIndex();
-                            callbacks.leads();
+                            listener.onElected();
                         });
                     }
                 })
@@ -180,21 +179,21 @@ public final class Seat {
     /**
      * Starts the Raft node as a follower.
      *
-     * @param first the preferred leader; empty if there is none. It does not wait for pre-votes,
+     * @param preferredLeader the preferred leader; empty if there is none. It does not wait for pre-votes,
      *     and the other voters delay their own pre-votes by two heartbeats
      */
-    public void start(String first) {
-        heard();
-        founder = first.equals(self.id());
-        leavesFirstUntilNanos = first.isEmpty() || founder ? 0 : 2 * HEARTBEAT.toNanos();
+    public void start(String preferredLeader) {
+        recordLeaderContact();
+        preferred = preferredLeader.equals(self.id());
+        preVoteAfterNanos = preferredLeader.isEmpty() || preferred ? 0 : 2 * HEARTBEAT_INTERVAL.toNanos();
         var unused = node.start();
-        if (founder && generation.voters().size() > 1) {
+        if (preferred && generation.voters().size() > 1) {
             // Grant the pre-votes locally: the seal or the forming has already chosen this voter.
             others().limit(generation.majority() - 1L)
                     .forEach(voter -> node.handle(RaftMessages.preVoted(
                             generation.toString(), voter, node.getTerm().getTerm() + 1, true)));
         }
-        watch();
+        tick();
     }
 
     private static Duration longer(Duration one, Duration other) {
@@ -205,16 +204,16 @@ public final class Seat {
         return generation.voters().stream().map(Voter::new).filter(voter -> !voter.equals(self));
     }
 
-    private void post(String to, RaftMessage message) {
-        if (message instanceof VoteRequest && isUntimelyVote(message)) {
+    private void onOutgoing(String to, RaftMessage message) {
+        if (message instanceof VoteRequest && isBlockedVote(message)) {
             // Step down. Otherwise this candidate would raise its term with each withheld request,
             // beyond the term of a candidate with a longer log.
-            executor.afterwards(() -> enterTerm(message.getTerm() + 1));
+            executor.whenIdle(() -> forceTerm(message.getTerm() + 1));
         }
-        if (ended || teaching || Generation.isVacant(to) || isUntimelyVote(message)) {
+        if (ended || forcingTerm || Generation.isVacant(to) || isBlockedVote(message)) {
             return;
         }
-        if (message instanceof PreVoteRequest && (leavesFoundingToFirst() || awaitsTurn(to, message))) {
+        if (message instanceof PreVoteRequest && (awaitsFounder() || delaysPreVote(to, message))) {
             return;
         }
         if (message instanceof VoteResponse vote && vote.isGranted()) {
@@ -223,13 +222,13 @@ public final class Seat {
         if (message instanceof AppendEntriesRequest append) {
             replication.offer(to, append);
         } else {
-            log.afterStored(() -> callbacks.send(to, message));
+            log.afterStored(() -> listener.send(to, message));
         }
     }
 
-    private boolean isUntimelyVote(RaftMessage message) {
+    private boolean isBlockedVote(RaftMessage message) {
         return RaftMessages.candidacy(generation, message)
-                .filter(end -> !callbacks.mayVoteFor(((Voter) message.getSender()).id(), end))
+                .filter(end -> !listener.mayVoteFor(((Voter) message.getSender()).id(), end))
                 .isPresent();
     }
 
@@ -238,22 +237,22 @@ public final class Seat {
      * a single voter applies an entry before its sync.
      */
     private void afterStored(long index, Runnable task) {
-        log.afterStored(index, () -> executor.afterwards(task));
+        log.afterStored(index, () -> executor.whenIdle(task));
     }
 
-    private boolean leavesFoundingToFirst() {
-        return generation.isFirst() && !founder && stateMachine.lastApplied() == 0 && !mayHaveServed();
+    private boolean awaitsFounder() {
+        return generation.isFirst() && !preferred && stateMachine.lastApplied() == 0 && !mayHaveServed();
     }
 
     /** Delays a pre-vote while another voter has precedence. Returns whether it did. */
-    private boolean awaitsTurn(String to, RaftMessage message) {
-        Duration left = Duration.ofNanos(leavesFirstUntilNanos - clock.agedNanos());
+    private boolean delaysPreVote(String to, RaftMessage message) {
+        Duration left = Duration.ofNanos(preVoteAfterNanos - clock.elapsedNanos());
         if (left.isNegative() || left.isZero()) {
             return false;
         }
         Timers.Timer unused = timers.after(left, () -> {
             if (!ended && leader().isEmpty()) {
-                callbacks.send(to, message);
+                listener.send(to, message);
             }
         });
         return true;
@@ -264,7 +263,7 @@ public final class Seat {
         if (message instanceof AppendEntriesSuccessResponse appended) {
             // MicroRaft counts the leader toward the majority, so the leader must sync first.
             log.afterStored(appended.getLastLogIndex(), () -> handle(from, message));
-        } else if (!isUntimelyVote(message)) {
+        } else if (!isBlockedVote(message)) {
             handle(from, message);
         }
     }
@@ -274,27 +273,27 @@ public final class Seat {
             return;
         }
         int term = node.getTerm().getTerm();
-        if (isAnswer(message) && message.getTerm() < term) {
+        if (isResponse(message) && message.getTerm() < term) {
             return; // term
         }
         if (message instanceof PreVoteResponse refusal && !refusal.isGranted() && refusal.getTerm() > term + 1) {
-            teach(refusal.getTerm()); // term of a refusal
+            forceTermIfLeaderless(refusal.getTerm()); // term of a refusal
             return;
         }
         if (message instanceof AppendEntriesRequest append) {
             if (append.getTerm() >= term) {
-                heard();
+                recordLeaderContact();
             }
-            node.handle(RaftMessages.withCommitIndex(append, committed(append)));
+            node.handle(RaftMessages.withCommitIndex(append, commitIndexAfter(append)));
         } else if (message instanceof AppendEntriesFailureResponse refusal) {
-            if (refusal.getTerm() == term && replication.hasForgotten(from, refusal)) {
-                enterTerm(term + 1); // Step down: only a new leader resends acknowledged entries.
+            if (refusal.getTerm() == term && replication.hasLostEntries(from, refusal)) {
+                forceTerm(term + 1); // Step down: only a new leader resends acknowledged entries.
             } else {
-                node.handle(replication.refused(from, refusal));
+                node.handle(replication.onRejected(from, refusal));
             }
         } else {
             if (message instanceof AppendEntriesSuccessResponse appended) {
-                replication.matched(from, appended.getLastLogIndex());
+                replication.onAcknowledged(from, appended.getLastLogIndex());
             }
             node.handle(message);
         }
@@ -306,9 +305,9 @@ public final class Seat {
      * <p>An entry of the current term is committed when a majority has it (Raft, section 5.4.2).
      * Where two voters are a majority, the leader and this follower suffice, so the follower need
      * not wait for the leader's commit index. There are two exceptions. Only the leader commits a
-     * seal: see {@link #successors}. And with durable voters, the leader may not have synced yet.
+     * seal: see {@link #possibleSuccessors}. And with durable voters, the leader may not have synced yet.
      */
-    private long committed(AppendEntriesRequest append) {
+    private long commitIndexAfter(AppendEntriesRequest append) {
         List<LogEntry> entries = append.getLogEntries();
         long last = append.getPreviousLogIndex() + entries.size();
         if (last < stateMachine.lastApplied()) {
@@ -325,22 +324,22 @@ public final class Seat {
         return generation.majority() == 2 && !durable;
     }
 
-    private static boolean isAnswer(RaftMessage message) {
+    private static boolean isResponse(RaftMessage message) {
         return message instanceof AppendEntriesSuccessResponse
                 || message instanceof AppendEntriesFailureResponse
                 || message instanceof VoteResponse
                 || message instanceof PreVoteResponse;
     }
 
-    private void heard() {
-        leaderHeardNanos = clock.agedNanos();
-        heardTerm = node.getTerm().getTerm();
-        silentNanos.clear();
+    private void recordLeaderContact() {
+        leaderContactNanos = clock.elapsedNanos();
+        contactTerm = node.getTerm().getTerm();
+        noLeaderReportNanos.clear();
     }
 
     /** Records that another voter has received nothing from a leader for an election timeout. */
-    public void heardSilence(String from) {
-        silentNanos.put(from, clock.agedNanos());
+    public void onNoLeaderReport(String from) {
+        noLeaderReportNanos.put(from, clock.elapsedNanos());
     }
 
     /**
@@ -348,62 +347,62 @@ public final class Seat {
      * timeout. The remaining voters start their elections one after the other, to avoid a split
      * vote. If the leader still runs, the voters that are connected to it refuse the pre-vote.
      */
-    public void lost(String peer) {
+    public void onDisconnected(String peer) {
         if (!ended && leader().filter(peer::equals).isPresent()) {
             List<String> rest =
                     generation.members().filter(id -> !id.equals(peer)).toList();
-            clock.skip(TIMEOUT);
-            leaderHeardNanos = clock.agedNanos() - LEADER_TIMEOUT.toNanos();
-            leavesFirstUntilNanos = clock.agedNanos()
+            clock.skip(ELECTION_TIMEOUT);
+            leaderContactNanos = clock.elapsedNanos() - LEADER_TIMEOUT.toNanos();
+            preVoteAfterNanos = clock.elapsedNanos()
                     + ELECTION_DELAY.multipliedBy(rest.indexOf(self.id())).toNanos();
         }
     }
 
-    private void watch() {
+    private void tick() {
         if (ended) {
             return;
         }
-        Timers.Timer unused = timers.within(HEARTBEAT, this::watch);
+        Timers.Timer unused = timers.within(HEARTBEAT_INTERVAL, this::tick);
         executor.execute(() -> {});
         if (!isLeader()) {
             diskTimeout =
                     Collections.min(List.of(storage.syncTime().multipliedBy(SYNCS_IN_A_TIMEOUT), DISK_TIMEOUT_LIMIT));
         }
-        long silent = clock.agedNanos() - leaderHeardNanos;
+        long silent = clock.elapsedNanos() - leaderContactNanos;
         if (isLeader()) {
-            heard();
-        } else if (silent > TIMEOUT.toNanos()) {
-            others().map(Voter::id).filter(id -> !Generation.isVacant(id)).forEach(callbacks::tellSilence);
+            recordLeaderContact();
+        } else if (silent > ELECTION_TIMEOUT.toNanos()) {
+            others().map(Voter::id).filter(id -> !Generation.isVacant(id)).forEach(listener::reportNoLeader);
             if (isLeaderSilent() && node.getTerm().getLeaderEndpoint() != null) {
-                teach(node.getTerm().getTerm() + 1); // silence
+                forceTermIfLeaderless(node.getTerm().getTerm() + 1); // silence
             }
         }
     }
 
     /** Forces a later term, if a majority that includes this seat reports no leader. */
-    private void teach(int term) {
-        long now = clock.agedNanos();
-        long silent = silentNanos.values().stream()
-                .filter(at -> now - at < 3 * HEARTBEAT.toNanos())
+    private void forceTermIfLeaderless(int term) {
+        long now = clock.elapsedNanos();
+        long silent = noLeaderReportNanos.values().stream()
+                .filter(at -> now - at < 3 * HEARTBEAT_INTERVAL.toNanos())
                 .count();
-        boolean selfSilent = now - leaderHeardNanos > TIMEOUT.toNanos() && !isLeader();
+        boolean selfSilent = now - leaderContactNanos > ELECTION_TIMEOUT.toNanos() && !isLeader();
         if (selfSilent && silent + 1 >= generation.majority()) {
-            enterTerm(term);
+            forceTerm(term);
         }
     }
 
-    private void enterTerm(int term) {
-        teaching = true;
+    private void forceTerm(int term) {
+        forcingTerm = true;
         // Every log, even an empty one, is more up to date than a last term of -1: no vote is
         // granted.
         node.handle(
                 RaftMessages.vote(generation.toString(), others().findFirst().orElseThrow(), term, -1, 0, false));
-        teaching = false;
+        forcingTerm = false;
     }
 
     /** Whether the leader has been silent for {@link #LEADER_TIMEOUT}, or has disconnected. */
     private boolean isLeaderSilent() {
-        return clock.agedNanos() - leaderHeardNanos >= LEADER_TIMEOUT.toNanos();
+        return clock.elapsedNanos() - leaderContactNanos >= LEADER_TIMEOUT.toNanos();
     }
 
     public boolean isLeader() {
@@ -411,7 +410,7 @@ public final class Seat {
     }
 
     /** Whether this seat leads and has committed an entry of its term, and so all earlier ones. */
-    public boolean isConfirmed() {
+    public boolean isConfirmedLeader() {
         return isLeader() && stateMachine.lastApplied() >= ledIndex;
     }
 
@@ -445,24 +444,24 @@ public final class Seat {
             return;
         }
         int bytes = OperationCodec.bytes(operation);
-        if (pendingBytes > 0 && pendingBytes + bytes > MAX_PENDING_BYTES) {
+        if (pendingBytes > 0 && pendingBytes + bytes > PENDING_BYTES_LIMIT) {
             done.accept(new Answer.Refused(Answer.Reason.BUSY));
             return;
         }
         pendingBytes += bytes;
         sealing = operation instanceof Operation.Seal;
-        replication.proposes(operation);
+        replication.onPropose(operation);
         boolean[] returned = {false};
         var unused = node.<Answer>replicate(operation).whenComplete((outcome, failure) -> {
             pendingBytes -= bytes;
-            Answer answer = failure == null ? outcome.getResult() : answer(failure, returned[0]);
-            if (operation instanceof Operation.Seal && !(answer instanceof Answer.Applied)) {
+            Answer result = failure == null ? outcome.getResult() : resultOf(failure, returned[0]);
+            if (operation instanceof Operation.Seal && !(result instanceof Answer.Applied)) {
                 sealing = false;
             }
-            if (answer instanceof Answer.Applied applied) {
-                afterStored(applied.at().index(), () -> done.accept(answer));
+            if (result instanceof Answer.Applied applied) {
+                afterStored(applied.at().index(), () -> done.accept(result));
             } else {
-                executor.afterwards(() -> done.accept(answer));
+                executor.whenIdle(() -> done.accept(result));
             }
         });
         returned[0] = true;
@@ -470,12 +469,12 @@ public final class Seat {
 
     /**
      * Whether the follower that requested an operation has already applied its entry, and so needs
-     * no response: see {@link #committed}.
+     * no response: see {@link #commitIndexAfter}.
      */
-    public boolean isKnownToRequester(Operation operation, Answer answer) {
+    public boolean isKnownToRequester(Operation operation, Answer result) {
         return appliesEarly()
                 && !sealing
-                && answer instanceof Answer.Applied applied
+                && result instanceof Answer.Applied applied
                 && replication.requesterHas(operation, applied.at().index());
     }
 
@@ -496,12 +495,12 @@ public final class Seat {
     }
 
     /** Returns the registers with the unapplied entries too, because those may be committed. */
-    public Registers withTail() {
-        return stateMachine.with(log.unapplied());
+    public Registers withUnappliedEntries() {
+        return stateMachine.withEntries(log.unapplied());
     }
 
     /** Returns the voters of each later generation that may have begun unknown to this seat. */
-    public Stream<List<String>> successors() {
+    public Stream<List<String>> possibleSuccessors() {
         // If this seat was the last leader, no other seat can have committed its seal.
         return log.unapplied().values().stream()
                 .filter(entry -> entry instanceof Operation.Seal && !ledLast)
@@ -509,18 +508,18 @@ public final class Seat {
     }
 
     public long logBytes() {
-        return stateMachine.written();
+        return stateMachine.appliedBytes();
     }
 
-    public Registers now() {
-        return stateMachine.now();
+    public Registers registers() {
+        return stateMachine.registers();
     }
 
     /**
      * @param appended whether the operation reached the log. Then it may be committed even if
      *     MicroRaft reports "not leader": another voter may have the entry, and be elected
      */
-    private static Answer answer(Throwable failure, boolean appended) {
+    private static Answer resultOf(Throwable failure, boolean appended) {
         if (appended) {
             return new Answer.Unknown();
         }
@@ -531,27 +530,27 @@ public final class Seat {
                         : new Answer.Unknown();
     }
 
-    private void applied(RegisterStateMachine.Event event) {
+    private void onStateMachineEvent(RegisterStateMachine.Event event) {
         afterStored(stateMachine.lastApplied(), () -> {
             if (ended) {
                 return;
             }
             switch (event) {
-                case FIRST -> {
-                    callbacks.committed();
+                case FIRST_APPLIED -> {
+                    listener.onFirstCommit();
                     if (generation.isFirst() && isLeader()) {
                         var unused = node.replicate(new Operation.Begin());
                     }
                 }
-                case FULL -> {
+                case LOG_FULL -> {
                     if (isLeader() && !sealing) {
-                        callbacks.full();
+                        listener.onLogFull();
                     }
                 }
-                case FAILED -> callbacks.failed(stateMachine.failure());
+                case FAILED -> listener.onFailed(stateMachine.failure());
                 case SEALED -> {
-                    replication.finish();
-                    callbacks.sealed(stateMachine.seal(), stateMachine.now());
+                    replication.sendRemainingLog();
+                    listener.onSealed(stateMachine.seal(), stateMachine.registers());
                 }
             }
         });
@@ -562,7 +561,7 @@ public final class Seat {
         if (!ended) {
             var unused = node.terminate();
             ended = true;
-            replication.end();
+            replication.reset();
             executor.end();
         }
     }

@@ -25,14 +25,14 @@ import java.util.random.RandomGenerator;
 final class SeatClock extends Clock {
     static final int SPEED = 10;
 
-    private static final Duration HEARTBEAT = Duration.ofSeconds(1).dividedBy(SPEED);
+    private static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(1).dividedBy(SPEED);
     /** Larger than any timeout, because MicroRaft uses the time 0 for "never received". */
     private static final long FIRST_MILLIS = 1_000_000;
 
     private final Ticker ticker;
     private final Supplier<Duration> timeout;
     private long lastNanos;
-    private long agedNanos;
+    private long elapsedNanos;
 
     SeatClock(Ticker ticker, Supplier<Duration> timeout) {
         this.timeout = timeout;
@@ -41,10 +41,10 @@ final class SeatClock extends Clock {
     }
 
     /** Advances the clock. The executor calls this before it runs MicroRaft. */
-    void turn() {
+    void advance() {
         long now = ticker.nanoTime();
-        long least = Seat.TIMEOUT.toMillis();
-        agedNanos += Math.min(now - lastNanos, 2 * HEARTBEAT.toNanos())
+        long least = Seat.ELECTION_TIMEOUT.toMillis();
+        elapsedNanos += Math.min(now - lastNanos, 2 * HEARTBEAT_INTERVAL.toNanos())
                 * least
                 / Math.max(least, timeout.get().toMillis());
         lastNanos = now;
@@ -52,16 +52,16 @@ final class SeatClock extends Clock {
 
     /** Moves the clock forward at once. */
     void skip(Duration time) {
-        agedNanos += time.toNanos();
+        elapsedNanos += time.toNanos();
     }
 
     /** Returns the seat's age: real time without pauses, slowed down or skipped ahead. */
-    long agedNanos() {
-        return agedNanos;
+    long elapsedNanos() {
+        return elapsedNanos;
     }
 
     /** Converts the delay of a MicroRaft timer to real time. */
-    static Duration real(Duration raft) {
+    static Duration toRealTime(Duration raft) {
         return Duration.ofNanos(raft.toNanos() / SPEED);
     }
 
@@ -70,22 +70,22 @@ final class SeatClock extends Clock {
      * on this clock, or 10 ms of real time, which would cause split votes.
      *
      * @param least a fixed addition, for the syncs of the candidate and its voters
-     * @param patience multiplies the range, where votes have to wait for slow disks
+     * @param backoff multiplies the range, where votes have to wait for slow disks
      */
-    static Random wide(RandomGenerator random, Supplier<Duration> least, IntSupplier patience) {
+    static Random electionJitter(RandomGenerator random, Supplier<Duration> least, IntSupplier backoff) {
         return new Random(0) {
             private static final long serialVersionUID = 1L;
 
             @Override
             public int nextInt(int bound) {
-                return (int) least.get().toMillis() * SPEED + random.nextInt(bound * 2 * SPEED * patience.getAsInt());
+                return (int) least.get().toMillis() * SPEED + random.nextInt(bound * 2 * SPEED * backoff.getAsInt());
             }
         };
     }
 
     @Override
     public long millis() {
-        return FIRST_MILLIS + agedNanos * SPEED / 1_000_000;
+        return FIRST_MILLIS + elapsedNanos * SPEED / 1_000_000;
     }
 
     @Override

@@ -15,7 +15,7 @@ final class SeatExecutor implements RaftNodeExecutor {
     private final Timers timers;
     private final SeatClock clock;
     private final Deque<Runnable> waiting = new ArrayDeque<>();
-    private final Deque<Runnable> afterwards = new ArrayDeque<>();
+    private final Deque<Runnable> idleTasks = new ArrayDeque<>();
     private boolean running;
     private boolean ended;
 
@@ -31,7 +31,7 @@ final class SeatExecutor implements RaftNodeExecutor {
             return;
         }
         running = true;
-        clock.turn();
+        clock.advance();
         try {
             for (Runnable next = waiting.poll(); next != null; next = waiting.poll()) {
                 next.run();
@@ -39,7 +39,7 @@ final class SeatExecutor implements RaftNodeExecutor {
         } finally {
             running = false;
         }
-        for (Runnable next = afterwards.poll(); next != null; next = afterwards.poll()) {
+        for (Runnable next = idleTasks.poll(); next != null; next = idleTasks.poll()) {
             next.run();
         }
     }
@@ -48,9 +48,9 @@ final class SeatExecutor implements RaftNodeExecutor {
      * Runs a task when MicroRaft has no tasks left. It has then produced all its messages, and the
      * task may safely use the seat, or end it.
      */
-    void afterwards(Runnable task) {
+    void whenIdle(Runnable task) {
         if (running) {
-            afterwards.add(task);
+            idleTasks.add(task);
         } else {
             task.run();
         }
@@ -64,15 +64,16 @@ final class SeatExecutor implements RaftNodeExecutor {
     @Override
     public void schedule(Runnable task, long delay, TimeUnit unit) {
         if (!ended) {
-            Duration real = SeatClock.real(Duration.ofNanos(unit.toNanos(delay)));
+            Duration real = SeatClock.toRealTime(Duration.ofNanos(unit.toNanos(delay)));
             Runnable unlessEnded = () -> {
                 if (!ended) {
                     execute(task);
                 }
             };
             // Only heartbeats may fire early. Election timeouts must keep their random lengths.
-            Timers.Timer unused =
-                    real.equals(Seat.HEARTBEAT) ? timers.within(real, unlessEnded) : timers.after(real, unlessEnded);
+            Timers.Timer unused = real.equals(Seat.HEARTBEAT_INTERVAL)
+                    ? timers.within(real, unlessEnded)
+                    : timers.after(real, unlessEnded);
         }
     }
 

@@ -11,26 +11,26 @@ public interface SeatListener {
     void send(String to, RaftMessage message);
 
     /** Notifies another voter that this seat has timed out waiting for a leader. */
-    void tellSilence(String to);
+    void reportNoLeader(String to);
 
     /** This seat has applied an operation that its member forwarded to the leader. */
-    void answered(long call, Answer answer);
+    void onResult(long call, Answer result);
 
     /** Whether this seat may vote for a candidate, even itself: see {@code RestartCheck}. */
     boolean mayVoteFor(String voter, Packet.LogEnd candidate);
 
     /** The generation has committed its first entry. */
-    void committed();
+    void onFirstCommit();
 
     /** This seat has become the leader. */
-    void leads();
+    void onElected();
 
     /** The seal is applied. The next generation begins with these registers. */
-    void sealed(Operation.Seal seal, Registers registers);
+    void onSealed(Operation.Seal seal, Registers registers);
 
     /** This seat is the leader, and should seal the generation because its log is full. */
-    void full();
+    void onLogFull();
 
     /** Applying an entry has failed, so this seat's registers may differ from the other voters'. */
-    void failed(Throwable cause);
+    void onFailed(Throwable cause);
 }

@@ -69,7 +69,7 @@ public final class SeatLog extends NopRaftStore {
     }
 
     /** Starts to sync all entries. A leader does so in parallel with its followers. */
-    void store() {
+    void startSync() {
         storage.flush();
     }
 

@@ -58,7 +58,7 @@ final class WrittenFormatTest {
 
     @Test
     void cluster_formedFromNothing_switchesAtOnce() {
-        format.begins("a", Generation.first(1, "a", List.of("a")), new Registers());
+        format.onGeneration("a", Generation.first(1, "a", List.of("a")), new Registers());
 
         assertThat(after(1, Format.NEWEST, true)).isEqualTo(Format.NEWEST);
     }
@@ -68,7 +68,7 @@ final class WrittenFormatTest {
         ringIn(Format.NEWEST);
         assertThat(after(3, Format.NEWEST, true)).isEqualTo(Format.NEWEST);
 
-        format.leaves("a", Generation.first(1, "a", List.of("a")));
+        format.onLeave("a", Generation.first(1, "a", List.of("a")));
         ringIn(Format.OLDEST);
 
         assertThat(after(3, Format.NEWEST, true)).isEqualTo(Format.OLDEST);

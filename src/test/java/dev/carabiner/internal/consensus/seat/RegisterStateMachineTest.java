@@ -54,9 +54,9 @@ class RegisterStateMachineTest {
         assertThat(stateMachine.runOperation(3, new Operation.Seal(GENERATION.voters(), "a")))
                 .isEqualTo(SEALED);
 
-        assertThat(stateMachine.now()).isEqualTo(new Registers());
+        assertThat(stateMachine.registers()).isEqualTo(new Registers());
         assertThat(stateMachine.seal()).isEqualTo(SEAL);
-        assertThat(events).containsExactly(Event.FIRST, Event.SEALED);
+        assertThat(events).containsExactly(Event.FIRST_APPLIED, Event.SEALED);
     }
 
     @Test
@@ -67,9 +67,9 @@ class RegisterStateMachineTest {
 
         assertThat(stateMachine.runOperation(20, write(Version.NONE, "x"))).isEqualTo(SEALED);
 
-        assertThat(stateMachine.now()).isEqualTo(new Registers());
+        assertThat(stateMachine.registers()).isEqualTo(new Registers());
         assertThat(stateMachine.seal().voters()).isEqualTo(GENERATION.voters());
-        assertThat(events).containsExactly(Event.FIRST, Event.FULL, Event.SEALED);
+        assertThat(events).containsExactly(Event.FIRST_APPLIED, Event.LOG_FULL, Event.SEALED);
     }
 
     @Test
@@ -110,7 +110,7 @@ class RegisterStateMachineTest {
         assertThatThrownBy(() -> stateMachine.takeSnapshot(1, chunk -> {})).hasMessageContaining("a seal before");
 
         assertThat(stateMachine.runOperation(2, write(Version.NONE, "x"))).isEqualTo(new Answer.Unknown());
-        assertThat(stateMachine.now()).isEqualTo(new Registers());
+        assertThat(stateMachine.registers()).isEqualTo(new Registers());
         assertThat(events).containsExactly(Event.FAILED);
     }
 }

@@ -53,7 +53,7 @@ class ReplicationTest {
         add(READ);
         for (String follower : followers) {
             replication.offer(follower, appendAfter(0));
-            replication.matched(follower, 3);
+            replication.onAcknowledged(follower, 3);
             applied = 3;
         }
         sent.clear();
@@ -80,7 +80,7 @@ class ReplicationTest {
 
     /** @param idle the followers whose last append is answered, so that MicroRaft sends another */
     private void propose(Replication replication, Operation operation, String... idle) {
-        replication.proposes(operation);
+        replication.onPropose(operation);
         add(operation);
         for (String follower : idle) {
             replication.offer(follower, appendAfter(log.lastIndex() - 1));
@@ -113,7 +113,7 @@ class ReplicationTest {
         assertThat(replication.requesterHas(OF_C, 4))
                 .as("the append may be lost")
                 .isFalse();
-        replication.matched("c", 4);
+        replication.onAcknowledged("c", 4);
         assertThat(replication.requesterHas(OF_C, 4)).isTrue();
     }
 
@@ -126,7 +126,7 @@ class ReplicationTest {
         propose(replication, OF_C);
         assertThat(sentWithin(Duration.ofMillis(1))).isEmpty();
 
-        replication.matched("dir:1:b", 4);
+        replication.onAcknowledged("dir:1:b", 4);
         applied = 4;
         replication.offer("dir:1:b", appendAfter(4));
         propose(replication, OF_C);
@@ -138,10 +138,10 @@ class ReplicationTest {
         Replication replication = leading("dir:1:b", "dir:2:c");
         propose(replication, READ, "dir:1:b", "dir:2:c");
         assertThat(sentWithin(Duration.ZERO)).containsExactly("dir:1:b[4]");
-        replication.matched("dir:1:b", 4);
+        replication.onAcknowledged("dir:1:b", 4);
         applied = 4;
 
-        assertThat(sentWithin(Replication.STORED_LAG_LIMIT.minusMillis(1))).isEmpty();
+        assertThat(sentWithin(Replication.DURABLE_LAG_LIMIT.minusMillis(1))).isEmpty();
         assertThat(sentWithin(Duration.ofMillis(1))).containsExactly("dir:2:c[4]");
     }
 
@@ -158,7 +158,7 @@ class ReplicationTest {
         Replication replication = leading("b", "c");
         propose(replication, OF_C, "b", "c");
         assertThat(sentWithin(Duration.ofMillis(4))).containsExactly("c[4]");
-        replication.matched("c", 4);
+        replication.onAcknowledged("c", 4);
         applied = 4;
 
         propose(replication, READ, "c");
@@ -181,7 +181,7 @@ class ReplicationTest {
         Replication replication = leading("b", "c");
         propose(replication, READ, "b", "c");
         assertThat(sentWithin(Replication.CATCH_UP_DELAY)).containsExactly("b[4]", "c[4]");
-        replication.matched("c", 4);
+        replication.onAcknowledged("c", 4);
         applied = 4;
 
         propose(replication, READ, "c");
@@ -203,7 +203,7 @@ class ReplicationTest {
         assertThat(sentWithin(Duration.ZERO)).containsExactly("c[5]");
         applied = 5;
 
-        replication.finish();
+        replication.sendRemainingLog();
         assertThat(sent).containsExactly("b[4]", "b[5]", "c[]");
     }
 

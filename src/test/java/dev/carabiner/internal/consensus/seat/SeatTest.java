@@ -41,7 +41,7 @@ class SeatTest {
     private Seat seat(Generation generation, boolean parked) {
         ConsensusListener listener = new ConsensusListener() {
             @Override
-            public void applied(String member, Version at, Operation operation, Answer answer) {
+            public void onApplied(String member, Version at, Operation operation, Answer answer) {
                 applied.add(at.index());
             }
         };
@@ -52,29 +52,29 @@ class SeatTest {
             }
 
             @Override
-            public void tellSilence(String to) {}
+            public void reportNoLeader(String to) {}
 
             @Override
-            public void answered(long call, Answer answer) {
+            public void onResult(long call, Answer answer) {
                 answered.put(call, answer);
             }
 
             @Override
-            public void committed() {}
+            public void onFirstCommit() {}
 
             @Override
-            public void leads() {}
+            public void onElected() {}
 
             @Override
-            public void failed(Throwable cause) {
+            public void onFailed(Throwable cause) {
                 throw new AssertionError(cause);
             }
 
             @Override
-            public void sealed(Operation.Seal seal, Registers registers) {}
+            public void onSealed(Operation.Seal seal, Registers registers) {}
 
             @Override
-            public void full() {}
+            public void onLogFull() {}
 
             @Override
             public boolean mayVoteFor(String voter, Packet.LogEnd candidate) {
@@ -300,7 +300,7 @@ class SeatTest {
         seat.receive("b", append(1, 0, 0, 1, 0));
         assertThat(seat.leader()).hasValue("b");
 
-        seat.lost("b");
+        seat.onDisconnected("b");
         assertThat(seat.leader()).isEmpty();
 
         seat.receive("b", append(1, 1, 1, 0, 0));
@@ -314,8 +314,8 @@ class SeatTest {
         seat.receive("b", append(1, 0, 0, 1, 0));
         sent.clear();
 
-        seat.lost("b");
-        seat.heardSilence("c");
+        seat.onDisconnected("b");
+        seat.onNoLeaderReport("c");
         time.pass(Duration.ofMillis(300));
 
         assertThat(sent).hasAtLeastOneElementOfType(PreVoteRequest.class);
@@ -333,7 +333,7 @@ class SeatTest {
         assertThat(sent).singleElement().isInstanceOf(AppendEntriesSuccessResponse.class);
 
         time.pass(Duration.ofSeconds(1));
-        seat.heardSilence("b");
+        seat.onNoLeaderReport("b");
         seat.receive("b", refusal);
         time.pass(Duration.ofSeconds(1));
         isElected(8);
