@@ -5,9 +5,9 @@ import dev.carabiner.internal.consensus.ForeignFloor;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.seat.ConsensusListener;
 import dev.carabiner.internal.consensus.seat.LogLimits;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.voters.Location;
@@ -227,9 +227,9 @@ public final class SimGroup {
         }
 
         @Override
-        public void onApplied(String member, Version at, Operation operation, Answer answer) {
-            Runnable commit = values.applied(at, operation.plain(), answer);
-            journal.ifPresentOrElse(own -> own.applied(at, operation.plain(), answer, commit), commit);
+        public void onApplied(String member, Version at, Operation operation, OperationResult answer) {
+            Runnable commit = values.applied(at, operation.unwrapped(), answer);
+            journal.ifPresentOrElse(own -> own.applied(at, operation.unwrapped(), answer, commit), commit);
             // While voters leave, a seal may be under way that makes this member the only one.
             if (failing.remove(id)
                     && (journal.isPresent() || (voters().stream().noneMatch(leaving::contains) && spares()))) {

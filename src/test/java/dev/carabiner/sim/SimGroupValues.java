@@ -1,9 +1,9 @@
 package dev.carabiner.sim;
 
 import dev.carabiner.internal.consensus.host.ProductionTokens;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Tokens;
 import dev.carabiner.internal.consensus.state.Version;
 import io.vertx.core.buffer.Buffer;
@@ -48,8 +48,8 @@ final class SimGroupValues implements Tokens {
     }
 
     @Override
-    public boolean areIn(String register) {
-        return tokens.areIn(register);
+    public boolean issuesTokens(String register) {
+        return tokens.issuesTokens(register);
     }
 
     @Override
@@ -75,21 +75,21 @@ final class SimGroupValues implements Tokens {
     }
 
     /** A member has applied an entry. Returns the task that tells the registers of it, once for all members. */
-    Runnable applied(Version at, Operation operation, Answer answer) {
+    Runnable applied(Version at, Operation operation, OperationResult answer) {
         Map<String, Raised> byEntry = Map.copyOf(raised);
         raised.clear();
         return () -> committed(at, operation, answer, byEntry);
     }
 
-    private void committed(Version at, Operation operation, Answer answer, Map<String, Raised> byEntry) {
+    private void committed(Version at, Operation operation, OperationResult answer, Map<String, Raised> byEntry) {
         if (applied.add(at)
-                && answer instanceof Answer.Applied done
+                && answer instanceof OperationResult.Applied done
                 && !replacedGroups.contains(groupByGeneration.get(at.generation()))) {
-            if (operation instanceof Operation.Turn turn) {
+            if (operation instanceof Operation.Batch turn) {
                 events.reached("a turn of several shards");
                 List<Operation> parts = turn.decoded();
                 IntStream.range(0, parts.size())
-                        .filter(part -> Operation.Turn.held(done, part))
+                        .filter(part -> Operation.Batch.matched(done, part))
                         .forEach(part -> written(parts.get(part)));
             } else if (operation instanceof Operation.Raise raise) {
                 writeRaised(byEntry);
@@ -148,7 +148,7 @@ final class SimGroupValues implements Tokens {
                 if (!mayLackCommits) {
                     throw new AssertionError("a member goes on alone without the last commits of " + key);
                 }
-                lacks |= areIn(key);
+                lacks |= issuesTokens(key);
             }
         }
         if (lacks) {

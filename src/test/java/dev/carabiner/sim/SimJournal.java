@@ -3,9 +3,9 @@ package dev.carabiner.sim;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.journal.JournalListener;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.consensus.storage.JournalContent;
 import dev.carabiner.internal.consensus.storage.JournalHead;
@@ -65,7 +65,7 @@ final class SimJournal implements JournalListener {
     }
 
     /** The process has applied an entry. Runs {@code commit} when no loss of power may undo that. */
-    void applied(Version at, Operation operation, Answer answer, Runnable commit) {
+    void applied(Version at, Operation operation, OperationResult answer, Runnable commit) {
         Runnable both = () -> {
             ledger.committed(at, operation, answer);
             commit.run();

@@ -1,8 +1,8 @@
 package dev.carabiner.sim;
 
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.consensus.storage.JournalContent;
 import java.util.HashMap;
@@ -34,7 +34,7 @@ final class SimLedger {
     private Optional<String> served = Optional.empty();
     private long sum;
 
-    private record Entry(Operation operation, Answer answer) {}
+    private record Entry(Operation operation, OperationResult answer) {}
 
     SimLedger(SimScheduler scheduler, SimGroup.Events events) {
         this.scheduler = scheduler;
@@ -64,7 +64,7 @@ final class SimLedger {
         return Objects.requireNonNull(generations.get(at.generation()));
     }
 
-    void committed(Version at, Operation operation, Answer answer) {
+    void committed(Version at, Operation operation, OperationResult answer) {
         Entry entry = new Entry(operation, answer);
         Entry before = entries.putIfAbsent(at, entry);
         if (before != null) {
@@ -72,7 +72,7 @@ final class SimLedger {
                 // Values are binary.
                 violated("OneLog", (at + " was " + before + ", and is now " + entry).replaceAll("[^ -~]", "."));
             }
-        } else if (answer instanceof Answer.Applied applied) {
+        } else if (answer instanceof OperationResult.Applied applied) {
             if (operation instanceof Operation.Write && served.isEmpty()) {
                 served = Optional.of(generation(at).group());
             } else if (operation instanceof Operation.Count count) {

@@ -21,9 +21,9 @@ import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.seat.Seat;
 import dev.carabiner.internal.consensus.seat.SeatListener;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
@@ -138,7 +138,7 @@ public final class Consensus {
     }
 
     /** Sends an operation to the leader, and retries it while it is refused. */
-    Future<Answer> call(Operation operation) {
+    Future<OperationResult> call(Operation operation) {
         return operations.begin(operation);
     }
 
@@ -168,15 +168,15 @@ public final class Consensus {
      * @param voters of the next generation; a majority of them should have a seat now
      * @param preferredLeader the preferred leader of the next generation
      */
-    public Future<Answer> seal(List<String> voters, String preferredLeader) {
+    public Future<OperationResult> seal(List<String> voters, String preferredLeader) {
         return proposeAsLeader(new Operation.Seal(voters, preferredLeader));
     }
 
     /** Appends an operation in this member's present term. It is neither forwarded nor retried. */
-    private Future<Answer> proposeAsLeader(Operation operation) {
+    private Future<OperationResult> proposeAsLeader(Operation operation) {
         return isLeader()
                 ? operations.once(operation)
-                : Future.succeededFuture(new Answer.Refused(Answer.Reason.NO_LEADER));
+                : Future.succeededFuture(new OperationResult.Refused(OperationResult.Reason.NO_LEADER));
     }
 
     /** Lets this member form a group alone if it finds none. It is parked until others join. */
@@ -581,7 +581,7 @@ public final class Consensus {
         @Override
         public void continueAlone(Registers registers, boolean forced) {
             Generation present = generation().orElseThrow();
-            long wallMillis = Math.max(environment.ticker().wallMillis(), present.millis() + 1);
+            long wallMillis = Math.max(environment.ticker().wallMillis(), present.numberMillis() + 1);
             leaveGroup(
                     forced
                             ? "an operator told this member to start a new group from its own state"
@@ -591,7 +591,7 @@ public final class Consensus {
             Registers known = plan.strict() ? registers : registers.withoutCheckpoints(environment.tokens());
             Registers raised = floor.raised(known, wallMillis, forced);
             // The others may have known another value under the same version.
-            startGeneration(new Packet.Start(first, self, raised.renewed(first)));
+            startGeneration(new Packet.Start(first, self, raised.withNewVersions(first)));
         }
     }
 
@@ -614,7 +614,7 @@ public final class Consensus {
         }
 
         @Override
-        public void onResult(long call, Answer result) {
+        public void onResult(long call, OperationResult result) {
             operations.onResult(call, result);
         }
 
@@ -645,7 +645,7 @@ public final class Consensus {
             if (seal.voters().isEmpty()) {
                 transitions.abandonGroup("another group of this cluster is older");
             } else {
-                startGeneration(new Packet.Start(generation.after(seal), seal.first(), registers));
+                startGeneration(new Packet.Start(generation.after(seal), seal.preferredLeader(), registers));
             }
         }
 

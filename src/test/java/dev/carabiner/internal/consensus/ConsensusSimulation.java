@@ -6,9 +6,9 @@ import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.seat.ConsensusListener;
 import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.seat.Seat;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Tokens;
 import dev.carabiner.internal.consensus.state.Version;
@@ -133,7 +133,7 @@ final class ConsensusSimulation {
         }
 
         @Override
-        public void onApplied(String member, Version at, Operation operation, Answer answer) {
+        public void onApplied(String member, Version at, Operation operation, OperationResult answer) {
             try {
                 check(member, at, operation, answer);
             } catch (AssertionError violation) {
@@ -142,7 +142,7 @@ final class ConsensusSimulation {
             }
         }
 
-        private void check(String member, Version at, Operation operation, Answer answer) {
+        private void check(String member, Version at, Operation operation, OperationResult answer) {
             if (at.index() == 2) {
                 opens(member);
             }
@@ -151,7 +151,7 @@ final class ConsensusSimulation {
                 assertThat(operation)
                         .as(() -> "the same entry at " + at + "\n" + scheduler)
                         .isEqualTo(known);
-            } else if (answer instanceof Answer.Applied applied) {
+            } else if (answer instanceof OperationResult.Applied applied) {
                 // One member applies each entry first, and it has applied all before.
                 assertThat(applied.version())
                         .as(() -> "the answer to " + operation + " at " + at + "\n" + scheduler)
@@ -186,7 +186,8 @@ final class ConsensusSimulation {
         private void restart(Generation generation, Registers registers) {
             Map<String, Version> found = new HashMap<>();
             REGISTERS.forEach(name -> {
-                Answer.Applied read = (Answer.Applied) registers.apply(Version.NONE, new Operation.Read(name));
+                OperationResult.Applied read =
+                        (OperationResult.Applied) registers.apply(Version.NONE, new Operation.Read(name));
                 read.value().ifPresent(value -> {
                     found.put(name, read.version());
                     values.put(read.version(), value);
@@ -248,7 +249,7 @@ final class ConsensusSimulation {
                     .doesNotContainAnyElementsOf(refused);
         }
 
-        void answered(Map<String, Version> before, Operation operation, Answer.Applied applied) {
+        void answered(Map<String, Version> before, Operation operation, OperationResult.Applied applied) {
             try {
                 checkAnswer(before, operation, applied);
             } catch (AssertionError violation) {
@@ -257,7 +258,7 @@ final class ConsensusSimulation {
             }
         }
 
-        private void checkAnswer(Map<String, Version> before, Operation operation, Answer.Applied applied) {
+        private void checkAnswer(Map<String, Version> before, Operation operation, OperationResult.Applied applied) {
             String group = groupAt.get(applied.at().generation());
             Version floor = before.getOrDefault(group, Version.NONE);
             assertThat(applied.at())
@@ -354,11 +355,11 @@ final class ConsensusSimulation {
             }
         }
 
-        private void call(Operation operation, Consumer<Answer.Applied> then) {
+        private void call(Operation operation, Consumer<OperationResult.Applied> then) {
             Map<String, Version> floors = Map.copyOf(history.lastAnswered);
             consensus.call(operation).onComplete(outcome -> {
                 operations++;
-                if (outcome.result() instanceof Answer.Applied applied) {
+                if (outcome.result() instanceof OperationResult.Applied applied) {
                     history.answered(floors, operation, applied);
                     then.accept(applied);
                 } else {

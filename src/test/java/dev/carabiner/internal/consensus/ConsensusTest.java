@@ -10,9 +10,9 @@ import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.seat.ConsensusListener;
 import dev.carabiner.internal.consensus.seat.LogLimits;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.consensus.voters.OpenContacts;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
@@ -61,7 +61,7 @@ class ConsensusTest {
         time.pass(Duration.ofMillis(300));
     }
 
-    private void answers(Answer answer) {
+    private void answers(OperationResult answer) {
         Packet.Call last = calls.get(calls.size() - 1);
         assertThat(last.operation()).isEqualTo(new Operation.Forget("d"));
         member.receive("a", PacketCodec.encode(new Packet.Reply(last.id(), answer), Format.NEWEST));
@@ -76,10 +76,10 @@ class ConsensusTest {
         hears("a", true);
         assertThat(left.isComplete()).isFalse();
 
-        answers(new Answer.Refused(Answer.Reason.SEALED));
+        answers(new OperationResult.Refused(OperationResult.Reason.SEALED));
         assertThat(left.isComplete()).isFalse();
 
-        answers(new Answer.Applied(new Version(1, 7), new Version(1, 7), Optional.empty()));
+        answers(new OperationResult.Applied(new Version(1, 7), new Version(1, 7), Optional.empty()));
         assertThat(left.succeeded()).isTrue();
     }
 
@@ -88,14 +88,16 @@ class ConsensusTest {
         hears("a", true);
         Future<Long> counted = member.count("c", OptionalLong.empty(), 1);
         member.receive(
-                "a", PacketCodec.encode(new Packet.Reply(calls.get(0).id(), new Answer.Unknown()), Format.NEWEST));
+                "a",
+                PacketCodec.encode(new Packet.Reply(calls.get(0).id(), new OperationResult.Unknown()), Format.NEWEST));
 
         Future<Void> left = member.leave();
         hears("a", true);
 
         assertThat(calls).extracting(Packet.Call::operation).hasSize(2).allMatch(Operation.Count.class::isInstance);
         assertThat(member.count("c", OptionalLong.empty(), 1).cause()).hasMessageContaining("nothing was changed");
-        Answer one = new Answer.Applied(new Version(1, 7), Version.NONE, Optional.of(ConsensusTestCluster.number(1)));
+        OperationResult one = new OperationResult.Applied(
+                new Version(1, 7), Version.NONE, Optional.of(ConsensusTestCluster.number(1)));
         member.receive("a", PacketCodec.encode(new Packet.Reply(calls.get(1).id(), one), Format.NEWEST));
         hears("a", true);
         answers(one);

@@ -4,9 +4,9 @@ import dev.carabiner.internal.consensus.GroupHosts.Member;
 import dev.carabiner.internal.consensus.GroupSimulation.Setup;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.seat.ConsensusListener;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.consensus.voters.MemberLiveness;
@@ -83,7 +83,7 @@ final class GroupHistory implements ConsensusListener {
         this.hosts = hosts;
     }
 
-    static long count(Answer.Applied read) {
+    static long count(OperationResult.Applied read) {
         return read.value().map(value -> value.getLong(0)).orElse(0L);
     }
 
@@ -145,7 +145,8 @@ final class GroupHistory implements ConsensusListener {
     @Override
     public void onGeneration(String member, Generation generation, Object registers) {
         scheduler.note(member + " begins " + generation + " " + generation.voters());
-        long count = count((Answer.Applied) ((Registers) registers).apply(Version.NONE, new Operation.Read(REGISTER)));
+        long count = count(
+                (OperationResult.Applied) ((Registers) registers).apply(Version.NONE, new Operation.Read(REGISTER)));
         Group group = group(generation.group());
         Part part = part(member);
         if (group.lastGeneration == 0 && part.leftNanos == scheduler.nowNanos()) {
@@ -178,7 +179,7 @@ final class GroupHistory implements ConsensusListener {
     public void onLeave(String member, Generation generation) {
         scheduler.note(member + " leaves " + generation);
         Part part = part(member);
-        boolean open = part.applied.compareTo(new Version(generation.number(), Generation.OPENING)) >= 0;
+        boolean open = part.applied.compareTo(new Version(generation.number(), Generation.OPENING_INDEX)) >= 0;
         boolean keeps = hosts.life(member).consensus.hasSeat() && (open || !generation.isFirst());
         boolean freely = part.mustLeaveNanos != scheduler.nowNanos();
         if (keeps && freely) {
@@ -204,7 +205,7 @@ final class GroupHistory implements ConsensusListener {
     }
 
     @Override
-    public void onApplied(String id, Version at, Operation operation, Answer answer) {
+    public void onApplied(String id, Version at, Operation operation, OperationResult answer) {
         Member member = hosts.life(id);
         Generation generation = member.consensus.generation().orElseThrow();
         Group group = group(generation.group());
@@ -215,7 +216,9 @@ final class GroupHistory implements ConsensusListener {
             group.lastCommitNanos = scheduler.nowNanos();
             commits(generation, at);
         }
-        if (operation instanceof Operation.Seal seal && seal.voters().isEmpty() && answer instanceof Answer.Applied) {
+        if (operation instanceof Operation.Seal seal
+                && seal.voters().isEmpty()
+                && answer instanceof OperationResult.Applied) {
             part.mustLeaveNanos = scheduler.nowNanos();
             if (first) {
                 givesWay(isOutlived(generation.group()), generation + " dissolves");
@@ -230,7 +233,7 @@ final class GroupHistory implements ConsensusListener {
         }
         part.applied = at;
         if (operation instanceof Operation.Write write
-                && answer instanceof Answer.Applied done
+                && answer instanceof OperationResult.Applied done
                 && done.version().equals(at)) {
             part.count = write.next().getLong(0);
             group.count = Math.max(group.count, part.count);
@@ -243,7 +246,7 @@ final class GroupHistory implements ConsensusListener {
     private void commits(Generation generation, Version at) {
         boolean parked = setup.plan().strict()
                 && generation.voters().size() < setup.plan().seats();
-        boolean open = !generation.isFirst() || at.index() >= Generation.OPENING;
+        boolean open = !generation.isFirst() || at.index() >= Generation.OPENING_INDEX;
         if (!open || parked || !served.add(generation)) {
             return;
         }

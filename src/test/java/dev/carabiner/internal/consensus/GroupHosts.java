@@ -6,9 +6,9 @@ import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.seat.Seat;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Tokens;
 import dev.carabiner.internal.consensus.voters.Location;
 import dev.carabiner.internal.consensus.voters.OpenContacts;
@@ -178,11 +178,12 @@ final class GroupHosts {
         private void work() {
             long beganNanos = scheduler.nowNanos();
             consensus.call(new Operation.Read(GroupHistory.REGISTER)).onSuccess(answer -> {
-                if (answer instanceof Answer.Applied read) {
+                if (answer instanceof OperationResult.Applied read) {
                     Buffer next = ConsensusTestCluster.number(GroupHistory.count(read) + 1);
                     consensus
                             .call(new Operation.Write(GroupHistory.REGISTER, read.version(), next))
-                            .onSuccess(done -> wroteNanos = done instanceof Answer.Applied ? beganNanos : wroteNanos);
+                            .onSuccess(done ->
+                                    wroteNanos = done instanceof OperationResult.Applied ? beganNanos : wroteNanos);
                 }
                 context.after(scheduler.between(Duration.ofMillis(50), Duration.ofSeconds(1)), this::work);
             });

@@ -9,9 +9,9 @@ import dev.carabiner.internal.consensus.PowerHosts.Incarnation;
 import dev.carabiner.internal.consensus.group.RestartCheck;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.seat.LogLimits;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.storage.JournalContent;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.sim.SimNetwork;
@@ -263,13 +263,13 @@ final class OrderlyRestartTest {
         hosts.all().forEach(host -> host.disk.steady(Duration.ofMillis(syncMillis)));
         scheduler.runFor(Duration.ofSeconds(30));
 
-        List<Answer> answers = new ArrayList<>();
+        List<OperationResult> answers = new ArrayList<>();
         for (int read = 0; read < 30; read++) {
             Incarnation one = hosts.running().get(read % 3);
             one.context.run(() -> one.consensus().call(new Operation.Read("r")).onSuccess(answers::add));
             scheduler.runFor(Duration.ofMillis(2_100));
         }
 
-        assertThat(answers).hasSize(30).hasOnlyElementsOfType(Answer.Applied.class);
+        assertThat(answers).hasSize(30).hasOnlyElementsOfType(OperationResult.Applied.class);
     }
 }

@@ -3,9 +3,9 @@ package dev.carabiner.internal.consensus;
 import dev.carabiner.internal.consensus.PowerHosts.Incarnation;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.seat.ConsensusListener;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.consensus.state.VoterIds;
@@ -247,7 +247,7 @@ final class PowerHistory implements ConsensusListener {
     }
 
     @Override
-    public void onApplied(String member, Version at, Operation operation, Answer answer) {
+    public void onApplied(String member, Version at, Operation operation, OperationResult answer) {
         Incarnation process = hosts.processOf(member);
         // A single voter applies an entry before the sync, and tells nobody until then. Its answers are checked.
         if (Objects.requireNonNull(generations.get(at.generation())).voters().size() > 1) {

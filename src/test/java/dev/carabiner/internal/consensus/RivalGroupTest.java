@@ -9,9 +9,9 @@ import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.seat.LogLimits;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import java.time.Duration;
@@ -25,7 +25,8 @@ import org.junit.jupiter.api.Test;
 class RivalGroupTest {
     private static final Duration LONG = Duration.ofSeconds(15);
     private static final Generation RIVAL = new Generation("0/x", 1, List.of("x", "y", "z"));
-    private static final Answer COMMITTED = new Answer.Applied(new Version(1, 9), Version.NONE, Optional.empty());
+    private static final OperationResult COMMITTED =
+            new OperationResult.Applied(new Version(1, 9), Version.NONE, Optional.empty());
 
     private final List<Packet.Call> asked = new ArrayList<>();
     private final RivalCheck check = new RivalCheck((to, packet) -> asked.add((Packet.Call) packet));
@@ -92,7 +93,7 @@ class RivalGroupTest {
     void reply_thatRefusesOrIsLate_isNoProof() {
         long late = Duration.ofSeconds(1).toNanos();
         check.probe("x", RIVAL, 0);
-        assertThat(check.onReply("x", new Packet.Reply(asked.get(0).id(), new Answer.Unknown()), 0))
+        assertThat(check.onReply("x", new Packet.Reply(asked.get(0).id(), new OperationResult.Unknown()), 0))
                 .isEmpty();
 
         check.probe("x", RIVAL, 0);

@@ -8,9 +8,9 @@ import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.seat.LogLimits;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
@@ -54,7 +54,7 @@ class StateTransferTest {
                 new Operation.Write("s", Version.NONE, LARGE),
                 new Operation.Count("n", OptionalLong.empty(), 3, "a", 1, 1));
         for (int index = 0; index < log.size(); index++) {
-            Answer unused = registers.apply(new Version(0, index + 1), log.get(index));
+            OperationResult unused = registers.apply(new Version(0, index + 1), log.get(index));
         }
         return registers;
     }

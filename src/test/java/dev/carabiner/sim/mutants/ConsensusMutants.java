@@ -109,12 +109,12 @@ final class ConsensusMutants {
                     "An operation that got into a log may be applied, whatever its leader says.",
                     edit(
                             SEAT,
-                            "if (appended) { return new Answer.Unknown();",
-                            "if (appended) { return new Answer.Refused(Answer.Reason.NO_LEADER);")),
+                            "if (appended) { return new OperationResult.Unknown();",
+                            "if (appended) { return new OperationResult.Refused(OperationResult.Reason.NO_LEADER);")),
             Mutant.of(
                     "a write of unknown outcome is sent again",
                     "Its caller would be told that another write had won, and it was its own.",
-                    edit(OPERATIONS, "if (call.operation.isRepeatable()) {", "if (true) {")),
+                    edit(OPERATIONS, "if (call.operation.isRetryable()) {", "if (true) {")),
             Mutant.of(
                     "messages reach a seat of another generation",
                     "A message is for one seat.",
@@ -137,8 +137,8 @@ final class ConsensusMutants {
                     "A generation begins with the registers of the one before.",
                     edit(
                             CONSENSUS,
-                            "startGeneration(new Packet.Start(generation.after(seal), seal.first(), registers));",
-                            "startGeneration(new Packet.Start(generation.after(seal), seal.first(), new Registers()));")),
+                            "startGeneration(new Packet.Start(generation.after(seal), seal.preferredLeader(), registers));",
+                            "startGeneration(new Packet.Start(generation.after(seal), seal.preferredLeader(), new Registers()));")),
             Mutant.of(
                     "a generation begins on the bare news",
                     "A member needs the registers, and asks for them.",
@@ -183,7 +183,7 @@ final class ConsensusMutants {
                     failing("SeatTest#firstGeneration_servesOnlyWhenAMajorityKnowsThatItHasBegun"),
                     edit(
                             SEAT,
-                            "return stateMachine.lastApplied() >= Generation.OPENING || !generation.isFirst();",
+                            "return stateMachine.lastApplied() >= Generation.OPENING_INDEX || !generation.isFirst();",
                             "return true;")),
             Mutant.of(
                     "too few voters serve",
@@ -205,8 +205,8 @@ final class ConsensusMutants {
                     "A generation begins with the registers at the seal.",
                     edit(
                             CONSENSUS,
-                            "seal.first(), registers));",
-                            "seal.first(), generations.start().orElseThrow().registers()));")),
+                            "seal.preferredLeader(), registers));",
+                            "seal.preferredLeader(), generations.start().orElseThrow().registers()));")),
             Mutant.of(
                     "a seal is obeyed when it is appended",
                     "A seal counts only when it is applied.",

@@ -27,7 +27,7 @@ final class GroupMutants {
                     "a member goes on alone with the old tokens",
                     "The others may have issued more.",
                     failing("GroupChangeTest#member_thatGoesOnAlone_raisesTheTokens"),
-                    edit("Consensus", "raised.renewed(first)", "registers.renewed(first)")),
+                    edit("Consensus", "raised.withNewVersions(first)", "registers.withNewVersions(first)")),
             Mutant.of(
                     "the last of three voters goes on alone",
                     "The other two may have committed without it.",

@@ -65,7 +65,7 @@ final class JournalMutants {
                     edit(
                             LOG,
                             "storage.append(state, out -> JournalRecords.entry(out, entry));",
-                            "if (!(((Operation) entry.getOperation()).plain() instanceof Operation.Read)) {"
+                            "if (!(((Operation) entry.getOperation()).unwrapped() instanceof Operation.Read)) {"
                                     + " storage.append(state, out -> JournalRecords.entry(out, entry)); }")),
             Mutant.of(
                     "calls are numbered from 0 in each process",

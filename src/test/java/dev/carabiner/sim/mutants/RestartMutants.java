@@ -50,7 +50,7 @@ final class RestartMutants {
                     "a survivor that begins anew counts as gone",
                     "No empty group forms beside the member that has gone on with the state.",
                     failing("OrderlyRestartTest#survivor_thatDiesAtAnyMomentOfANewBeginning_isAwaited"),
-                    edit("OtherMembers", "news.generation().isCarriedBy(id)", "false")),
+                    edit("OtherMembers", "news.generation().isContinuedAloneBy(id)", "false")),
             Mutant.of(
                     "surplus voters stay",
                     "A generation has as many seats as were asked for.",

@@ -1,8 +1,8 @@
 package dev.carabiner.internal.consensus.calls;
 
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Counters;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import io.vertx.core.Future;
 import java.util.OptionalLong;
 import java.util.TreeSet;
@@ -50,12 +50,12 @@ public final class CounterSession {
                 .map(result -> result(count, result));
     }
 
-    private static long result(Operation.Count count, Answer result) {
-        if (result instanceof Answer.Applied applied) {
+    private static long result(Operation.Count count, OperationResult result) {
+        if (result instanceof OperationResult.Applied applied) {
             return applied.value().map(value -> value.getLong(0)).orElseThrow(() -> new Counters.Full(count));
         }
         throw new IllegalStateException("counter " + count.counter()
-                + (result instanceof Answer.Unknown
+                + (result instanceof OperationResult.Unknown
                         ? ": no response; the change may have been applied (expected: a response from a quorum)"
                         : ": no leader; nothing was changed (expected: a leader elected by a quorum)"));
     }

@@ -1,9 +1,9 @@
 package dev.carabiner.internal.consensus.calls;
 
 import dev.carabiner.internal.base.binary.BinaryWriter;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.OperationCodec;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
@@ -19,7 +19,7 @@ import java.util.Optional;
  * because they may be retried when their outcome is unknown, and writes may not.
  */
 public final class OperationBatcher {
-    /** The first format with {@link Operation.Turn}. */
+    /** The first format with {@link Operation.Batch}. */
     static final int FIRST_FORMAT = 4;
 
     /** A batch is sent early at this size, so that it delays no other packet. */
@@ -36,7 +36,7 @@ public final class OperationBatcher {
     }
 
     /** As {@link PendingOperations#begin}. A write that conflicts may not learn the version. */
-    Future<Answer> begin(Operation operation) {
+    Future<OperationResult> begin(Operation operation) {
         return (operation instanceof Operation.Read ? reads : writes).add(operation);
     }
 
@@ -45,15 +45,15 @@ public final class OperationBatcher {
         for (Operation part : parts) {
             OperationCodec.write(out, part);
         }
-        return new Operation.Turn(parts.get(0) instanceof Operation.Read, out.toBuffer());
+        return new Operation.Batch(parts.get(0) instanceof Operation.Read, out.toBuffer());
     }
 
     private final class OpenBatch {
         private List<Operation> parts = new ArrayList<>();
-        private List<Promise<Answer>> callers = new ArrayList<>();
+        private List<Promise<OperationResult>> callers = new ArrayList<>();
         private int bytes;
 
-        Future<Answer> add(Operation operation) {
+        Future<OperationResult> add(Operation operation) {
             int partBytes = OperationCodec.bytes(operation);
             if (bytes + partBytes > BYTES_LIMIT) {
                 send();
@@ -61,7 +61,7 @@ public final class OperationBatcher {
             if (parts.isEmpty()) {
                 Timers.Timer unused = timers.after(Duration.ZERO, this::send);
             }
-            Promise<Answer> caller = Promise.promise();
+            Promise<OperationResult> caller = Promise.promise();
             parts.add(operation);
             callers.add(caller);
             bytes += partBytes;
@@ -73,15 +73,18 @@ public final class OperationBatcher {
                 return;
             }
             List<Operation> sent = parts;
-            List<Promise<Answer>> waiting = callers;
+            List<Promise<OperationResult>> waiting = callers;
             parts = new ArrayList<>();
             callers = new ArrayList<>();
             bytes = 0;
             operations.begin(sent.size() == 1 ? sent.get(0) : batchOf(sent)).onSuccess(result -> {
                 for (int part = 0; part < sent.size(); part++) {
-                    if (sent.size() > 1 && result instanceof Answer.Applied applied) {
+                    if (sent.size() > 1 && result instanceof OperationResult.Applied applied) {
                         completePart(
-                                sent.get(part), applied.at(), Operation.Turn.held(applied, part), waiting.get(part));
+                                sent.get(part),
+                                applied.at(),
+                                Operation.Batch.matched(applied, part),
+                                waiting.get(part));
                     } else {
                         waiting.get(part).complete(result);
                     }
@@ -89,11 +92,11 @@ public final class OperationBatcher {
             });
         }
 
-        private void completePart(Operation part, Version at, boolean matched, Promise<Answer> caller) {
+        private void completePart(Operation part, Version at, boolean matched, Promise<OperationResult> caller) {
             if (!(part instanceof Operation.Read read)) {
-                caller.complete(new Answer.Applied(at, matched ? at : Version.NONE, Optional.empty()));
+                caller.complete(new OperationResult.Applied(at, matched ? at : Version.NONE, Optional.empty()));
             } else if (matched) {
-                caller.complete(new Answer.Applied(at, read.known(), Optional.empty()));
+                caller.complete(new OperationResult.Applied(at, read.known(), Optional.empty()));
             } else {
                 operations.begin(read).onComplete(caller); // A batch returns no values.
             }

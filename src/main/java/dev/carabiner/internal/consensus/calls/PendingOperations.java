@@ -1,7 +1,7 @@
 package dev.carabiner.internal.consensus.calls;
 
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -41,7 +41,7 @@ public final class PendingOperations {
     private static final class Call {
         private final Operation operation;
         private final boolean retryable;
-        private final Promise<Answer> promise = Promise.promise();
+        private final Promise<OperationResult> promise = Promise.promise();
         private Optional<String> sentTo = Optional.empty();
         /** Whether an earlier attempt may have had its effect. */
         private boolean mayBeApplied;
@@ -60,19 +60,19 @@ public final class PendingOperations {
     }
 
     /** Sends an operation to the leader, with retries. Completes within two seconds. */
-    public Future<Answer> begin(Operation operation) {
+    public Future<OperationResult> begin(Operation operation) {
         return begin(new Call(operation, true));
     }
 
     /** As {@link #begin(Operation)}, but without retries. */
-    public Future<Answer> once(Operation operation) {
+    public Future<OperationResult> once(Operation operation) {
         return begin(new Call(operation, false));
     }
 
-    private Future<Answer> begin(Call call) {
+    private Future<OperationResult> begin(Call call) {
         assert timers.isCurrent() : "not on the coordination context";
         if (closed) {
-            return Future.succeededFuture(new Answer.Refused(Answer.Reason.NO_LEADER));
+            return Future.succeededFuture(new OperationResult.Refused(OperationResult.Reason.NO_LEADER));
         }
         Timers.Timer timeout = timers.after(TIMEOUT, () -> giveUp(call));
         send(call);
@@ -88,13 +88,13 @@ public final class PendingOperations {
         }
         if (to.isEmpty()) {
             inFlight.remove(id);
-            onRefused(call, Answer.Reason.NO_LEADER);
+            onRefused(call, OperationResult.Reason.NO_LEADER);
         }
         call.sentTo = to;
     }
 
     /** Handles a reply, unless the attempt was sent to another member than {@code from}. */
-    public void onReply(String from, long id, Answer result) {
+    public void onReply(String from, long id, OperationResult result) {
         Call call = inFlight.get(id);
         if (call != null && call.sentTo.filter(sentTo -> !sentTo.equals(from)).isEmpty()) {
             onResult(id, result);
@@ -102,24 +102,24 @@ public final class PendingOperations {
     }
 
     /** Ends an attempt with this outcome. Does nothing if it has ended already. */
-    public void onResult(long id, Answer result) {
+    public void onResult(long id, OperationResult result) {
         Call call = inFlight.remove(id);
         if (call == null) {
             return;
         }
-        if (result instanceof Answer.Refused refused) {
+        if (result instanceof OperationResult.Refused refused) {
             onRefused(call, refused.reason());
-        } else if (result instanceof Answer.Unknown) {
+        } else if (result instanceof OperationResult.Unknown) {
             onUnknown(call);
         } else {
             call.promise.tryComplete(result);
         }
     }
 
-    private void onRefused(Call call, Answer.Reason reason) {
+    private void onRefused(Call call, OperationResult.Reason reason) {
         call.sentTo = Optional.empty();
         if (!call.retryable) {
-            call.promise.tryComplete(new Answer.Refused(reason));
+            call.promise.tryComplete(new OperationResult.Refused(reason));
         } else if (!call.promise.future().isComplete()) {
             awaitingRetry.add(call);
             retryLater();
@@ -127,11 +127,11 @@ public final class PendingOperations {
     }
 
     private void onUnknown(Call call) {
-        if (call.operation.isRepeatable()) {
+        if (call.operation.isRetryable()) {
             call.mayBeApplied = true;
-            onRefused(call, Answer.Reason.NO_LEADER);
+            onRefused(call, OperationResult.Reason.NO_LEADER);
         } else {
-            call.promise.tryComplete(new Answer.Unknown());
+            call.promise.tryComplete(new OperationResult.Unknown());
         }
     }
 
@@ -156,7 +156,9 @@ public final class PendingOperations {
         boolean sent = inFlight.values().remove(call);
         awaitingRetry.remove(call);
         call.promise.tryComplete(
-                sent || call.mayBeApplied ? new Answer.Unknown() : new Answer.Refused(Answer.Reason.NO_LEADER));
+                sent || call.mayBeApplied
+                        ? new OperationResult.Unknown()
+                        : new OperationResult.Refused(OperationResult.Reason.NO_LEADER));
     }
 
     /** Ends the attempts that were sent to a disconnected member with an unknown outcome. */

@@ -1,8 +1,8 @@
 package dev.carabiner.internal.consensus.calls;
 
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Tokens;
 import dev.carabiner.internal.consensus.state.Version;
@@ -69,7 +69,7 @@ public final class TokenFloor {
         raising = true;
         operations.begin(new Operation.Raise(requested.floor())).onSuccess(result -> {
             raising = false;
-            if (result instanceof Answer.Applied) {
+            if (result instanceof OperationResult.Applied) {
                 pending = pending.filter(now -> !now.equals(requested));
             }
         });

@@ -1,8 +1,8 @@
 package dev.carabiner.internal.consensus.calls;
 
 import dev.carabiner.internal.base.binary.GrowingBytes;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Tokens;
 import dev.carabiner.internal.consensus.state.Version;
@@ -32,7 +32,7 @@ public final class VersionedRegister implements Register {
     private final String name;
     private final PendingOperations operations;
     private final OperationBatcher batcher;
-    private final Function<Operation, Future<Answer>> asLeader;
+    private final Function<Operation, Future<OperationResult>> asLeader;
     private final Tokens tokens;
     private final Supplier<Optional<Registers>> replica;
 
@@ -50,7 +50,7 @@ public final class VersionedRegister implements Register {
             String name,
             PendingOperations operations,
             OperationBatcher batcher,
-            Function<Operation, Future<Answer>> asLeader,
+            Function<Operation, Future<OperationResult>> asLeader,
             Tokens tokens,
             Supplier<Optional<Registers>> replica) {
         this.replica = replica;
@@ -71,7 +71,7 @@ public final class VersionedRegister implements Register {
     private Optional<Seen> newestKnown() {
         Version known = seen.map(Seen::version).orElse(Version.NONE);
         return replica.get()
-                .map(own -> (Answer.Applied) own.apply(Version.NONE, new Operation.Read(name, known)))
+                .map(own -> (OperationResult.Applied) own.apply(Version.NONE, new Operation.Read(name, known)))
                 .filter(copy -> copy.version().compareTo(known) > 0)
                 .map(copy -> new Seen(copy.version(), copy.value().orElse(null), false))
                 .or(() -> seen);
@@ -81,7 +81,7 @@ public final class VersionedRegister implements Register {
         Optional<Seen> before = newestKnown();
         Version known = before.map(Seen::version).orElse(Version.NONE);
         return send(new Operation.Read(name, known)).compose(result -> {
-            if (result instanceof Answer.Applied applied) {
+            if (result instanceof OperationResult.Applied applied) {
                 Seen now = before.filter(last -> last.version().equals(applied.version()))
                         .orElseGet(() ->
                                 new Seen(applied.version(), applied.value().orElse(null), false));
@@ -113,7 +113,7 @@ public final class VersionedRegister implements Register {
     }
 
     /** Batches an operation, if the last value's format shows that all members know batches. */
-    private Future<Answer> send(Operation operation) {
+    private Future<OperationResult> send(Operation operation) {
         Buffer last = seen.isPresent() ? seen.get().value() : null;
         return last != null && tokens.formatOf(name, last) >= OperationBatcher.FIRST_FORMAT
                 ? batcher.begin(operation)
@@ -121,7 +121,7 @@ public final class VersionedRegister implements Register {
     }
 
     private Future<Boolean> change(
-            @Nullable Buffer expected, Buffer next, Function<Version, Future<Answer>> operation) {
+            @Nullable Buffer expected, Buffer next, Function<Version, Future<OperationResult>> operation) {
         return seen.filter(known -> Objects.equals(known.value(), expected))
                 .map(known -> replace(known, next, operation)
                         // The same value may have been written again, under another version.
@@ -131,16 +131,16 @@ public final class VersionedRegister implements Register {
     }
 
     private Future<Boolean> readAndChange(
-            @Nullable Buffer expected, Buffer next, Function<Version, Future<Answer>> operation) {
+            @Nullable Buffer expected, Buffer next, Function<Version, Future<OperationResult>> operation) {
         return readFromLeader()
                 .compose(now -> Objects.equals(now.value(), expected)
                         ? replace(now, next, operation)
                         : Future.succeededFuture(false));
     }
 
-    private Future<Boolean> replace(Seen known, Buffer next, Function<Version, Future<Answer>> operation) {
+    private Future<Boolean> replace(Seen known, Buffer next, Function<Version, Future<OperationResult>> operation) {
         Buffer value = known.value();
-        if (value == null || known.aboveFloor() || !tokens.areIn(name)) {
+        if (value == null || known.aboveFloor() || !tokens.issuesTokens(name)) {
             return write(operation.apply(known.version()), next, value != null);
         }
         return floor().compose(floor -> floor.flatMap(least -> tokens.raise(name, value, least, false))
@@ -152,14 +152,14 @@ public final class VersionedRegister implements Register {
     private Future<Optional<Long>> floor() {
         return operations
                 .begin(new Operation.Read(Tokens.FLOOR))
-                .compose(result -> result instanceof Answer.Applied applied
+                .compose(result -> result instanceof OperationResult.Applied applied
                         ? Future.succeededFuture(applied.value().map(floor -> floor.getLong(0)))
                         : Future.failedFuture(unavailable(result)));
     }
 
-    private Future<Boolean> write(Future<Answer> sent, Buffer next, boolean aboveFloor) {
+    private Future<Boolean> write(Future<OperationResult> sent, Buffer next, boolean aboveFloor) {
         Future<Boolean> outcome = sent.compose(result -> {
-            if (!(result instanceof Answer.Applied applied)) {
+            if (!(result instanceof OperationResult.Applied applied)) {
                 seen = Optional.empty();
                 return Future.failedFuture(unavailable(result));
             }
@@ -173,9 +173,9 @@ public final class VersionedRegister implements Register {
         return outcome;
     }
 
-    private IllegalStateException unavailable(Answer result) {
+    private IllegalStateException unavailable(OperationResult result) {
         return new IllegalStateException("register " + name
-                + (result instanceof Answer.Unknown
+                + (result instanceof OperationResult.Unknown
                         ? ": no response (expected: a response from a quorum)"
                         : ": no leader (expected: a leader elected by a quorum)"));
     }

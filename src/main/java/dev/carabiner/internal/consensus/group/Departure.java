@@ -3,9 +3,9 @@ package dev.carabiner.internal.consensus.group;
 import dev.carabiner.internal.consensus.calls.CounterSession;
 import dev.carabiner.internal.consensus.calls.PendingOperations;
 import dev.carabiner.internal.consensus.packets.VotingStatus;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
 import dev.carabiner.internal.consensus.storage.Storage;
@@ -122,7 +122,7 @@ public final class Departure {
         notifyingLeader = true;
         operations.once(new Operation.Forget(self)).onComplete(done -> {
             notifyingLeader = false;
-            if (done.succeeded() && done.result() instanceof Answer.Applied) {
+            if (done.succeeded() && done.result() instanceof OperationResult.Applied) {
                 knownIn = present;
             }
         });

@@ -3,8 +3,8 @@ package dev.carabiner.internal.consensus.group;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketSender;
 import dev.carabiner.internal.consensus.seat.Seat;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import java.util.Optional;
 
 /** Proposes the operations that other members forward to this leader, and replies to them. */
@@ -19,7 +19,9 @@ public final class ForwardedCalls {
     public void serve(String from, Packet.Call call, Optional<Seat> seat) {
         seat.ifPresentOrElse(
                 ownSeat -> propose(ownSeat, from, call),
-                () -> sender.send(from, new Packet.Reply(call.id(), new Answer.Refused(Answer.Reason.NO_LEADER))));
+                () -> sender.send(
+                        from,
+                        new Packet.Reply(call.id(), new OperationResult.Refused(OperationResult.Reason.NO_LEADER))));
     }
 
     private void propose(Seat ownSeat, String from, Packet.Call call) {

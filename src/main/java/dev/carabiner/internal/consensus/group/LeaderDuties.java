@@ -80,7 +80,7 @@ public final class LeaderDuties {
         }
         if (nowNanos - cleanedNanos >= SESSION_CLEANUP_INTERVAL.toNanos()) {
             cleanedNanos = nowNanos;
-            dropSessions(seat.registers().counting());
+            dropSessions(seat.registers().countingMembers());
         }
     }
 

@@ -136,7 +136,7 @@ public final class QuorumLossPolicy {
     /** Whether this member yields to another group, provided that the other group can commit. */
     public boolean yieldsTo(Generation other, View view) {
         Generation present = view.present();
-        boolean outlasted = other.outlasts(present);
+        boolean outlasted = other.winsOver(present);
         if (view.seat().flatMap(Seat::leader).isPresent()) {
             return outlasted && view.seat().filter(Seat::isLeader).isPresent();
         }
@@ -144,7 +144,7 @@ public final class QuorumLossPolicy {
         // Voters that reach all such directories decide together, and the other members follow
         // them.
         if (plan.strict()
-                && other.isEmptyBeside(present)
+                && other.wasFormedEmptyAfter(present)
                 && awaited(present)
                         .anyMatch(id ->
                                 view.seat().isEmpty() || !others.liveness().isHere(id))) {

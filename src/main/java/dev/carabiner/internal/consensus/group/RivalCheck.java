@@ -2,9 +2,9 @@ package dev.carabiner.internal.consensus.group;
 
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketSender;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -55,7 +55,8 @@ public final class RivalCheck {
         }
         Optional<Probe> sent = inFlight.filter(probe -> probe.leader().equals(from));
         end();
-        return sent.filter(probe -> reply.result() instanceof Answer.Applied).map(Probe::generation);
+        return sent.filter(probe -> reply.result() instanceof OperationResult.Applied)
+                .map(Probe::generation);
     }
 
     /** Forgets the probe in flight, so that its reply has no effect. */

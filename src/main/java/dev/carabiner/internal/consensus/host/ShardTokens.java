@@ -16,13 +16,13 @@ import java.util.stream.Stream;
  */
 final class ShardTokens implements Tokens {
     @Override
-    public boolean areIn(String register) {
+    public boolean issuesTokens(String register) {
         return register.startsWith(VertxRegisters.SHARD);
     }
 
     @Override
     public int formatOf(String register, Buffer value) {
-        return areIn(register) && value.length() > 0 ? ShardStateCodec.formatOf(value) : 0;
+        return issuesTokens(register) && value.length() > 0 ? ShardStateCodec.formatOf(value) : 0;
     }
 
     @Override
@@ -56,7 +56,7 @@ final class ShardTokens implements Tokens {
 
     private <T> Optional<T> ofShard(String register, Supplier<Optional<T>> read) {
         try {
-            return areIn(register) ? read.get() : Optional.empty();
+            return issuesTokens(register) ? read.get() : Optional.empty();
         } catch (IllegalArgumentException | IllegalStateException unreadable) {
             return Optional.empty(); // No member claims such a shard, so it issues no token.
         }

@@ -1,8 +1,8 @@
 package dev.carabiner.internal.consensus.packets;
 
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import io.microraft.model.message.RaftMessage;
 import java.util.List;
@@ -128,5 +128,5 @@ public sealed interface Packet {
     /** An operation for the leader of a generation. */
     record Call(long id, String group, long generation, Operation operation) implements Packet {}
 
-    record Reply(long id, Answer result) implements Packet {}
+    record Reply(long id, OperationResult result) implements Packet {}
 }

@@ -2,9 +2,9 @@ package dev.carabiner.internal.consensus.packets;
 
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.OperationCodec;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import io.vertx.core.buffer.Buffer;
 import java.util.HashMap;
@@ -204,32 +204,32 @@ public final class PacketCodec {
         return new Generation(in.text(), in.number(), in.list(BinaryReader::text));
     }
 
-    private static void write(BinaryWriter out, Answer result) {
-        if (result instanceof Answer.Applied applied) {
+    private static void write(BinaryWriter out, OperationResult result) {
+        if (result instanceof OperationResult.Applied applied) {
             OperationCodec.write(out.tag(APPLIED), applied.at());
             OperationCodec.write(out, applied.version());
             out.optional(applied.value(), BinaryWriter::bytes);
-        } else if (result instanceof Answer.Refused refused) {
+        } else if (result instanceof OperationResult.Refused refused) {
             out.tag(REFUSED).tag(refused.reason().code());
         } else {
             out.tag(UNKNOWN);
         }
     }
 
-    private static Answer result(BinaryReader in) {
+    private static OperationResult result(BinaryReader in) {
         int kind = in.tag();
         return switch (kind) {
             case APPLIED ->
-                new Answer.Applied(
+                new OperationResult.Applied(
                         OperationCodec.version(in), OperationCodec.version(in), in.optional(BinaryReader::bytes));
-            case UNKNOWN -> new Answer.Unknown();
-            case REFUSED -> new Answer.Refused(reason(in.tag()));
+            case UNKNOWN -> new OperationResult.Unknown();
+            case REFUSED -> new OperationResult.Refused(reason(in.tag()));
             default -> throw new IllegalArgumentException("answer of kind " + kind + " (expected: 1 to 3)");
         };
     }
 
-    private static Answer.Reason reason(int code) {
-        return Stream.of(Answer.Reason.values())
+    private static OperationResult.Reason reason(int code) {
+        return Stream.of(OperationResult.Reason.values())
                 .filter(reason -> reason.code() == code)
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("reason: " + code + " (expected: 1 to 3)"));

@@ -14,7 +14,7 @@ import io.vertx.core.buffer.Buffer;
  */
 public final class SeatEntry implements LogEntry, LogEntry.LogEntryBuilder {
     private static final long serialVersionUID = 1L;
-    private static final Operation NOTHING = new Operation.Begin();
+    private static final Operation NOTHING = new Operation.NoOp();
 
     /** Larger operations are not packed: the copy would cost more than the objects. */
     private static final int PACKED_BYTES_LIMIT = 4 << 10;
@@ -35,7 +35,7 @@ public final class SeatEntry implements LogEntry, LogEntry.LogEntryBuilder {
     /** Keeps the operation as bytes from now on. A batch is mostly bytes already. */
     public void pack() {
         if (operation instanceof Operation whole
-                && !(whole.plain() instanceof Operation.Turn)
+                && !(whole.unwrapped() instanceof Operation.Batch)
                 && OperationCodec.bytes(whole) <= PACKED_BYTES_LIMIT) {
             operation = new BinaryWriter(OperationCodec.bytes(whole))
                     .item(whole, OperationCodec::write)

@@ -1,8 +1,8 @@
 package dev.carabiner.internal.consensus.seat;
 
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Version;
 
 /** Observes the consensus of a member. Tests use it to compare the members of a group. */
@@ -22,5 +22,5 @@ public interface ConsensusListener {
     default void onLeave(String member, Generation generation) {}
 
     /** A member has applied a log entry. If this method throws, the state machine fails. */
-    default void onApplied(String member, Version at, Operation operation, Answer result) {}
+    default void onApplied(String member, Version at, Operation operation, OperationResult result) {}
 }

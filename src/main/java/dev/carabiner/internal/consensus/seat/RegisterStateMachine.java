@@ -1,9 +1,9 @@
 package dev.carabiner.internal.consensus.seat;
 
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.OperationCodec;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Tokens;
 import dev.carabiner.internal.consensus.state.Version;
@@ -59,27 +59,27 @@ final class RegisterStateMachine implements StateMachine {
     /** Receives each applied entry with its result. */
     @FunctionalInterface
     interface EntryListener {
-        void onApplied(Version at, Operation operation, Answer result);
+        void onApplied(Version at, Operation operation, OperationResult result);
     }
 
     @Override
-    public Answer runOperation(long index, Object entry) {
-        Operation operation = ((Operation) entry).plain();
+    public OperationResult runOperation(long index, Object entry) {
+        Operation operation = ((Operation) entry).unwrapped();
         Version at = new Version(generation.number(), index);
         if (failure.isPresent()) {
-            return new Answer.Unknown();
+            return new OperationResult.Unknown();
         }
         try {
-            Answer result = applyEntry(at, operation);
+            OperationResult result = applyEntry(at, operation);
             entryListener.onApplied(at, (Operation) entry, result);
             return result;
         } catch (RuntimeException | Error thrown) { // Such as an OutOfMemoryError.
             fail(thrown);
-            return new Answer.Unknown();
+            return new OperationResult.Unknown();
         }
     }
 
-    private Answer applyEntry(Version at, Operation operation) {
+    private OperationResult applyEntry(Version at, Operation operation) {
         long index = at.index();
         lastApplied = index;
         appliedBytes += OperationCodec.bytes(operation);
@@ -87,20 +87,20 @@ final class RegisterStateMachine implements StateMachine {
             listener.accept(Event.FIRST_APPLIED);
         }
         if (seal.isPresent()) {
-            return new Answer.Refused(Answer.Reason.SEALED);
+            return new OperationResult.Refused(OperationResult.Reason.SEALED);
         }
         if (operation instanceof Operation.Seal first) {
             applySeal(first);
         } else if (logLimits.isAtHardLimit(index, appliedBytes)) {
             applySeal(new Operation.Seal(generation.voters(), ""));
-            return new Answer.Refused(Answer.Reason.SEALED);
+            return new OperationResult.Refused(OperationResult.Reason.SEALED);
         } else if (logLimits.isFull(index, appliedBytes)) {
             listener.accept(Event.LOG_FULL);
         }
         return apply(registers, at, operation);
     }
 
-    private Answer apply(Registers target, Version at, Operation operation) {
+    private OperationResult apply(Registers target, Version at, Operation operation) {
         if (operation instanceof Operation.Raise raise) {
             target.raise(at, tokens, raise.floor(), false);
         }
@@ -142,10 +142,10 @@ final class RegisterStateMachine implements StateMachine {
             if (entry.getValue() instanceof Operation.Seal) {
                 return all;
             }
-            Answer unused = apply(
+            OperationResult unused = apply(
                     all,
                     new Version(generation.number(), entry.getKey()),
-                    entry.getValue().plain());
+                    entry.getValue().unwrapped());
         }
         return all;
     }
@@ -161,7 +161,7 @@ final class RegisterStateMachine implements StateMachine {
 
     @Override
     public Object getNewTermOperation() {
-        return new Operation.Begin();
+        return new Operation.NoOp();
     }
 
     @Override

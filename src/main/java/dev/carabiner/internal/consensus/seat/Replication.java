@@ -137,7 +137,7 @@ final class Replication {
         }
         follower.appendedNanos = nowNanos;
         follower.append = append;
-        follower.held = !append.getLogEntries().isEmpty() && follower.matchIndex >= Generation.OPENING;
+        follower.held = !append.getLogEntries().isEmpty() && follower.matchIndex >= Generation.OPENING_INDEX;
         if (follower.held) {
             flushSoon();
         } else if (follower.matchIndex == 0 && follower.stepBack > 0) {
@@ -151,7 +151,7 @@ final class Replication {
     private static boolean isCommitIndexOnly(AppendEntriesRequest append) {
         // Followers wait for the commit of a generation's first entries, so that is never delayed.
         return append.getLogEntries().isEmpty()
-                && append.getCommitIndex() > Generation.OPENING
+                && append.getCommitIndex() > Generation.OPENING_INDEX
                 && append.getFlowControlSequenceNumber() == 0;
     }
 
@@ -217,7 +217,7 @@ final class Replication {
         Follower follower = operation instanceof Operation.Requested requested
                 ? followers.get(generation.voters().get(requested.voter()))
                 : null;
-        return follower != null && follower.matchIndex >= Generation.OPENING ? follower : null;
+        return follower != null && follower.matchIndex >= Generation.OPENING_INDEX ? follower : null;
     }
 
     private void flushSoon() {
@@ -254,7 +254,7 @@ final class Replication {
         for (Follower follower : followers.values()) {
             if (follower.sentIndex > log.lastApplied()
                     && follower.unackedNanos.isPresent()
-                    && follower.matchIndex >= Generation.OPENING) {
+                    && follower.matchIndex >= Generation.OPENING_INDEX) {
                 return true;
             }
         }

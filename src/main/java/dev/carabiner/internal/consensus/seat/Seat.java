@@ -3,10 +3,10 @@ package dev.carabiner.internal.consensus.seat;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.RaftMessages;
 import dev.carabiner.internal.consensus.packets.Voter;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.OperationCodec;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.storage.SeatState;
 import dev.carabiner.internal.consensus.storage.Storage;
@@ -139,7 +139,7 @@ public final class Seat {
                 environment.tokens(),
                 this::onStateMachineEvent,
                 (at, entry, result) -> {
-                    environment.listener().onApplied(self, at, entry.plain(), result);
+                    environment.listener().onApplied(self, at, entry.unwrapped(), result);
                     if (entry instanceof Operation.Requested own && own.voter() == voterIndex) {
                         afterStored(at.index(), () -> listener.onResult(own.call(), result));
                     }
@@ -314,7 +314,7 @@ public final class Seat {
             return 0; // commit
         }
         boolean isMajority = appliesEarly()
-                && last > Generation.OPENING
+                && last > Generation.OPENING_INDEX
                 && !entries.isEmpty()
                 && entries.get(entries.size() - 1).getTerm() == append.getTerm();
         return isMajority && !log.hasSeal() && !SeatLog.hasSeal(entries) ? last : append.getCommitIndex();
@@ -434,31 +434,31 @@ public final class Seat {
      * accept it now. Calls {@code done} once: for an applied entry, only after this member has
      * synced it.
      */
-    public void propose(Operation operation, Consumer<Answer> done) {
+    public void propose(Operation operation, Consumer<OperationResult> done) {
         if (ended || !isLeader() || !isOpen() || (parked && !operation.isInternal())) {
-            done.accept(new Answer.Refused(Answer.Reason.NO_LEADER));
+            done.accept(new OperationResult.Refused(OperationResult.Reason.NO_LEADER));
             return;
         }
         if (sealing) {
-            done.accept(new Answer.Refused(Answer.Reason.SEALED));
+            done.accept(new OperationResult.Refused(OperationResult.Reason.SEALED));
             return;
         }
         int bytes = OperationCodec.bytes(operation);
         if (pendingBytes > 0 && pendingBytes + bytes > PENDING_BYTES_LIMIT) {
-            done.accept(new Answer.Refused(Answer.Reason.BUSY));
+            done.accept(new OperationResult.Refused(OperationResult.Reason.BUSY));
             return;
         }
         pendingBytes += bytes;
         sealing = operation instanceof Operation.Seal;
         replication.onPropose(operation);
         boolean[] returned = {false};
-        var unused = node.<Answer>replicate(operation).whenComplete((outcome, failure) -> {
+        var unused = node.<OperationResult>replicate(operation).whenComplete((outcome, failure) -> {
             pendingBytes -= bytes;
-            Answer result = failure == null ? outcome.getResult() : resultOf(failure, returned[0]);
-            if (operation instanceof Operation.Seal && !(result instanceof Answer.Applied)) {
+            OperationResult result = failure == null ? outcome.getResult() : resultOf(failure, returned[0]);
+            if (operation instanceof Operation.Seal && !(result instanceof OperationResult.Applied)) {
                 sealing = false;
             }
-            if (result instanceof Answer.Applied applied) {
+            if (result instanceof OperationResult.Applied applied) {
                 afterStored(applied.at().index(), () -> done.accept(result));
             } else {
                 executor.whenIdle(() -> done.accept(result));
@@ -471,21 +471,21 @@ public final class Seat {
      * Whether the follower that requested an operation has already applied its entry, and so needs
      * no response: see {@link #commitIndexAfter}.
      */
-    public boolean isKnownToRequester(Operation operation, Answer result) {
+    public boolean isKnownToRequester(Operation operation, OperationResult result) {
         return appliesEarly()
                 && !sealing
-                && result instanceof Answer.Applied applied
+                && result instanceof OperationResult.Applied applied
                 && replication.requesterHas(operation, applied.at().index());
     }
 
     /** Whether the group has begun to serve. */
     boolean isOpen() {
-        return stateMachine.lastApplied() >= Generation.OPENING || !generation.isFirst();
+        return stateMachine.lastApplied() >= Generation.OPENING_INDEX || !generation.isFirst();
     }
 
     /** Whether the group may have begun to serve with this seat in its quorum. */
     public boolean mayHaveServed() {
-        return !generation.isFirst() || log.lastIndex() >= Generation.OPENING;
+        return !generation.isFirst() || log.lastIndex() >= Generation.OPENING_INDEX;
     }
 
     public Packet.LogEnd logEnd() {
@@ -519,15 +519,15 @@ public final class Seat {
      * @param appended whether the operation reached the log. Then it may be committed even if
      *     MicroRaft reports "not leader": another voter may have the entry, and be elected
      */
-    private static Answer resultOf(Throwable failure, boolean appended) {
+    private static OperationResult resultOf(Throwable failure, boolean appended) {
         if (appended) {
-            return new Answer.Unknown();
+            return new OperationResult.Unknown();
         }
         return failure instanceof CannotReplicateException
-                ? new Answer.Refused(Answer.Reason.BUSY)
+                ? new OperationResult.Refused(OperationResult.Reason.BUSY)
                 : failure instanceof NotLeaderException
-                        ? new Answer.Refused(Answer.Reason.NO_LEADER)
-                        : new Answer.Unknown();
+                        ? new OperationResult.Refused(OperationResult.Reason.NO_LEADER)
+                        : new OperationResult.Unknown();
     }
 
     private void onStateMachineEvent(RegisterStateMachine.Event event) {
@@ -539,7 +539,7 @@ public final class Seat {
                 case FIRST_APPLIED -> {
                     listener.onFirstCommit();
                     if (generation.isFirst() && isLeader()) {
-                        var unused = node.replicate(new Operation.Begin());
+                        var unused = node.replicate(new Operation.NoOp());
                     }
                 }
                 case LOG_FULL -> {

@@ -1,8 +1,8 @@
 package dev.carabiner.internal.consensus.seat;
 
 import dev.carabiner.internal.consensus.packets.Packet;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import io.microraft.model.message.RaftMessage;
 
@@ -14,7 +14,7 @@ public interface SeatListener {
     void reportNoLeader(String to);
 
     /** This seat has applied an operation that its member forwarded to the leader. */
-    void onResult(long call, Answer result);
+    void onResult(long call, OperationResult result);
 
     /** Whether this seat may vote for a candidate, even itself: see {@code RestartCheck}. */
     boolean mayVoteFor(String voter, Packet.LogEnd candidate);

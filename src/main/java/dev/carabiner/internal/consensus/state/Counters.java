@@ -19,7 +19,7 @@ public final class Counters {
     public static final int SPARSE_FORMAT = 5;
 
     /** The most counters of one cluster before that format, including those at zero. */
-    public static final int MAX = 10_000;
+    public static final int DENSE_LIMIT = 10_000;
 
     // The most counters that are not zero, and the total length of their names. The results of
     // stored entries depend on these limits, so they must never change.
@@ -48,14 +48,14 @@ public final class Counters {
                     + (refused.sparse()
                             ? SPARSE_LIMIT + " counters that are not zero, with " + CHARACTER_LIMIT
                                     + " characters in their names; set unused ones to zero)"
-                            : MAX + " counters in the cluster)"));
+                            : DENSE_LIMIT + " counters in the cluster)"));
         }
     }
 
     /** The results of the operations that one member may still retry, by their numbers. */
-    private record Session(long open, TreeMap<Long, Long> results) {
+    private record Session(long lowestOpen, TreeMap<Long, Long> results) {
         Session copy() {
-            return new Session(open, new TreeMap<>(results));
+            return new Session(lowestOpen, new TreeMap<>(results));
         }
     }
 
@@ -68,7 +68,7 @@ public final class Counters {
      */
     OptionalLong count(Operation.Count operation) {
         Session session = sessions.computeIfAbsent(operation.member(), first -> new Session(0, new TreeMap<>()));
-        if (operation.number() < session.open()) {
+        if (operation.number() < session.lowestOpen()) {
             return OptionalLong.empty();
         }
         Long before = session.results().get(operation.number());
@@ -78,17 +78,17 @@ public final class Counters {
         if (!values.containsKey(operation.counter()) && !hasRoomFor(operation)) {
             return OptionalLong.empty();
         }
-        long open = Math.max(session.open(), operation.open());
-        session.results().headMap(open).clear();
+        long lowestOpen = Math.max(session.lowestOpen(), operation.lowestOpen());
+        session.results().headMap(lowestOpen).clear();
         long result = change(operation);
         session.results().put(operation.number(), result);
-        sessions.put(operation.member(), new Session(open, session.results()));
+        sessions.put(operation.member(), new Session(lowestOpen, session.results()));
         return OptionalLong.of(result);
     }
 
     private boolean hasRoomFor(Operation.Count first) {
         if (!first.sparse()) {
-            return values.size() < MAX;
+            return values.size() < DENSE_LIMIT;
         }
         boolean staysZero = first.value() == 0 || first.expected().orElse(0) != 0;
         return staysZero
@@ -141,18 +141,18 @@ public final class Counters {
     }
 
     /**
-     * Splits counters that no longer change into pieces. Up to {@link #MAX} counters stay in one
+     * Splits counters that no longer change into pieces. Up to {@link #DENSE_LIMIT} counters stay in one
      * piece, because a member with a format before 5 keeps only the last piece.
      */
     List<Counters> pieces() {
-        if (values.size() <= MAX) {
+        if (values.size() <= DENSE_LIMIT) {
             return List.of(this);
         }
         List<String> names = List.copyOf(values.keySet());
         List<Counters> pieces = new ArrayList<>();
-        for (int from = 0; from < names.size(); from += MAX) {
-            pieces.add(new Counters(
-                    values.subMap(names.get(from), true, names.get(Math.min(from + MAX, names.size()) - 1), true)));
+        for (int from = 0; from < names.size(); from += DENSE_LIMIT) {
+            pieces.add(new Counters(values.subMap(
+                    names.get(from), true, names.get(Math.min(from + DENSE_LIMIT, names.size()) - 1), true)));
         }
         pieces.get(0).sessions.putAll(sessions);
         return pieces;
@@ -167,7 +167,7 @@ public final class Counters {
     void write(BinaryWriter out) {
         out.list(values.entrySet(), (to, each) -> to.text(each.getKey()).number(each.getValue()));
         out.list(sessions.entrySet(), (to, each) -> {
-            to.text(each.getKey()).number(each.getValue().open());
+            to.text(each.getKey()).number(each.getValue().lowestOpen());
             to.list(each.getValue().results().entrySet(), (on, result) -> on.number(result.getKey())
                     .number(result.getValue()));
         });

@@ -17,7 +17,7 @@ public record Generation(String group, long number, List<String> voters) {
      * The index of the entry with which a new group begins to serve. A member that has this entry
      * never abandons the forming for another group.
      */
-    public static final long OPENING = 2;
+    public static final long OPENING_INDEX = 2;
 
     private static final String VACANT = "vacant-";
     private static final String CONTINUED = "/from/";
@@ -50,7 +50,7 @@ public record Generation(String group, long number, List<String> voters) {
     }
 
     /** Whether a member began this group with an older one's registers, and still votes alone. */
-    public boolean isCarriedBy(String member) {
+    public boolean isContinuedAloneBy(String member) {
         return voters.equals(List.of(member)) && group.equals(birth() + CONTINUED + member);
     }
 
@@ -59,7 +59,7 @@ public record Generation(String group, long number, List<String> voters) {
      * does not mark a continued group, so a founder that votes in {@code other} counts as that
      * mark.
      */
-    public boolean isEmptyBeside(Generation other) {
+    public boolean wasFormedEmptyAfter(Generation other) {
         return birth() > other.birth()
                 && !group.startsWith(birth() + CONTINUED)
                 && other.members().noneMatch(voter -> group.equals(birth() + "/" + voter));
@@ -120,12 +120,12 @@ public record Generation(String group, long number, List<String> voters) {
      * Returns the time that the number encodes, in milliseconds since 1970. A new group must begin
      * at a later time, to get higher numbers.
      */
-    public long millis() {
+    public long numberMillis() {
         return number >> FOUNDER_BITS;
     }
 
     /** Whether this group survives if it meets the other: the larger one does, then the older. */
-    public boolean outlasts(Generation other) {
+    public boolean winsOver(Generation other) {
         int bySize = Integer.compare(other.voters.size(), voters.size());
         int byAge = bySize == 0 ? Long.compare(birth(), other.birth()) : bySize;
         return byAge < 0 || (byAge == 0 && group.compareTo(other.group) < 0);

@@ -30,18 +30,18 @@ public sealed interface Operation {
      *
      * @param parts encoded in sequence; they are decoded only to be applied
      */
-    record Turn(boolean onlyReads, Buffer parts) implements Operation {
+    record Batch(boolean onlyReads, Buffer parts) implements Operation {
         public List<Operation> decoded() {
             return OperationCodec.parts(parts);
         }
 
         /** Whether the register of a part had the version that the part names. */
-        public static boolean held(Answer.Applied answer, int part) {
-            return answer.value().orElseThrow().getByte(part) == 1;
+        public static boolean matched(OperationResult.Applied result, int part) {
+            return result.value().orElseThrow().getByte(part) == 1;
         }
 
         @Override
-        public boolean isRepeatable() {
+        public boolean isRetryable() {
             return onlyReads;
         }
     }
@@ -52,15 +52,21 @@ public sealed interface Operation {
      * @param expected writes {@code value} if the counter has this value; empty: adds {@code value}
      * @param member the id of the requesting member
      * @param number of the operation, among those of this member
-     * @param open the lowest number that the member may still retry; it acknowledges all below
+     * @param lowestOpen the lowest number that the member may still retry; it acknowledges all below
      * @param sparse whether a counter at zero takes no room, and the limits of format 5 apply
      */
     record Count(
-            String counter, OptionalLong expected, long value, String member, long number, long open, boolean sparse)
+            String counter,
+            OptionalLong expected,
+            long value,
+            String member,
+            long number,
+            long lowestOpen,
+            boolean sparse)
             implements Operation {
         /** A count of the formats before 5. */
-        public Count(String counter, OptionalLong expected, long value, String member, long number, long open) {
-            this(counter, expected, value, member, number, open, false);
+        public Count(String counter, OptionalLong expected, long value, String member, long number, long lowestOpen) {
+            this(counter, expected, value, member, number, lowestOpen, false);
         }
     }
 
@@ -71,9 +77,9 @@ public sealed interface Operation {
      * Ends the generation. Only the first seal that is applied takes effect.
      *
      * @param voters of the next generation; none: the group ends, and its members join another one
-     * @param first the preferred leader of the next generation; empty if there is none
+     * @param preferredLeader the preferred leader of the next generation; empty if there is none
      */
-    record Seal(List<String> voters, String first) implements Operation {
+    record Seal(List<String> voters, String preferredLeader) implements Operation {
         public Seal {
             voters = List.copyOf(voters);
         }
@@ -92,10 +98,10 @@ public sealed interface Operation {
     record Raise(long floor) implements Operation {}
 
     /** The no-op entry with which a leader begins its term (Raft, section 8). */
-    record Begin() implements Operation {}
+    record NoOp() implements Operation {}
 
     /** Returns the operation without its {@link Requested} wrapper. */
-    default Operation plain() {
+    default Operation unwrapped() {
         return this instanceof Requested requested ? requested.operation() : this;
     }
 
@@ -105,7 +111,7 @@ public sealed interface Operation {
     }
 
     /** Whether the operation is safe to retry when its result is unknown. */
-    default boolean isRepeatable() {
+    default boolean isRetryable() {
         return this instanceof Read || this instanceof Count;
     }
 }

@@ -9,7 +9,7 @@ import java.util.OptionalLong;
 
 /** Writes and reads operations. */
 public final class OperationCodec {
-    private static final int BEGIN = 0;
+    private static final int NO_OP = 0;
     private static final int WRITE = 1;
     private static final int READ = 2;
     private static final int SEAL = 3;
@@ -19,7 +19,7 @@ public final class OperationCodec {
     private static final int EXTEND = 7;
     private static final int READ_IF_CHANGED = 8;
     private static final int RAISE = 9;
-    private static final int TURN = 10;
+    private static final int BATCH = 10;
     private static final int SPARSE_COUNT = 11;
 
     private OperationCodec() {}
@@ -33,16 +33,16 @@ public final class OperationCodec {
             out.bytes(extend.more());
         } else if (operation instanceof Operation.Read read) {
             write(out, read);
-        } else if (operation instanceof Operation.Turn turn) {
-            out.tag(TURN).flag(turn.onlyReads()).bytes(turn.parts());
+        } else if (operation instanceof Operation.Batch batch) {
+            out.tag(BATCH).flag(batch.onlyReads()).bytes(batch.parts());
         } else if (operation instanceof Operation.Seal seal) {
-            out.tag(SEAL).list(seal.voters(), BinaryWriter::text).text(seal.first());
+            out.tag(SEAL).list(seal.voters(), BinaryWriter::text).text(seal.preferredLeader());
         } else if (operation instanceof Operation.Count count) {
             out.tag(count.sparse() ? SPARSE_COUNT : COUNT)
                     .text(count.counter())
                     .flag(count.expected().isPresent());
             out.number(count.expected().orElse(0)).number(count.value());
-            out.text(count.member()).number(count.number()).number(count.open());
+            out.text(count.member()).number(count.number()).number(count.lowestOpen());
         } else if (operation instanceof Operation.Forget forget) {
             out.tag(FORGET).text(forget.member());
         } else if (operation instanceof Operation.Raise raise) {
@@ -51,7 +51,7 @@ public final class OperationCodec {
             out.tag(REQUESTED).tag(requested.voter()).number(requested.call());
             write(out, requested.operation());
         } else {
-            out.tag(BEGIN);
+            out.tag(NO_OP);
         }
     }
 
@@ -70,9 +70,9 @@ public final class OperationCodec {
 
     private static Operation read(BinaryReader in, int kind) {
         return switch (kind) {
-            case BEGIN -> new Operation.Begin();
+            case NO_OP -> new Operation.NoOp();
             case WRITE, READ, EXTEND, READ_IF_CHANGED -> part(in, kind);
-            case TURN -> new Operation.Turn(in.flag(), in.bytes());
+            case BATCH -> new Operation.Batch(in.flag(), in.bytes());
             case SEAL -> new Operation.Seal(in.list(BinaryReader::text), in.text());
             case COUNT, SPARSE_COUNT -> count(in, kind == SPARSE_COUNT);
             case RAISE -> new Operation.Raise(in.number());
@@ -126,13 +126,13 @@ public final class OperationCodec {
 
     /** Returns the approximate memory size of an operation, in bytes. */
     public static int bytes(Operation operation) {
-        Operation plain = operation.plain();
-        if (plain instanceof Operation.Turn turn) {
-            return 64 + turn.parts().length();
+        Operation unwrapped = operation.unwrapped();
+        if (unwrapped instanceof Operation.Batch batch) {
+            return 64 + batch.parts().length();
         }
-        int value = plain instanceof Operation.Write write
+        int value = unwrapped instanceof Operation.Write write
                 ? write.next().length()
-                : plain instanceof Operation.Extend extend ? extend.more().length() : 0;
+                : unwrapped instanceof Operation.Extend extend ? extend.more().length() : 0;
         return 64 + value;
     }
 }

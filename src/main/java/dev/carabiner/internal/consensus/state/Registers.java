@@ -26,41 +26,41 @@ public final class Registers {
     private record Entry(Version version, GrowingBytes value) {}
 
     /** Applies an operation. The result depends only on the registers and the arguments. */
-    public Answer apply(Version at, Operation operation) {
+    public OperationResult apply(Version at, Operation operation) {
         if (operation instanceof Operation.Read read) {
             Entry present = entries.get(read.register());
-            return found(at, present, present != null && !present.version().equals(read.known()));
+            return resultOf(at, present, present != null && !present.version().equals(read.known()));
         }
-        if (operation instanceof Operation.Turn turn) {
-            List<Operation> parts = turn.decoded();
-            byte[] held = new byte[parts.size()];
-            for (int part = 0; part < held.length; part++) {
-                held[part] = (byte) (holds(at, parts.get(part)) ? 1 : 0);
+        if (operation instanceof Operation.Batch batch) {
+            List<Operation> parts = batch.decoded();
+            byte[] matched = new byte[parts.size()];
+            for (int part = 0; part < matched.length; part++) {
+                matched[part] = (byte) (applyIfMatches(at, parts.get(part)) ? 1 : 0);
             }
-            return new Answer.Applied(at, Version.NONE, Optional.of(Buffer.buffer(held)));
+            return new OperationResult.Applied(at, Version.NONE, Optional.of(Buffer.buffer(matched)));
         }
         if (operation instanceof Operation.Write write) {
-            return written(at, write.register(), operation);
+            return applyWrite(at, write.register(), operation);
         }
         if (operation instanceof Operation.Extend extend) {
-            return written(at, extend.register(), operation);
+            return applyWrite(at, extend.register(), operation);
         }
         if (operation instanceof Operation.Count count) {
-            return new Answer.Applied(at, Version.NONE, counted(counters.count(count)));
+            return new OperationResult.Applied(at, Version.NONE, encodeCount(counters.count(count)));
         }
         if (operation instanceof Operation.Forget forget) {
             counters.forget(forget.member());
         }
-        return found(at, null, false);
+        return resultOf(at, null, false);
     }
 
-    private Answer written(Version at, String register, Operation write) {
-        boolean unused = holds(at, write); // The version in the result shows the outcome.
-        return found(at, entries.get(register), false);
+    private OperationResult applyWrite(Version at, String register, Operation write) {
+        boolean unused = applyIfMatches(at, write); // The version in the result shows the outcome.
+        return resultOf(at, entries.get(register), false);
     }
 
     /** Whether the register has the version that an operation names. If so, applies a write. */
-    private boolean holds(Version at, Operation operation) {
+    private boolean applyIfMatches(Version at, Operation operation) {
         if (operation instanceof Operation.Extend extend) {
             Entry present = entries.getOrDefault(extend.register(), NOTHING);
             return replace(extend.register(), present, extend.expected(), at, () -> present.value()
@@ -75,11 +75,11 @@ public final class Registers {
     }
 
     private boolean replace(String register, Entry present, Version expected, Version at, Supplier<GrowingBytes> next) {
-        boolean holds = present.version().equals(expected);
-        if (holds) {
+        boolean matches = present.version().equals(expected);
+        if (matches) {
             entries.put(register, new Entry(at, next.get()));
         }
-        return holds;
+        return matches;
     }
 
     /** Returns the length of all values. */
@@ -89,19 +89,19 @@ public final class Registers {
                 .sum();
     }
 
-    private static Optional<Buffer> counted(OptionalLong result) {
+    private static Optional<Buffer> encodeCount(OptionalLong result) {
         return result.isPresent() ? Optional.of(Buffer.buffer().appendLong(result.getAsLong())) : Optional.empty();
     }
 
     /** Returns the members for which counter results are kept. */
-    public Collection<String> counting() {
+    public Collection<String> countingMembers() {
         return counters.members();
     }
 
-    private static Answer found(Version at, @Nullable Entry entry, boolean withValue) {
+    private static OperationResult resultOf(Version at, @Nullable Entry entry, boolean withValue) {
         return entry == null
-                ? new Answer.Applied(at, Version.NONE, Optional.empty())
-                : new Answer.Applied(
+                ? new OperationResult.Applied(at, Version.NONE, Optional.empty())
+                : new OperationResult.Applied(
                         at,
                         entry.version(),
                         withValue ? Optional.of(entry.value().toBuffer()) : Optional.empty());
@@ -119,7 +119,7 @@ public final class Registers {
      * Returns a copy in which each value has a version that was never used before: one of this
      * generation with an index of 0 or less, which precedes its log.
      */
-    public Registers renewed(Generation generation) {
+    public Registers withNewVersions(Generation generation) {
         Registers copy = copy();
         long[] index = {0};
         inOrder()

@@ -26,7 +26,7 @@ public interface Tokens {
     };
 
     /** Whether the values of this register issue tokens. */
-    default boolean areIn(String register) {
+    default boolean issuesTokens(String register) {
         return false;
     }
 

@@ -53,7 +53,7 @@ public final class GenerationTracker {
         holds = seat.isPresent() || copy.isPresent();
         // The leader of a first generation appends the opening entry only after its first commit.
         committed = seat.filter(
-                        state -> state.generation().isFirst() && state.entries().size() >= Generation.OPENING)
+                        state -> state.generation().isFirst() && state.entries().size() >= Generation.OPENING_INDEX)
                 .isPresent();
     }
 

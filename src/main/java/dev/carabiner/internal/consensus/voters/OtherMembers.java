@@ -73,7 +73,7 @@ public final class OtherMembers {
         boolean unused = foreign ? elsewhere.add(id) : elsewhere.remove(id);
         boolean carries = (foreign || own.present().isEmpty())
                 && VoterIds.isDurable(id)
-                && news.generation().isCarriedBy(id);
+                && news.generation().isContinuedAloneBy(id);
         carrier = carries ? Optional.of(id) : carrier.filter(known -> !known.equals(id));
         // A member of another group does not vote in this one.
         VotingStatus intent = foreign ? VotingStatus.NON_VOTING : news.votingStatus();

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
 import dev.carabiner.internal.consensus.host.ProductionTokens;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.OperationCodec;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
@@ -38,8 +38,8 @@ final class OperationBatcherTest {
         Operation entry = OperationCodec.read(new BinaryReader(
                 new BinaryWriter(64).item(operation, OperationCodec::write).toBuffer()));
         entries.add(entry);
-        Answer answer = registers.apply(new Version(1, ++index), entry);
-        operations.onResult(id, answersToLose-- > 0 ? new Answer.Unknown() : answer);
+        OperationResult answer = registers.apply(new Version(1, ++index), entry);
+        operations.onResult(id, answersToLose-- > 0 ? new OperationResult.Unknown() : answer);
         return Optional.of("leader");
     }
 
@@ -84,7 +84,7 @@ final class OperationBatcherTest {
         assertThat(results(write(shards, 4, 3))).containsOnly(true);
         assertThat(results(shards.stream().map(Register::read).toList())).containsOnly(shard(4, 3));
 
-        assertThat(entries).hasSize(2).allMatch(Operation.Turn.class::isInstance);
+        assertThat(entries).hasSize(2).allMatch(Operation.Batch.class::isInstance);
     }
 
     @Test
@@ -132,11 +132,11 @@ final class OperationBatcherTest {
     void largeWrites_leaveInEntriesOfTheirOwn() {
         Buffer large = Buffer.buffer(new byte[OperationBatcher.BYTES_LIMIT / 2]);
 
-        List<Future<Answer>> written = IntStream.range(0, 3)
+        List<Future<OperationResult>> written = IntStream.range(0, 3)
                 .mapToObj(at -> turns.begin(new Operation.Write("r" + at, Version.NONE, large)))
                 .toList();
 
-        assertThat(results(written)).allMatch(Answer.Applied.class::isInstance);
+        assertThat(results(written)).allMatch(OperationResult.Applied.class::isInstance);
         assertThat(entries).hasSize(3);
     }
 }

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.consensus.host.ProductionTokens;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Tokens;
 import dev.carabiner.internal.consensus.state.Version;
@@ -34,7 +34,7 @@ final class VersionedRegisterTest {
     private final ManualTime time = new ManualTime();
     private final Registers registers = new Registers();
     private final List<Operation> sent = new ArrayList<>();
-    private final List<Answer> answers = new ArrayList<>();
+    private final List<OperationResult> answers = new ArrayList<>();
     private final PendingOperations operations = new PendingOperations(time, this::carry, 0);
     private final VersionedRegister register = register();
     private long index;
@@ -53,7 +53,7 @@ final class VersionedRegisterTest {
     private Optional<String> carry(long id, Operation operation) {
         sent.add(operation);
         answers.add(registers.apply(new Version(1, ++index), operation));
-        Answer answer = answers.get(answers.size() - 1);
+        OperationResult answer = answers.get(answers.size() - 1);
         var unused = time.after(delay, () -> operations.onResult(id, answer));
         return Optional.of("leader");
     }
@@ -90,11 +90,13 @@ final class VersionedRegisterTest {
     void read_ofAValueThatIsKnown_doesNotSendItAgain() {
         assertThat(result(register.compareAndSet(null, ONE))).isTrue();
         Buffer first = result(register.read());
-        assertThat(((Answer.Applied) answers.get(answers.size() - 1)).value()).isEmpty();
+        assertThat(((OperationResult.Applied) answers.get(answers.size() - 1)).value())
+                .isEmpty();
         assertThat(first).isEqualTo(ONE);
         assertThat(result(register().compareAndSet(ONE, TWO))).isTrue();
         assertThat(result(register.read())).isEqualTo(TWO);
-        assertThat(((Answer.Applied) answers.get(answers.size() - 1)).value()).contains(TWO);
+        assertThat(((OperationResult.Applied) answers.get(answers.size() - 1)).value())
+                .contains(TWO);
     }
 
     private static Buffer shard(long lastToken) {
@@ -155,7 +157,8 @@ final class VersionedRegisterTest {
         replica = Optional.of(registers.copy());
 
         assertHolds(ONE);
-        assertThat(answers).allMatch(answer -> ((Answer.Applied) answer).value().isEmpty());
+        assertThat(answers)
+                .allMatch(answer -> ((OperationResult.Applied) answer).value().isEmpty());
 
         assertThat(result(register.extend(ONE, TWO))).isTrue();
         assertHolds(TWO);
@@ -173,6 +176,7 @@ final class VersionedRegisterTest {
         time.passMillis(2_100);
 
         assertThat(read.result()).isSameAs(large);
-        assertThat(answers).allMatch(answer -> ((Answer.Applied) answer).value().isEmpty());
+        assertThat(answers)
+                .allMatch(answer -> ((OperationResult.Applied) answer).value().isEmpty());
     }
 }

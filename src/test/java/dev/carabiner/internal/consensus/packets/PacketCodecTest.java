@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.base.binary.Garbled;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Version;
 import io.microraft.model.message.AppendEntriesRequest;
@@ -28,7 +28,7 @@ class PacketCodecTest {
 
     private static Registers registers() {
         Registers registers = new Registers();
-        Answer unused = registers.apply(VERSION, new Operation.Write("r", Version.NONE, Buffer.buffer("x")));
+        OperationResult unused = registers.apply(VERSION, new Operation.Write("r", Version.NONE, Buffer.buffer("x")));
         return registers;
     }
 
@@ -61,9 +61,9 @@ class PacketCodecTest {
             new Packet.Call(9, "g", 3, WRITE),
             new Packet.Call(9, "g", 3, new Operation.Read("r")),
             new Packet.Call(9, "g", 3, new Operation.Seal(GENERATION.voters(), "")),
-            new Packet.Reply(7, new Answer.Applied(VERSION, Version.NONE, Optional.of(Buffer.buffer("v")))),
-            new Packet.Reply(7, new Answer.Unknown()),
-            new Packet.Reply(7, new Answer.Refused(Answer.Reason.BUSY)));
+            new Packet.Reply(7, new OperationResult.Applied(VERSION, Version.NONE, Optional.of(Buffer.buffer("v")))),
+            new Packet.Reply(7, new OperationResult.Unknown()),
+            new Packet.Reply(7, new OperationResult.Refused(OperationResult.Reason.BUSY)));
 
     private static Packet.Raft append(int entries) {
         return new Packet.Raft(

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.internal.consensus.seat.RegisterStateMachine.Event;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Tokens;
 import dev.carabiner.internal.consensus.state.Version;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class RegisterStateMachineTest {
     private static final Generation GENERATION = new Generation("0/g", 7, List.of("a", "b", "c"));
     private static final Operation.Seal SEAL = new Operation.Seal(List.of("b", "c", "d"), "c");
-    private static final Answer SEALED = new Answer.Refused(Answer.Reason.SEALED);
+    private static final OperationResult SEALED = new OperationResult.Refused(OperationResult.Reason.SEALED);
 
     private final List<Event> events = new ArrayList<>();
     private final RegisterStateMachine stateMachine = new RegisterStateMachine(
@@ -39,16 +39,16 @@ class RegisterStateMachineTest {
         Version first = new Version(7, 1);
 
         assertThat(stateMachine.runOperation(1, write(Version.NONE, "x")))
-                .isEqualTo(new Answer.Applied(first, first, Optional.empty()));
+                .isEqualTo(new OperationResult.Applied(first, first, Optional.empty()));
         assertThat(stateMachine.runOperation(2, write(Version.NONE, "y")))
-                .isEqualTo(new Answer.Applied(new Version(7, 2), first, Optional.empty()));
+                .isEqualTo(new OperationResult.Applied(new Version(7, 2), first, Optional.empty()));
         assertThat(stateMachine.runOperation(3, new Operation.Read("r")))
-                .isEqualTo(new Answer.Applied(new Version(7, 3), first, Optional.of(Buffer.buffer("x"))));
+                .isEqualTo(new OperationResult.Applied(new Version(7, 3), first, Optional.of(Buffer.buffer("x"))));
     }
 
     @Test
     void seal_thatIsApplied_endsAllChangesAndFurtherSeals() {
-        assertThat(stateMachine.runOperation(1, SEAL)).isInstanceOf(Answer.Applied.class);
+        assertThat(stateMachine.runOperation(1, SEAL)).isInstanceOf(OperationResult.Applied.class);
 
         assertThat(stateMachine.runOperation(2, write(Version.NONE, "late"))).isEqualTo(SEALED);
         assertThat(stateMachine.runOperation(3, new Operation.Seal(GENERATION.voters(), "a")))
@@ -62,7 +62,8 @@ class RegisterStateMachineTest {
     @Test
     void log_thatIsNeverSealed_endsByItselfAtTwiceItsLimit() {
         for (int index = 1; index < 20; index++) {
-            assertThat(stateMachine.runOperation(index, new Operation.Begin())).isInstanceOf(Answer.Applied.class);
+            assertThat(stateMachine.runOperation(index, new Operation.NoOp()))
+                    .isInstanceOf(OperationResult.Applied.class);
         }
 
         assertThat(stateMachine.runOperation(20, write(Version.NONE, "x"))).isEqualTo(SEALED);
@@ -83,8 +84,8 @@ class RegisterStateMachineTest {
                 (at, operation, answer) -> {});
         Operation large = new Operation.Write("r", Version.NONE, Buffer.buffer(new byte[900]));
 
-        assertThat(small.runOperation(1, large)).isInstanceOf(Answer.Applied.class);
-        assertThat(small.runOperation(2, large)).isInstanceOf(Answer.Applied.class);
+        assertThat(small.runOperation(1, large)).isInstanceOf(OperationResult.Applied.class);
+        assertThat(small.runOperation(2, large)).isInstanceOf(OperationResult.Applied.class);
         assertThat(small.runOperation(3, large)).isEqualTo(SEALED);
     }
 
@@ -94,14 +95,14 @@ class RegisterStateMachineTest {
         for (String name : List.of("a", "b")) {
             assertThat(registers.apply(
                             new Version(1, 57), new Operation.Write(name, Version.NONE, Buffer.buffer(name))))
-                    .isInstanceOf(Answer.Applied.class);
+                    .isInstanceOf(OperationResult.Applied.class);
         }
-        Registers renewed = registers.renewed(Generation.first(5_000, "m", List.of("m")));
+        Registers renewed = registers.withNewVersions(Generation.first(5_000, "m", List.of("m")));
         Operation.Read known = new Operation.Read("a", new Version(1, 57));
         // A member may know another value under that version, so it has to get this one.
-        assertThat(((Answer.Applied) renewed.apply(Version.NONE, known)).value())
+        assertThat(((OperationResult.Applied) renewed.apply(Version.NONE, known)).value())
                 .contains(Buffer.buffer("a"));
-        assertThat(((Answer.Applied) registers.apply(Version.NONE, known)).value())
+        assertThat(((OperationResult.Applied) registers.apply(Version.NONE, known)).value())
                 .isEmpty();
     }
 
@@ -109,7 +110,7 @@ class RegisterStateMachineTest {
     void snapshot_ofTheLibrary_endsTheSeatAndAllChanges() {
         assertThatThrownBy(() -> stateMachine.takeSnapshot(1, chunk -> {})).hasMessageContaining("a seal before");
 
-        assertThat(stateMachine.runOperation(2, write(Version.NONE, "x"))).isEqualTo(new Answer.Unknown());
+        assertThat(stateMachine.runOperation(2, write(Version.NONE, "x"))).isEqualTo(new OperationResult.Unknown());
         assertThat(stateMachine.registers()).isEqualTo(new Registers());
         assertThat(events).containsExactly(Event.FAILED);
     }

@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.RaftMessages;
 import dev.carabiner.internal.consensus.packets.Voter;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.internal.consensus.storage.SeatState;
@@ -35,13 +35,13 @@ class SeatTest {
     private final ManualTime time = new ManualTime();
     private final List<RaftMessage> sent = new ArrayList<>();
     private final List<Long> applied = new ArrayList<>();
-    private final Map<Long, Answer> answered = new HashMap<>();
+    private final Map<Long, OperationResult> answered = new HashMap<>();
     private final Seat seat = seat(GENERATION, false);
 
     private Seat seat(Generation generation, boolean parked) {
         ConsensusListener listener = new ConsensusListener() {
             @Override
-            public void onApplied(String member, Version at, Operation operation, Answer answer) {
+            public void onApplied(String member, Version at, Operation operation, OperationResult answer) {
                 applied.add(at.index());
             }
         };
@@ -55,7 +55,7 @@ class SeatTest {
             public void reportNoLeader(String to) {}
 
             @Override
-            public void onResult(long call, Answer answer) {
+            public void onResult(long call, OperationResult answer) {
                 answered.put(call, answer);
             }
 
@@ -90,7 +90,7 @@ class SeatTest {
     }
 
     private static LogEntry entry(int term, long index) {
-        return entry(term, index, new Operation.Begin());
+        return entry(term, index, new Operation.NoOp());
     }
 
     private static LogEntry entry(int term, long index, Operation operation) {
@@ -199,7 +199,7 @@ class SeatTest {
     @Test
     void follower_thatMakesAMajorityWithTheLeader_appliesAnEntryAtOnce() {
         seat.start("");
-        Answer written = new Answer.Applied(new Version(1, 4), new Version(1, 4), Optional.empty());
+        OperationResult written = new OperationResult.Applied(new Version(1, 4), new Version(1, 4), Optional.empty());
         Operation write = new Operation.Write("r", Version.NONE, Buffer.buffer("1"));
 
         seat.receive("b", append(1, 0, 0, 3, 0));
@@ -363,10 +363,10 @@ class SeatTest {
         assertThat(applied).isEmpty();
     }
 
-    private static Answer propose(Seat seat, Operation operation) {
-        List<Answer> answers = new ArrayList<>();
+    private static OperationResult propose(Seat seat, Operation operation) {
+        List<OperationResult> answers = new ArrayList<>();
         seat.propose(operation, answers::add);
-        return answers.isEmpty() ? new Answer.Unknown() : answers.get(0);
+        return answers.isEmpty() ? new OperationResult.Unknown() : answers.get(0);
     }
 
     @Test
@@ -375,7 +375,7 @@ class SeatTest {
         first.start("a");
         first.receive("b", voted("b", 1));
         assertThat(first.isLeader()).isTrue();
-        Answer refused = new Answer.Refused(Answer.Reason.NO_LEADER);
+        OperationResult refused = new OperationResult.Refused(OperationResult.Reason.NO_LEADER);
 
         assertThat(propose(first, new Operation.Read("r"))).isEqualTo(refused);
         first.receive("b", appended("b", 1, 1));
@@ -383,7 +383,7 @@ class SeatTest {
         first.receive("b", appended("b", 1, 2));
 
         assertThat(first.isOpen()).isTrue();
-        assertThat(propose(first, new Operation.Read("r"))).isEqualTo(new Answer.Unknown());
+        assertThat(propose(first, new Operation.Read("r"))).isEqualTo(new OperationResult.Unknown());
     }
 
     @Test
@@ -393,8 +393,9 @@ class SeatTest {
         time.pass(Duration.ofSeconds(1));
         assertThat(parked.isLeader()).isTrue();
 
-        assertThat(propose(parked, new Operation.Read("r"))).isEqualTo(new Answer.Refused(Answer.Reason.NO_LEADER));
+        assertThat(propose(parked, new Operation.Read("r")))
+                .isEqualTo(new OperationResult.Refused(OperationResult.Reason.NO_LEADER));
         assertThat(propose(parked, new Operation.Seal(List.of("a", "b", "c"), "a")))
-                .isInstanceOf(Answer.Applied.class);
+                .isInstanceOf(OperationResult.Applied.class);
     }
 }

@@ -45,7 +45,7 @@ class CountersTest {
 
     @Test
     void counters_beyondTheBound_areRefused() {
-        for (int i = 0; i < Counters.MAX; i++) {
+        for (int i = 0; i < Counters.DENSE_LIMIT; i++) {
             assertThat(counters.count(new Operation.Count("c" + i, OptionalLong.empty(), 1, "a", i + 1, i + 1)))
                     .hasValue(1);
         }

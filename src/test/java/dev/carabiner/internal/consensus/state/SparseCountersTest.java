@@ -17,8 +17,9 @@ final class SparseCountersTest {
         BinaryWriter entry = new BinaryWriter(64);
         OperationCodec.write(
                 entry, new Operation.Count(counter, OptionalLong.empty(), value, "a", number, number, sparse));
-        Answer answer = to.apply(new Version(1, number), OperationCodec.read(new BinaryReader(entry.toBuffer())));
-        return ((Answer.Applied) answer).value().isPresent();
+        OperationResult answer =
+                to.apply(new Version(1, number), OperationCodec.read(new BinaryReader(entry.toBuffer())));
+        return ((OperationResult.Applied) answer).value().isPresent();
     }
 
     private boolean fills(int count, long value, boolean sparse) {
@@ -27,7 +28,7 @@ final class SparseCountersTest {
 
     @Test
     void countsOfTheOldKind_keepTheirLimit_zerosIncluded() {
-        assertThat(fills(Counters.MAX, 0, false)).isTrue();
+        assertThat(fills(Counters.DENSE_LIMIT, 0, false)).isTrue();
 
         assertThat(registers.pieces(1 << 20)).hasSize(1);
         assertThat(adds(registers, "more", 1, false)).isFalse();

@@ -10,9 +10,9 @@ import dev.carabiner.internal.consensus.packets.RaftMessages;
 import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
 import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.seat.SeatLog;
-import dev.carabiner.internal.consensus.state.Answer;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.Version;
 import dev.carabiner.sim.SimContext;
@@ -56,7 +56,7 @@ class JournalContentTest {
     @Test
     void seat_ofSeveralMegabytes_comesBackFromItsLog_andFromTheNextCheckpoint() {
         Registers registers = new Registers();
-        Answer unused = registers.apply(new Version(4, 1), write(2_500_000));
+        OperationResult unused = registers.apply(new Version(4, 1), write(2_500_000));
         SeatState seat = new SeatState(new Packet.Start(GENERATION, "", registers));
         JournalStorage storage = open(JournalContent.none(), LogLimits.DEFAULT);
         storage.begin(seat, LeftGroups.NONE);

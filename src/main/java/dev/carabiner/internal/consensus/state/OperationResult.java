@@ -4,7 +4,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.Optional;
 
 /** The result of an {@link Operation}: applied, refused, or unknown. */
-public sealed interface Answer {
+public sealed interface OperationResult {
     /**
      * The entry was committed and applied. A write may still have found another version.
      *
@@ -13,13 +13,13 @@ public sealed interface Answer {
      * @param value of the register, if a read found a version other than {@code known}; for a batch
      *     or a count, its encoded result
      */
-    record Applied(Version at, Version version, Optional<Buffer> value) implements Answer {}
+    record Applied(Version at, Version version, Optional<Buffer> value) implements OperationResult {}
 
     /** The operation was not applied, and will not be. It is safe to retry. */
-    record Refused(Reason reason) implements Answer {}
+    record Refused(Reason reason) implements OperationResult {}
 
     /** The operation may have been applied, or may still be. */
-    record Unknown() implements Answer {}
+    record Unknown() implements OperationResult {}
 
     /** Why an operation was refused. */
     enum Reason {
