@@ -310,7 +310,7 @@ public final class Consensus {
 
     /** Moves to a generation whose registers this member has, and takes a seat if it votes. */
     private void startGeneration(Packet.Start start) {
-        if (closed || !generations.begins(start)) {
+        if (closed || !generations.begin(start)) {
             return;
         }
         Generation generation = start.generation();
@@ -327,7 +327,7 @@ public final class Consensus {
     }
 
     private void takeSeat(SeatState state, String preferredLeader) {
-        if (storage.isSound()) {
+        if (storage.isHealthy()) {
             Generation generation = state.generation();
             Seat next = new Seat(state, self, environment, plan.parks(generation), new SeatCallbacks(generation));
             seat = Optional.of(next);
@@ -362,7 +362,7 @@ public final class Consensus {
             return;
         }
         restart.onAnnouncement(from, announcement);
-        boolean unused = generations.hears(announced, announcement.committed());
+        boolean unused = generations.onAnnounced(announced, announcement.committed());
         boolean fromVoter = announced.voters().contains(from);
         if (fromVoter && isLeader()) {
             duties.onAnnouncement(from, announcement, now);
@@ -435,7 +435,7 @@ public final class Consensus {
         // A member announces that it is fresh only when a restart cannot bring its seat back.
         if (storage.save(generations) && generation().isEmpty()) {
             joining.tick(departure.votingStatus(), generations);
-        } else if (storage.isSound() && generation().isPresent()) {
+        } else if (storage.isHealthy() && generation().isPresent()) {
             checkLeader(now);
             policy.checkQuorum(now);
         }
@@ -449,7 +449,7 @@ public final class Consensus {
     private void storeNames(Generation present) {
         List<String> voters =
                 present.members().filter(id -> !VoterIds.isDurable(id)).toList();
-        storage.name(others.namesakes().namesOf(voters), peers.writtenFormat());
+        storage.storeNames(others.namesakes().namesOf(voters), peers.writtenFormat());
     }
 
     private boolean isLeaderless(long now) {
@@ -532,7 +532,7 @@ public final class Consensus {
         @Override
         public void follow(Packet.Announcement announcement) {
             enterGeneration(announcement.generation());
-            boolean unused = generations.hears(announcement.generation(), announcement.committed());
+            boolean unused = generations.onAnnounced(announcement.generation(), announcement.committed());
             announcedLeader = Optional.of(announcement.leader()).filter(id -> !id.isEmpty());
             announce();
             operations.retry();
@@ -625,7 +625,7 @@ public final class Consensus {
 
         @Override
         public void onFirstCommit() {
-            generations.commits();
+            generations.markCommitted();
         }
 
         @Override

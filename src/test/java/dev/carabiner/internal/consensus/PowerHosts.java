@@ -294,7 +294,7 @@ final class PowerHosts {
         }
 
         boolean isSound() {
-            return storage.map(JournalStorage::isSound).orElse(true);
+            return storage.map(JournalStorage::isHealthy).orElse(true);
         }
 
         String group() {

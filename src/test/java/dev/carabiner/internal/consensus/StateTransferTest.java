@@ -61,7 +61,7 @@ class StateTransferTest {
 
     /** Runs a whole transfer, in which each piece takes a second, and another member offers the same meanwhile. */
     private Optional<Packet.Start> run(UnaryOperator<Packet.Piece> way) {
-        assertThat(generations.begins(start)).isTrue();
+        assertThat(generations.begin(start)).isTrue();
         transfer.request("a", GENERATION);
         transfer.onRequest("b", (Packet.StateRequest) sent.remove());
         while (true) {

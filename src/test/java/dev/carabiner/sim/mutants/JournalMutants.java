@@ -89,7 +89,7 @@ final class JournalMutants {
                     "It may have read the cache.",
                     edit(
                             STORAGE,
-                            "storage.afterAllBut(0, () -> storage.opened.tryComplete(storage));",
+                            "storage.afterSyncExcept(0, () -> storage.opened.tryComplete(storage));",
                             "storage.checkpoint = 0; storage.opened.tryComplete(storage);")),
             Mutant.of(
                     "a corrupt middle is taken for a torn tail",
@@ -116,7 +116,7 @@ final class JournalMutants {
             Mutant.of(
                     "seats that were given up are forgotten",
                     "The same id could take one again.",
-                    edit("GenerationTracker", "new LeftGroups(givenUp, served, left)", "LeftGroups.NONE")),
+                    edit("GenerationTracker", "new LeftGroups(givenUp, served, lastLeftGroup)", "LeftGroups.NONE")),
             Mutant.of(
                     "going on alone takes two files",
                     "A loss of power in between would take the registers.",

@@ -56,11 +56,11 @@ public final class Departure {
         if (keepsSeat()) {
             return votingStatus == VotingStatus.LEAVING ? VotingStatus.STOPPING : VotingStatus.ELIGIBLE;
         }
-        return votingStatus == VotingStatus.ELIGIBLE && !storage.isSound() ? VotingStatus.NON_VOTING : votingStatus;
+        return votingStatus == VotingStatus.ELIGIBLE && !storage.isHealthy() ? VotingStatus.NON_VOTING : votingStatus;
     }
 
     private boolean keepsSeat() {
-        return mayReturn && generations.isVoter() && storage.isUpgraded() && storage.isSound();
+        return mayReturn && generations.isVoter() && storage.isUpgraded() && storage.isHealthy();
     }
 
     /** Lets this member give up its seat when it leaves, although it could come back with it. */

@@ -92,7 +92,7 @@ public record GenerationPolicy(
             if (announcement.hasRegisters()) {
                 member.download(from, announced);
             }
-        } else if (generations.follows(announced)) {
+        } else if (generations.follow(announced)) {
             member.follow(announcement);
         }
     }
@@ -117,7 +117,7 @@ public record GenerationPolicy(
     }
 
     private boolean yieldsTo(Generation other, long nowNanos) {
-        return generations.isForeign(other) && storage.isSound() && quorumLoss.yieldsTo(other, member.view(nowNanos));
+        return generations.isForeign(other) && storage.isHealthy() && quorumLoss.yieldsTo(other, member.view(nowNanos));
     }
 
     private void yieldTo(Generation other, long nowNanos) {

@@ -174,8 +174,8 @@ public final class Joining {
                 mayForm,
                 founders,
                 connected.stream().limit(INTRODUCTION_LIMIT).toList(),
-                generations.left(),
-                generations.reached(generations.left()));
+                generations.lastLeftGroup(),
+                generations.reached(generations.lastLeftGroup()));
         connected.forEach(id -> sender.send(id, fresh));
     }
 

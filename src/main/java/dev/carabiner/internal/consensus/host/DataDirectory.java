@@ -240,7 +240,7 @@ public final class DataDirectory {
     /** Rewrites the journal if it was deleted or replaced. A failed rewrite is a disk failure. */
     private Future<Void> verify(JournalStorage open) {
         return disk.orElseThrow().verify().recover(cause -> {
-            if (open.isSound() && cause instanceof DirectoryLock.Tampered) {
+            if (open.isHealthy() && cause instanceof DirectoryLock.Tampered) {
                 LOG.log(
                         Level.WARNING,
                         "data.dir: writing the journal in {0} again from memory: {1}",

@@ -42,7 +42,7 @@ public final class SeatLog extends NopRaftStore {
 
     @Override
     public void persistAndFlushTerm(RaftTermPersistentState term) {
-        state.voted(term.getTerm(), term.getVotedFor() instanceof Voter voter ? voter.id() : "");
+        state.setTermAndVote(term.getTerm(), term.getVotedFor() instanceof Voter voter ? voter.id() : "");
         storage.append(state, out -> JournalRecords.term(out, state.term(), state.vote()));
     }
 
@@ -75,13 +75,13 @@ public final class SeatLog extends NopRaftStore {
 
     /** Runs a task when term, vote and all entries are synced. */
     void afterStored(Runnable task) {
-        storage.afterAllBut(0, task);
+        storage.afterSyncExcept(0, task);
     }
 
     /** Runs a task when the entries up to an index are synced. */
     void afterStored(long index, Runnable task) {
         // Each later entry is a later record in the journal, and need not be synced.
-        storage.afterAllBut(Math.max(0, lastIndex() - index), task);
+        storage.afterSyncExcept(Math.max(0, lastIndex() - index), task);
     }
 
     /** Whether an unapplied entry is a seal. */

@@ -24,11 +24,11 @@ public final class GenerationTracker {
     private final Map<String, Long> givenUp = new HashMap<>();
 
     /** The group that this member left last; empty if there is none. */
-    private String left = "";
+    private String lastLeftGroup = "";
 
     private Optional<Packet.Start> latest = Optional.empty();
     /** Whether this member has the registers with which the latest generation begins. */
-    private boolean holds;
+    private boolean hasRegisters;
 
     private boolean committed;
 
@@ -45,12 +45,12 @@ public final class GenerationTracker {
         givenUp.putAll(before.reached());
         reached.putAll(givenUp);
         served.addAll(before.served());
-        left = before.last();
+        lastLeftGroup = before.last();
         latest = seat.map(SeatState::start)
                 .or(() -> copy)
                 .or(() -> followed.map(generation -> new Packet.Start(generation, "", new Registers())));
         present().ifPresent(present -> reached.put(present.group(), present.number()));
-        holds = seat.isPresent() || copy.isPresent();
+        hasRegisters = seat.isPresent() || copy.isPresent();
         // The leader of a first generation appends the opening entry only after its first commit.
         committed = seat.filter(
                         state -> state.generation().isFirst() && state.entries().size() >= Generation.OPENING_INDEX)
@@ -58,7 +58,7 @@ public final class GenerationTracker {
     }
 
     public LeftGroups leftGroups() {
-        return new LeftGroups(givenUp, served, left);
+        return new LeftGroups(givenUp, served, lastLeftGroup);
     }
 
     /**
@@ -67,8 +67,8 @@ public final class GenerationTracker {
      * @return whether the generation {@linkplain #isLater is later}, and so became the present one.
      *     The caller then ends its seat, and takes a new one if it is a voter of this generation
      */
-    public boolean begins(Packet.Start start) {
-        return reaches(start, true);
+    public boolean begin(Packet.Start start) {
+        return advanceTo(start, true);
     }
 
     /**
@@ -76,16 +76,16 @@ public final class GenerationTracker {
      *
      * @return whether the generation {@linkplain #isLater is later}, and so became the present one
      */
-    public boolean follows(Generation generation) {
-        return reaches(new Packet.Start(generation, "", new Registers()), false);
+    public boolean follow(Generation generation) {
+        return advanceTo(new Packet.Start(generation, "", new Registers()), false);
     }
 
-    private boolean reaches(Packet.Start start, boolean withRegisters) {
+    private boolean advanceTo(Packet.Start start, boolean withRegisters) {
         if (!isLater(start.generation())) {
             return false;
         }
         latest = Optional.of(start);
-        holds = withRegisters;
+        hasRegisters = withRegisters;
         reached.put(start.generation().group(), start.generation().number());
         committed = false;
         return true;
@@ -96,14 +96,14 @@ public final class GenerationTracker {
      *
      * @return whether the announced generation {@linkplain #isLater is later}
      */
-    public boolean hears(Generation generation, boolean hasCommitted) {
+    public boolean onAnnounced(Generation generation, boolean hasCommitted) {
         committed |= hasCommitted && isPresent(generation);
         return isLater(generation);
     }
 
     /** Returns the group that this member left last; empty if there is none. */
-    public String left() {
-        return left;
+    public String lastLeftGroup() {
+        return lastLeftGroup;
     }
 
     /** Returns the latest generation of a group in which this member can take no new seat. */
@@ -159,13 +159,13 @@ public final class GenerationTracker {
                 .filter(present -> !isVoter())
                 .ifPresent(present -> reached.put(present.group(), present.number() - 1));
         present().ifPresent(present -> givenUp.put(present.group(), reached(present.group())));
-        left = latest.map(start -> start.generation().group()).orElse(left);
+        lastLeftGroup = latest.map(start -> start.generation().group()).orElse(lastLeftGroup);
         latest = Optional.empty();
         committed = false;
     }
 
     /** Records that the present generation has committed an entry. */
-    public void commits() {
+    public void markCommitted() {
         committed = true;
     }
 
@@ -175,7 +175,7 @@ public final class GenerationTracker {
 
     /** Whether this member has the initial registers, and knows of no commit in the generation. */
     public boolean holdsLatest() {
-        return holds && !committed;
+        return hasRegisters && !committed;
     }
 
     public boolean isVoter() {
@@ -189,6 +189,6 @@ public final class GenerationTracker {
 
     /** Returns the present generation with its initial registers, if this member has them. */
     public Optional<Packet.Start> start() {
-        return latest.filter(start -> holds);
+        return latest.filter(start -> hasRegisters);
     }
 }

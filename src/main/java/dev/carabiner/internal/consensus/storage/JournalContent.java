@@ -35,7 +35,7 @@ public final class JournalContent {
     private Optional<Generation> follows = Optional.empty();
     private Optional<Packet.Start> copy = Optional.empty();
     private Optional<Map<String, String>> names = Optional.empty();
-    private boolean whole;
+    private boolean checkpointComplete;
 
     private JournalContent(JournalFile file) {
         this.file = file;
@@ -44,7 +44,7 @@ public final class JournalContent {
     /** Returns the content of a directory without a journal. */
     public static JournalContent none() {
         JournalContent none = new JournalContent(new JournalFile(0, List.of(), 0, Optional.empty()));
-        none.whole = true;
+        none.checkpointComplete = true;
         return none;
     }
 
@@ -58,13 +58,13 @@ public final class JournalContent {
         for (Buffer frame : content.file.frames()) {
             BinaryReader in = new BinaryReader(frame);
             while (!in.isAtEnd()) {
-                content.take(in);
+                content.readRecord(in);
             }
         }
         return content;
     }
 
-    private void take(BinaryReader in) {
+    private void readRecord(BinaryReader in) {
         int kind = in.tag();
         if (head.isPresent() == (kind == JournalRecords.HEAD)) {
             throw new IllegalArgumentException("record of kind " + kind + " (expected: one head, at the beginning)");
@@ -85,14 +85,14 @@ public final class JournalContent {
                 names.orElseThrow().putAll(map(in, BinaryReader::text));
             }
             case JournalRecords.REGISTERS ->
-                copy.orElseGet(() -> seated().start()).registers().append(Registers.read(in));
-            case JournalRecords.TERM -> seated().voted(in.smallNumber(), in.text());
+                copy.orElseGet(() -> requireSeat().start()).registers().append(Registers.read(in));
+            case JournalRecords.TERM -> requireSeat().setTermAndVote(in.smallNumber(), in.text());
             case JournalRecords.ENTRY -> {
-                List<LogEntry> log = seated().entries();
+                List<LogEntry> log = requireSeat().entries();
                 log.add(RaftMessages.entry(in.smallNumber(), log.size() + 1L, OperationCodec.read(in)));
             }
-            case JournalRecords.CUT -> cut(seated().entries(), in.smallNumber());
-            case JournalRecords.END_OF_CHECKPOINT -> whole = true;
+            case JournalRecords.CUT -> cut(requireSeat().entries(), in.smallNumber());
+            case JournalRecords.END_OF_CHECKPOINT -> checkpointComplete = true;
             default ->
                 throw new IllegalArgumentException("record of kind " + kind
                         + " (expected: 1 to 11; start the release that wrote it, or a later one)");
@@ -106,7 +106,7 @@ public final class JournalContent {
         return map;
     }
 
-    private SeatState seated() {
+    private SeatState requireSeat() {
         return seat.orElseThrow(
                 () -> new IllegalArgumentException("a record of a seat (expected: the seat before it)"));
     }
@@ -133,7 +133,8 @@ public final class JournalContent {
      * is renamed to {@code journal} only after its checkpoint is synced.
      */
     public Optional<String> damage() {
-        return file.damage().or(() -> whole ? Optional.empty() : Optional.of("it ends within its checkpoint"));
+        return file.damage()
+                .or(() -> checkpointComplete ? Optional.empty() : Optional.of("it ends within its checkpoint"));
     }
 
     /** Returns the generation in which the member votes, or else the last one that it knows of. */

@@ -61,7 +61,7 @@ public final class JournalRecords {
     }
 
     /** The state that a journal holds besides its head. */
-    record Kept(
+    record StoredState(
             LeftGroups left,
             Optional<SeatState> seat,
             Optional<Generation> follows,
@@ -69,16 +69,16 @@ public final class JournalRecords {
             Optional<Map<String, String>> names) {}
 
     /** Returns the first frames of a file. They capture the state now, and encode it later. */
-    static List<Supplier<Buffer>> checkpoint(JournalHead head, Kept kept) {
+    static List<Supplier<Buffer>> checkpoint(JournalHead head, StoredState stored) {
         List<Consumer<BinaryWriter>> frames = new ArrayList<>();
         frames.add(out -> {
             head(out, head);
-            left(out, kept.left());
-            kept.names().ifPresent(names -> names(out, names));
-            kept.follows().ifPresent(generation -> PacketCodec.write(out.tag(FOLLOWS), generation));
+            left(out, stored.left());
+            stored.names().ifPresent(names -> names(out, names));
+            stored.follows().ifPresent(generation -> PacketCodec.write(out.tag(FOLLOWS), generation));
         });
-        kept.seat().ifPresent(state -> addSeat(frames, state));
-        kept.copy().ifPresent(copy -> {
+        stored.seat().ifPresent(state -> addSeat(frames, state));
+        stored.copy().ifPresent(copy -> {
             frames.add(out -> PacketCodec.write(out.tag(COPY), copy.generation()));
             addRegisters(frames, copy);
         });

@@ -64,7 +64,7 @@ public final class JournalStorage extends Storage {
 
     private Predicate<Generation> parks = generation -> false;
     private long syncNanos;
-    private boolean sound = true;
+    private boolean healthy = true;
     private boolean awaitsRetry;
     private boolean closing;
     private Runnable failed = () -> {};
@@ -120,7 +120,7 @@ public final class JournalStorage extends Storage {
             JournalStorage storage =
                     new JournalStorage(disk, head, damaged ? JournalContent.none() : found, environment, listener);
             storage.rewrite();
-            storage.afterAllBut(0, () -> storage.opened.tryComplete(storage));
+            storage.afterSyncExcept(0, () -> storage.opened.tryComplete(storage));
             return storage.opened.future();
         });
     }
@@ -152,8 +152,8 @@ public final class JournalStorage extends Storage {
     }
 
     @Override
-    public boolean isSound() {
-        return sound;
+    public boolean isHealthy() {
+        return healthy;
     }
 
     @Override
@@ -215,7 +215,7 @@ public final class JournalStorage extends Storage {
     }
 
     @Override
-    public void afterAllBut(long changes, Runnable task) {
+    public void afterSyncExcept(long changes, Runnable task) {
         journal.afterSync(Math.max(checkpoint, journal.position() - changes), task);
     }
 
@@ -225,8 +225,8 @@ public final class JournalStorage extends Storage {
     }
 
     @Override
-    public void name(Map<String, String> voters, int format) {
-        if (names.map(kept -> !kept.keySet().containsAll(voters.keySet())).orElse(format >= UPGRADED_FORMAT)) {
+    public void storeNames(Map<String, String> voters, int format) {
+        if (names.map(stored -> !stored.keySet().containsAll(voters.keySet())).orElse(format >= UPGRADED_FORMAT)) {
             names = Optional.of(voters);
             journal.append(out -> JournalRecords.names(out, voters));
         }
@@ -256,7 +256,7 @@ public final class JournalStorage extends Storage {
     }
 
     private List<Supplier<Buffer>> frames() {
-        return JournalRecords.checkpoint(head, new JournalRecords.Kept(left, seat, follows, copy, names));
+        return JournalRecords.checkpoint(head, new JournalRecords.StoredState(left, seat, follows, copy, names));
     }
 
     /** Writes a new file from memory. */
@@ -279,7 +279,7 @@ public final class JournalStorage extends Storage {
             closed.tryComplete();
             return;
         }
-        sound = false;
+        healthy = false;
         if (!awaitsRetry) {
             awaitsRetry = true;
             Timers.Timer unused = timers.after(RETRY_DELAY, this::retry);
@@ -291,9 +291,9 @@ public final class JournalStorage extends Storage {
     private void retry() {
         awaitsRetry = false;
         rewrite();
-        afterAllBut(0, () -> {
-            sound = !awaitsRetry && !closing;
-            if (sound) {
+        afterSyncExcept(0, () -> {
+            healthy = !awaitsRetry && !closing;
+            if (healthy) {
                 listener.recovered();
             }
         });

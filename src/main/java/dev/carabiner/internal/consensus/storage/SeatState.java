@@ -42,7 +42,7 @@ public final class SeatState {
         return vote;
     }
 
-    public void voted(int newTerm, String newVote) {
+    public void setTermAndVote(int newTerm, String newVote) {
         term = newTerm;
         vote = newVote;
     }

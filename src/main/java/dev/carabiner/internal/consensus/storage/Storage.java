@@ -38,7 +38,7 @@ public sealed class Storage permits JournalStorage {
     }
 
     /** Whether a seat may run. False from a failure until the whole state is stored again. */
-    public boolean isSound() {
+    public boolean isHealthy() {
         return true;
     }
 
@@ -65,7 +65,7 @@ public sealed class Storage permits JournalStorage {
     }
 
     /** Runs a task when everything is synced, except perhaps the last {@code changes} records. */
-    public void afterAllBut(long changes, Runnable task) {
+    public void afterSyncExcept(long changes, Runnable task) {
         task.run();
     }
 
@@ -75,7 +75,7 @@ public sealed class Storage permits JournalStorage {
     }
 
     /** Stores the names of voters without a directory, once the cluster writes format 5. */
-    public void name(Map<String, String> voters, int format) {}
+    public void storeNames(Map<String, String> voters, int format) {}
 
     /** Returns the stored names, by the ids of their voters. */
     public Map<String, String> names() {

@@ -17,47 +17,46 @@ class GenerationTrackerTest {
 
     @Test
     void begins_anEarlierOrTheSameGeneration_isIgnored() {
-        assertThat(generations.begins(start(3, "a", "b", "c"))).isTrue();
+        assertThat(generations.begin(start(3, "a", "b", "c"))).isTrue();
 
-        assertThat(generations.begins(start(3, "a", "b", "c"))).isFalse();
-        assertThat(generations.begins(start(2, "x"))).isFalse();
+        assertThat(generations.begin(start(3, "a", "b", "c"))).isFalse();
+        assertThat(generations.begin(start(2, "x"))).isFalse();
         assertThat(generations.isVoter()).isTrue();
-        assertThat(generations.begins(start(5, "b", "c", "d"))).isTrue();
+        assertThat(generations.begin(start(5, "b", "c", "d"))).isTrue();
         assertThat(generations.isVoter()).isFalse();
     }
 
     @Test
     void begins_aGenerationOfAnotherGroup_isIgnored() {
-        assertThat(generations.begins(start(0, "a"))).isTrue();
+        assertThat(generations.begin(start(0, "a"))).isTrue();
 
-        assertThat(generations.begins(
-                        new Packet.Start(new Generation("0/other", 9, List.of("a")), "", new Registers())))
+        assertThat(generations.begin(new Packet.Start(new Generation("0/other", 9, List.of("a")), "", new Registers())))
                 .isFalse();
     }
 
     @Test
     void hears_ofALaterGeneration_asksForItAndStaysWhereItIs() {
         Packet.Start present = start(1, "a", "b", "c");
-        assertThat(generations.hears(present.generation(), false)).isTrue();
-        assertThat(generations.begins(present)).isTrue();
+        assertThat(generations.onAnnounced(present.generation(), false)).isTrue();
+        assertThat(generations.begin(present)).isTrue();
 
-        assertThat(generations.hears(present.generation(), false)).isFalse();
+        assertThat(generations.onAnnounced(present.generation(), false)).isFalse();
         assertThat(generations.hasCommitted()).isFalse();
-        assertThat(generations.hears(start(2, "b").generation(), true)).isTrue();
+        assertThat(generations.onAnnounced(start(2, "b").generation(), true)).isTrue();
         assertThat(generations.hasCommitted()).isFalse();
         assertThat(generations.start()).contains(present);
-        assertThat(generations.hears(present.generation(), true)).isFalse();
+        assertThat(generations.onAnnounced(present.generation(), true)).isFalse();
         assertThat(generations.hasCommitted()).isTrue();
     }
 
     @Test
     void begins_afterTheGroupWasLeft_onlyALaterGeneration() {
-        assertThat(generations.begins(start(3, "a", "b", "c"))).isTrue();
+        assertThat(generations.begin(start(3, "a", "b", "c"))).isTrue();
 
         generations.leave(true);
 
         assertThat(generations.start()).isEmpty();
-        assertThat(generations.begins(start(3, "a", "b", "c"))).isFalse();
-        assertThat(generations.begins(start(4, "a", "b", "c"))).isTrue();
+        assertThat(generations.begin(start(3, "a", "b", "c"))).isFalse();
+        assertThat(generations.begin(start(4, "a", "b", "c"))).isTrue();
     }
 }

@@ -82,12 +82,12 @@ class JournalContentTest {
     void file_ofASeatThatNeverCommits_staysBounded() {
         SeatState seat = new SeatState(new Packet.Start(GENERATION, "", new Registers()));
         GenerationTracker generations = new GenerationTracker(HEAD.voter());
-        assertThat(generations.begins(seat.start())).isTrue();
+        assertThat(generations.begin(seat.start())).isTrue();
         JournalStorage storage = open(JournalContent.none(), new LogLimits(10, 500, 10));
         storage.begin(seat, LeftGroups.NONE);
 
         for (int term = 1; term <= 1_000; term++) {
-            seat.voted(term, "b");
+            seat.setTermAndVote(term, "b");
             storage.append(seat, out -> JournalRecords.term(out, seat.term(), seat.vote()));
             storage.flush();
             boolean unused = storage.save(generations);
@@ -103,13 +103,13 @@ class JournalContentTest {
         JournalStorage storage = open(JournalContent.none(), LogLimits.DEFAULT);
         storage.begin(seat, LeftGroups.NONE);
         Generation next = GENERATION.after(new Operation.Seal(List.of("b"), ""));
-        assertThat(generations.begins(new Packet.Start(next, "", new Registers())))
+        assertThat(generations.begin(new Packet.Start(next, "", new Registers())))
                 .isTrue();
 
         assertThat(storage.save(generations)).isFalse();
         assertThat(stored().generation()).contains(GENERATION);
 
-        generations.commits();
+        generations.markCommitted();
         assertThat(storage.save(generations)).isFalse();
         assertThat(stored().generation()).contains(next);
         assertThat(stored().hasSeat()).isFalse();
