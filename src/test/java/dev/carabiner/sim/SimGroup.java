@@ -175,12 +175,12 @@ public final class SimGroup {
         }
 
         @Override
-        public int founders() {
+        public int founderCount() {
             return plan.strict() ? hosts : 0;
         }
 
         @Override
-        public boolean hasSearched() {
+        public boolean hasFinishedDiscovery() {
             return scheduler.nowNanos() - startedNanos > SEARCH.toNanos()
                     && (journal.isPresent() || !isSoleKeeperAwayFrom(id));
         }

@@ -6,8 +6,8 @@ import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.seat.Seat;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
-import dev.carabiner.internal.consensus.voters.Contacts;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
+import dev.carabiner.internal.consensus.voters.PeerConnections;
 import dev.carabiner.internal.ports.MemberBus;
 import io.vertx.core.buffer.Buffer;
 import java.util.Collection;
@@ -17,7 +17,7 @@ import java.util.Optional;
 record Announcements(
         String self,
         MemberBus bus,
-        Contacts peers,
+        PeerConnections peers,
         GenerationTracker generations,
         OtherMembers others,
         Departure departure) {
@@ -34,8 +34,8 @@ record Announcements(
                     departure.votingStatus(),
                     generations.isVoter() && seat.isEmpty(),
                     generations.start().isPresent(),
-                    others.liveness().countHere(),
-                    others.namesakes().namesOf(present.voters()));
+                    others.liveness().reachableCount(),
+                    others.sameNames().namesOf(present.voters()));
             // Voters announce to all members, and the others to the voters, as a sign of life.
             // Without a leader, anyone must warn new members that there are data directories to
             // wait for.

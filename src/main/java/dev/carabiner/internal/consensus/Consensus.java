@@ -29,8 +29,8 @@ import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
 import dev.carabiner.internal.consensus.storage.SeatState;
 import dev.carabiner.internal.consensus.storage.Storage;
-import dev.carabiner.internal.consensus.voters.Contacts;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
+import dev.carabiner.internal.consensus.voters.PeerConnections;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.ports.MemberBus;
 import dev.carabiner.internal.ports.Register;
@@ -59,7 +59,7 @@ public final class Consensus {
 
     private final String self;
     private final MemberBus bus;
-    private final Contacts peers;
+    private final PeerConnections peers;
     private final ConsensusEnvironment environment;
     private final VoterPlan plan;
     private final GenerationTracker generations;
@@ -100,7 +100,7 @@ public final class Consensus {
     public Consensus(
             String self,
             MemberBus bus,
-            Contacts peers,
+            PeerConnections peers,
             ConsensusEnvironment environment,
             VoterPlan plan,
             boolean votes) {
@@ -116,7 +116,7 @@ public final class Consensus {
         this.batcher = new OperationBatcher(environment.timers(), operations);
         this.counters = new CounterSession(self, operations, storage.firstNumber());
         this.others = new OtherMembers(self, peers, this::send);
-        others.namesakes().note(storage.names(), now());
+        others.sameNames().remember(storage.names(), now());
         this.joining = new Joining(self, plan, peers, others, environment.ticker(), this::send, this::bootstrap);
         QuorumLossPolicy quorum = new QuorumLossPolicy(self, plan, others);
         this.policy = new GenerationPolicy(
@@ -270,9 +270,9 @@ public final class Consensus {
                     .filter(present -> present.group().equals(anew.group()))
                     .flatMap(present -> beginAnew(self));
         } else if (packet instanceof Packet.Left left) {
-            others.heardLeft(from, left);
+            others.onLeft(from, left);
         } else if (packet instanceof Packet.QuorumLost lost) {
-            others.survivors().heard(from, lost, now());
+            others.survivors().onQuorumLost(from, lost, now());
         } else if (packet instanceof Packet.Restarted) {
             restart.onRestarted(from, seat, generation());
         } else if (packet instanceof Packet.LogEnd end) {
@@ -280,7 +280,7 @@ public final class Consensus {
         } else if (packet instanceof Packet.Ping ping) {
             send(from, new Packet.Pong(ping.number()));
         } else if (packet instanceof Packet.Pong pong) {
-            others.namesakes().answered(from, pong.number());
+            others.sameNames().onPong(from, pong.number());
             duties.onPong(from, pong.number(), seat, now());
         } else {
             joining.receive(from, packet, generation());
@@ -349,14 +349,14 @@ public final class Consensus {
         endSeat();
         enteredNanos = now();
         leaderSeenNanos = enteredNanos;
-        others.liveness().begins(generation.voters(), enteredNanos);
+        others.liveness().onGeneration(generation.voters(), enteredNanos);
     }
 
     /** Members without a seat learn the leader here. The leader learns who should succeed it. */
     private void onAnnouncement(String from, Packet.Announcement announcement) {
         Generation announced = announcement.generation();
         long now = now();
-        others.hears(from, announcement, generations, now);
+        others.onAnnouncement(from, announcement, generations, now);
         if (!generations.isPresent(announced)) {
             policy.onOtherGeneration(from, announcement, seat, now);
             return;
@@ -384,7 +384,7 @@ public final class Consensus {
 
     /** Sends one attempt to the leader, and returns that member; empty if it has to wait. */
     private Optional<String> forward(long id, Operation operation) {
-        Optional<String> to = leader().filter(others::takesPackets);
+        Optional<String> to = leader().filter(others::canSendTo);
         Optional<Generation> generation = generation();
         if (to.isEmpty() || generation.isEmpty() || (floor.isDueIn(generation.get()) && !operation.isInternal())) {
             return Optional.empty();
@@ -406,7 +406,7 @@ public final class Consensus {
     private void onDisconnected(String peer) {
         transfer.onDisconnected(peer);
         joining.onDisconnected(peer);
-        others.closed(peer, now());
+        others.onDisconnected(peer, now());
         announcedLeader = announcedLeader.filter(id -> !id.equals(peer));
         seat.ifPresent(ownSeat -> ownSeat.onDisconnected(peer));
         operations.onDisconnected(peer);
@@ -418,17 +418,17 @@ public final class Consensus {
         }
         Timers.Timer unused = environment.timers().within(TICK_INTERVAL, this::tick);
         long now = now();
-        others.liveness().heard(self, departure.votingStatus(), true, now);
+        others.liveness().onAnnounced(self, departure.votingStatus(), true, now);
         storage.seat()
                 .filter(stored -> seat.isEmpty() && generations.isPresent(stored.generation()))
                 .ifPresent(stored -> takeSeat(stored, ""));
         seat.ifPresent(ownSeat -> restart.tick(ownSeat, now));
         List<String> voters = generation().stream().flatMap(Generation::members).toList();
         // A stall of this member does not count as time without a leader.
-        leaderSeenNanos += Math.min(others.look(voters, now), now - leaderSeenNanos);
+        leaderSeenNanos += Math.min(others.tick(voters, now), now - leaderSeenNanos);
         for (String id : voters) {
             if (!id.equals(self)) {
-                peers.meet(id);
+                peers.connect(id);
             }
         }
         generation().ifPresent(this::storeNames);
@@ -449,7 +449,7 @@ public final class Consensus {
     private void storeNames(Generation present) {
         List<String> voters =
                 present.members().filter(id -> !VoterIds.isDurable(id)).toList();
-        storage.storeNames(others.namesakes().namesOf(voters), peers.writtenFormat());
+        storage.storeNames(others.sameNames().namesOf(voters), peers.writtenFormat());
     }
 
     private boolean isLeaderless(long now) {

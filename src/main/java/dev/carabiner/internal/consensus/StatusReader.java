@@ -6,8 +6,8 @@ import dev.carabiner.internal.consensus.seat.Seat;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
-import dev.carabiner.internal.consensus.voters.Contacts;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
+import dev.carabiner.internal.consensus.voters.PeerConnections;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +17,7 @@ import java.util.function.BiPredicate;
 record StatusReader(
         String self,
         VoterPlan plan,
-        Contacts peers,
+        PeerConnections peers,
         GenerationTracker generations,
         OtherMembers others,
         Joining joining) {
@@ -32,10 +32,10 @@ record StatusReader(
                 leader,
                 voters((present, id) -> id.equals(self)
                         ? seat.isPresent()
-                        : others.liveness().isHere(id) && !others.hasLeft(present, id) && !hasFailedDisk(id)),
+                        : others.liveness().isReachable(id) && !others.hasLeft(present, id) && !hasFailedDisk(id)),
                 voters((present, id) -> !hasLeader && others.isOut(present, id)),
                 others.partners().size() + 1,
-                plan.founding(peers.founders()),
+                plan.neededToForm(peers.founderCount()),
                 others.fresh().size() - others.partners().size(),
                 joining.lastVoter(),
                 mayServe ? List.of() : survivors);

@@ -313,7 +313,7 @@ final class ConsensusSimulation {
         }
 
         @Override
-        public boolean hasSearched() {
+        public boolean hasFinishedDiscovery() {
             return scheduler.nowNanos() >= searchedNanos;
         }
 
@@ -323,7 +323,7 @@ final class ConsensusSimulation {
         }
 
         @Override
-        public int founders() {
+        public int founderCount() {
             return listed ? members : 0;
         }
 

@@ -134,8 +134,8 @@ class ConsensusTest {
     void staying_membersThatHaveOnlyJustConnected_mayNeedTheRegisters() {
         OtherMembers others = new OtherMembers("d", contacts, (to, packet) -> {});
 
-        others.liveness().heard("a", VotingStatus.LEAVING, true, time.nanoTime());
-        others.liveness().heard("b", VotingStatus.ELIGIBLE, true, time.nanoTime());
+        others.liveness().onAnnounced("a", VotingStatus.LEAVING, true, time.nanoTime());
+        others.liveness().onAnnounced("b", VotingStatus.ELIGIBLE, true, time.nanoTime());
 
         assertThat(others.staying()).containsExactlyInAnyOrder("b", "c");
     }

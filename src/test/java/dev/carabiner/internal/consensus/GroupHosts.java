@@ -228,13 +228,13 @@ final class GroupHosts {
         }
 
         @Override
-        public boolean hasSearched() {
+        public boolean hasFinishedDiscovery() {
             return scheduler.nowNanos() > startedNanos;
         }
 
         @Override
         public boolean hasEnded(String other) {
-            return isReplaced(other) || ((!setup.plan().strict() || founders() > 0) && isRefusedBy(life(other)));
+            return isReplaced(other) || ((!setup.plan().strict() || founderCount() > 0) && isRefusedBy(life(other)));
         }
 
         @Override
@@ -252,7 +252,7 @@ final class GroupHosts {
         }
 
         @Override
-        public int founders() {
+        public int founderCount() {
             return setup.founders();
         }
 

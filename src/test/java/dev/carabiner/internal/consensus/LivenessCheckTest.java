@@ -20,24 +20,24 @@ class LivenessCheckTest {
 
         assertThat(livenessCheck.isComplete(members, 0)).isFalse();
         assertThat(asked).containsExactlyInAnyOrder("b Ping[number=1]", "c Ping[number=1]");
-        assertThat(livenessCheck.answered("b", 1, 0)).isFalse();
-        assertThat(livenessCheck.answered("c", 0, 0)).isFalse();
-        assertThat(livenessCheck.answered("c", 1, 0)).isTrue();
+        assertThat(livenessCheck.onPong("b", 1, 0)).isFalse();
+        assertThat(livenessCheck.onPong("c", 0, 0)).isFalse();
+        assertThat(livenessCheck.onPong("c", 1, 0)).isTrue();
         assertThat(livenessCheck.isComplete(members, 0)).isTrue();
         assertThat(livenessCheck.isComplete(members, 0)).isFalse();
-        assertThat(livenessCheck.answered("b", 1, 0)).isFalse();
+        assertThat(livenessCheck.onPong("b", 1, 0)).isFalse();
     }
 
     @Test
     void call_thatLastsTooLong_namesTheSilentMembers() {
         long late = LivenessCheck.TIMEOUT.toNanos();
         assertThat(livenessCheck.isComplete(Set.of("b", "c"), 0)).isFalse();
-        assertThat(livenessCheck.answered("b", 1, 0)).isFalse();
+        assertThat(livenessCheck.onPong("b", 1, 0)).isFalse();
 
         assertThat(livenessCheck.expire(late - 1)).isEmpty();
         assertThat(livenessCheck.expire(late)).containsExactly("c");
         assertThat(livenessCheck.expire(late)).isEmpty();
-        assertThat(livenessCheck.answered("c", 1, 0)).isFalse();
+        assertThat(livenessCheck.onPong("c", 1, 0)).isFalse();
     }
 
     @Test
@@ -45,7 +45,7 @@ class LivenessCheckTest {
         long late = LivenessCheck.TIMEOUT.toNanos();
         assertThat(livenessCheck.isComplete(Set.of("b"), 0)).isFalse();
 
-        assertThat(livenessCheck.answered("b", 1, late)).isFalse();
+        assertThat(livenessCheck.onPong("b", 1, late)).isFalse();
         assertThat(livenessCheck.expire(late)).containsExactly("b");
     }
 

@@ -9,8 +9,8 @@ import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
-import dev.carabiner.internal.consensus.voters.Namesakes;
 import dev.carabiner.internal.consensus.voters.OpenContacts;
+import dev.carabiner.internal.consensus.voters.SameNameCheck;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -172,13 +172,13 @@ class LostVoterTest {
                 return true;
             }
         };
-        Namesakes namesakes = new Namesakes("self", contacts, (to, packet) -> {});
-        namesakes.hears(news("first life"), 0);
-        namesakes.hears(news("second life"), 0);
-        namesakes.look(List.of("first life"), 0);
-        namesakes.hears(news("third life"), 0);
+        SameNameCheck namesakes = new SameNameCheck("self", contacts, (to, packet) -> {});
+        namesakes.onAnnouncement(news("first life"), 0);
+        namesakes.onAnnouncement(news("second life"), 0);
+        namesakes.tick(List.of("first life"), 0);
+        namesakes.onAnnouncement(news("third life"), 0);
 
-        namesakes.answered("second life", -1);
+        namesakes.onPong("second life", -1);
 
         assertThat(namesakes.isReplaced("first life")).isTrue();
         assertThat(namesakes.isReplaced("third life")).isFalse();

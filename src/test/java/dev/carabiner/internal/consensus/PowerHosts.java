@@ -332,7 +332,7 @@ final class PowerHosts {
         }
 
         @Override
-        public boolean hasSearched() {
+        public boolean hasFinishedDiscovery() {
             return scheduler.nowNanos() > startedNanos;
         }
 
@@ -354,7 +354,7 @@ final class PowerHosts {
         }
 
         @Override
-        public int founders() {
+        public int founderCount() {
             return setup.founders();
         }
 

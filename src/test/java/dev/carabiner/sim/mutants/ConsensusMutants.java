@@ -233,7 +233,7 @@ final class ConsensusMutants {
                     "voters change while most are away",
                     "A seal is proposed only if a majority can commit it.",
                     failing("VoterSelectionTest#change_withoutAMajorityOfSeatsThatWereHeard_waits"),
-                    edit(SELECTION, "holders < present.majority()", "false")),
+                    edit(SELECTION, "reachableVoters < present.majority()", "false")),
             Mutant.of(
                     "a voter is replaced as soon as it is away",
                     "A short silence costs no seat.",
@@ -243,12 +243,12 @@ final class ConsensusMutants {
                     "any member becomes a voter",
                     "Members that leave or only watch get no seat.",
                     failing("VoterSelectionTest#newcomers_thatAreTooNewOrLeaveOrOnlyWatch_doNotVote"),
-                    edit(SELECTION, "here && intent == VotingStatus.ELIGIBLE &&", "here &&")),
+                    edit(SELECTION, "reachable && votingStatus == VotingStatus.ELIGIBLE &&", "reachable &&")),
             Mutant.of(
                     "the registers are never parked",
                     "If too few voters stay, a smaller generation keeps the registers.",
                     failing("VoterSelectionTest#voters_ofWhomTooFewStay_parkTheRegistersWithOneOfThem"),
-                    edit(SELECTION, "here.size() <= seats / 2", "false")),
+                    edit(SELECTION, "reachable.size() <= seats / 2", "false")),
             Mutant.of(
                     "a voter stays without a seat",
                     "A new generation gives it one.",
@@ -264,7 +264,7 @@ final class ConsensusMutants {
                     "a voter goes while the others are silent",
                     "A generation begins only with a majority that is here.",
                     failing("VoterSelectionTest#voter_thatGoesWhileAnotherOneIsSilent_waits"),
-                    edit("VoterSelection", "return !begins || (same", "return next.isEmpty() || (same")));
+                    edit("VoterSelection", "return !hasQuorum || (same", "return next.isEmpty() || (same")));
 
     private ConsensusMutants() {}
 }

@@ -65,7 +65,7 @@ final class GroupMutants {
                     "a leader gives way at once",
                     "Voters miss a dead member at different times.",
                     failing("LeadershipTest#leader_thatMissesADeadMemberFirst_stays"),
-                    edit("LeaderPlacement", ">= DELAY.toNanos()", ">= 0")),
+                    edit("LeaderPlacement", ">= HANDOVER_DELAY.toNanos()", ">= 0")),
             Mutant.of(
                     "the time-out ignores stalls",
                     "A machine that stalls costs no election.",

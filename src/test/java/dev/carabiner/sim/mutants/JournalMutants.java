@@ -127,7 +127,7 @@ final class JournalMutants {
             Mutant.of(
                     "a refused dial ends a durable voter",
                     "It comes back with its seat.",
-                    edit("OtherMembers", "!VoterIds.isDurable(id) && contacts.hasEnded(id)", "contacts.hasEnded(id)")),
+                    edit("OtherMembers", "!VoterIds.isDurable(id) && peers.hasEnded(id)", "peers.hasEnded(id)")),
             Mutant.of(
                     "silence ends a durable voter",
                     "It may have commits that the others lack.",
@@ -170,7 +170,7 @@ final class JournalMutants {
                     "durable voters hand their seats to any member",
                     "The last one to stop would take the registers with it.",
                     failing(CLUSTER_TEST + "members_thatStopBeforeThoseWithoutDirectories_keepTheRegisters"),
-                    edit("DurableQuorum", "|| has(next)", "|| true")));
+                    edit("DurableQuorum", "|| hasDurableMajority(next)", "|| true")));
 
     private JournalMutants() {}
 

@@ -26,7 +26,7 @@ final class ProofMutants {
             Mutant.of(
                     "a voter that has given up its seat still counts",
                     "The others go on without it, or call for an operator.",
-                    edit(OTHERS, "left.put(id, said);", "")),
+                    edit(OTHERS, "left.put(id, declared);", "")),
             Mutant.of(
                     "a follower far behind is searched for entry by entry",
                     "The leader doubles its step.",
@@ -38,12 +38,12 @@ final class ProofMutants {
             Mutant.of(
                     "a voter ends only at its address",
                     "A new life under its name is a proof too.",
-                    edit(OTHERS, "namesakes.look(watched, nowNanos);", "")),
+                    edit(OTHERS, "sameNames.tick(watched, nowNanos);", "")),
             Mutant.of(
                     "only voters that were met have a name",
                     "News carry the names.",
                     failing("OtherMembersTest#news_giveTheNameOfAVoterThatWasNeverMet"),
-                    edit(OTHERS, "namesakes.hears(news, nowNanos);", "")),
+                    edit(OTHERS, "sameNames.onAnnouncement(announcement, nowNanos);", "")),
             Mutant.of(
                     "only the survivor knows that it is one",
                     "All members name it.",
@@ -53,7 +53,7 @@ final class ProofMutants {
                     "a member leaves the last voter",
                     "It could form an empty group with others.",
                     failing(LOST + "memberWithoutASeat_thatHearsTheLastVoter_staysInItsGroup"),
-                    edit("QuorumLossPolicy", "&& !others.hearsVoter(view.nowNanos())", "")),
+                    edit("QuorumLossPolicy", "&& !others.hasReachableVoter(view.nowNanos())", "")),
             Mutant.of(
                     "any survivor is named",
                     "The one with the longest log has lost the fewest commits.",
@@ -63,12 +63,12 @@ final class ProofMutants {
                     "any answer of a namesake is a proof",
                     "It may be from an earlier life.",
                     failing(LOST + "namesake_thatAnswersAPingFromBeforeTheVoterWasKnown_provesNothing"),
-                    edit("Namesakes", "ping < life.pingBefore &&", "")),
+                    edit("SameNameCheck", "ping < incarnation.pingBefore &&", "")),
             Mutant.of(
                     "any namesake is a proof",
                     "Only cluster.join vouches for a name.",
                     failing(LOST + "beginAnew_besideANamesakeThatIsNotListed_isRefused"),
-                    edit("Namesakes", "contacts.isListed(id)", "true")),
+                    edit("SameNameCheck", "peers.isListed(id)", "true")),
             Mutant.of(
                     "a late proof counts",
                     "The member may have stood still.",

@@ -39,7 +39,7 @@ final class RestartMutants {
                     failing("OrderlyRestartTest#two_thatStopAtOnce_needNotComeBack"),
                     edit(
                             "VoterSelection",
-                            "voter.intent() == VotingStatus.ELIGIBLE || voter.intent() == VotingStatus.PREPARING_TO_LEAVE",
+                            "voter.votingStatus() == VotingStatus.ELIGIBLE || voter.votingStatus() == VotingStatus.PREPARING_TO_LEAVE",
                             "true")),
             Mutant.of(
                     "a journal gives way without a trace",
@@ -50,17 +50,17 @@ final class RestartMutants {
                     "a survivor that begins anew counts as gone",
                     "No empty group forms beside the member that has gone on with the state.",
                     failing("OrderlyRestartTest#survivor_thatDiesAtAnyMomentOfANewBeginning_isAwaited"),
-                    edit("OtherMembers", "news.generation().isContinuedAloneBy(id)", "false")),
+                    edit("OtherMembers", "announcement.generation().isContinuedAloneBy(id)", "false")),
             Mutant.of(
                     "surplus voters stay",
                     "A generation has as many seats as were asked for.",
                     failing("OrderlyRestartTest#fiveVoters_startedAsThree_becomeThree"),
-                    edit("VoterSelection", "present.voters().size() == well", "true")),
+                    edit("VoterSelection", "present.voters().size() == healthy", "true")),
             Mutant.of(
                     "names of voters are forgotten",
                     "The journal keeps the names of voters without a directory.",
                     failing("OrderlyRestartTest#onlyDirectory_afterAllHaveMoved_isNamed"),
-                    edit("Consensus", "others.namesakes().note(storage.names(), now());", "")),
+                    edit("Consensus", "others.sameNames().remember(storage.names(), now());", "")),
             Mutant.of(
                     "a restarted spare raises the tokens",
                     "Only the first leader after an outage raises them.",

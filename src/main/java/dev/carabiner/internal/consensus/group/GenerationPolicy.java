@@ -7,8 +7,8 @@ import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
 import dev.carabiner.internal.consensus.storage.Storage;
-import dev.carabiner.internal.consensus.voters.Contacts;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
+import dev.carabiner.internal.consensus.voters.PeerConnections;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import java.util.Optional;
 
@@ -20,7 +20,7 @@ import java.util.Optional;
 public record GenerationPolicy(
         String self,
         VoterPlan plan,
-        Contacts peers,
+        PeerConnections peers,
         Storage storage,
         GenerationTracker generations,
         OtherMembers others,
@@ -103,7 +103,7 @@ public record GenerationPolicy(
             return;
         }
         if (!announcement.leader().equals(from)) {
-            peers.meet(announcement.leader());
+            peers.connect(announcement.leader());
         } else if (yieldsTo(announcement.generation(), nowNanos)) {
             rival.probe(from, announcement.generation(), nowNanos);
         }

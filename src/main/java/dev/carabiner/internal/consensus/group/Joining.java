@@ -6,8 +6,8 @@ import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
-import dev.carabiner.internal.consensus.voters.Contacts;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
+import dev.carabiner.internal.consensus.voters.PeerConnections;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.ports.Ticker;
 import java.time.Duration;
@@ -26,7 +26,7 @@ public final class Joining {
 
     private final String self;
     private final VoterPlan plan;
-    private final Contacts peers;
+    private final PeerConnections peers;
     private final OtherMembers others;
     private final Ticker ticker;
     private final PacketSender sender;
@@ -46,7 +46,7 @@ public final class Joining {
     public Joining(
             String self,
             VoterPlan plan,
-            Contacts peers,
+            PeerConnections peers,
             OtherMembers others,
             Ticker ticker,
             PacketSender sender,
@@ -78,9 +78,13 @@ public final class Joining {
                     .isPresent();
             // Any other fresh member becomes a candidate only once it announces this group.
             others.liveness()
-                    .heard(from, unseated ? VotingStatus.ELIGIBLE : VotingStatus.NON_VOTING, !unseated || loading, now);
-            fresh.others().stream().filter(id -> !id.equals(self)).forEach(peers::meet);
-            others.isFresh(from, fresh.mayForm() && fresh.founderCount() == peers.founders(), now);
+                    .onAnnounced(
+                            from,
+                            unseated ? VotingStatus.ELIGIBLE : VotingStatus.NON_VOTING,
+                            !unseated || loading,
+                            now);
+            fresh.others().stream().filter(id -> !id.equals(self)).forEach(peers::connect);
+            others.onFresh(from, fresh.mayForm() && fresh.founderCount() == peers.founderCount(), now);
         } else if (packet instanceof Packet.Promise promise) {
             forming.onPromise(from, promise.number());
         } else if (packet instanceof Packet.PromiseRecalled recall) {
@@ -149,7 +153,7 @@ public final class Joining {
     }
 
     private Optional<String> loneSurvivor() {
-        return others.carrier().filter(id -> plan.strict());
+        return others.loneSurvivor().filter(id -> plan.strict());
     }
 
     /** Whether this fresh member may join the group whose registers have arrived. */
@@ -162,7 +166,7 @@ public final class Joining {
     /** Continues forming a group, if this member may, and announces that it is fresh. */
     public void tick(VotingStatus votingStatus, GenerationTracker generations) {
         forming.expire(ticker.nanoTime());
-        int founders = peers.founders();
+        int founders = peers.founderCount();
         Predicate<String> isFounder = id -> founders == 0 || peers.isFounder(id);
         Collection<String> connected = peers.connected();
         boolean entitled = formsAlone || (peers.mayForm() && isFounder.test(self));
@@ -185,10 +189,10 @@ public final class Joining {
                 .toList();
         // A member that forms a group alone must be sure that all connected members are fresh.
         boolean alone = formsAlone || !plan.strict();
-        boolean sure = peers.hasSearched() && (!alone || others.fresh().containsAll(connected));
+        boolean sure = peers.hasFinishedDiscovery() && (!alone || others.fresh().containsAll(connected));
         forming.tick(
                 formsAlone ? List.of() : partners,
-                alone ? 1 : plan.founding(founders),
+                alone ? 1 : plan.neededToForm(founders),
                 alone ? 1 : plan.seats(),
                 sure,
                 ticker.nanoTime(),
@@ -210,7 +214,7 @@ public final class Joining {
     public void onJoined() {
         formsAlone = false;
         forming.onJoined();
-        others.forgetCarrier();
+        others.forgetLoneSurvivor();
         joinable = Optional.empty();
     }
 

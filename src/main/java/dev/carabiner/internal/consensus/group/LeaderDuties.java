@@ -63,9 +63,9 @@ public final class LeaderDuties {
 
     private void lead(Seat seat, long nowNanos) {
         Generation present = seat.generation();
-        livenessCheck.expire(nowNanos).forEach(id -> others.liveness().missed(id, nowNanos));
+        livenessCheck.expire(nowNanos).forEach(id -> others.liveness().onPingMissed(id, nowNanos));
         List<VoterSelection.Candidate> members = others.candidates(nowNanos);
-        boolean stops = others.liveness().intentOf(self) == VotingStatus.STOPPING;
+        boolean stops = others.liveness().votingStatusOf(self) == VotingStatus.STOPPING;
         nextVoters(present, members)
                 .or(() -> Optional.of(present.voters())
                         .filter(same -> stops && VoterSelection.quorumStays(present, members)))
@@ -93,7 +93,8 @@ public final class LeaderDuties {
 
     private String successor(List<String> voters) {
         return voters.stream()
-                .filter(id -> isReachable(id) && !others.liveness().intentOf(id).isShuttingDown())
+                .filter(id ->
+                        isReachable(id) && !others.liveness().votingStatusOf(id).isShuttingDown())
                 .findFirst()
                 .orElse("");
     }
@@ -103,11 +104,11 @@ public final class LeaderDuties {
         Optional<Generation> votesIn =
                 seat.map(Seat::generation).filter(present -> present.voters().contains(member));
         if (votesIn.isEmpty()) {
-            others.liveness().heard(member, VotingStatus.LEAVING, true, nowNanos);
+            others.liveness().onAnnounced(member, VotingStatus.LEAVING, true, nowNanos);
             return true;
         }
         List<VoterSelection.Candidate> members = others.candidates(nowNanos);
-        return others.liveness().intentOf(member) == VotingStatus.STOPPING
+        return others.liveness().votingStatusOf(member) == VotingStatus.STOPPING
                 && VoterSelection.quorumStays(votesIn.get(), members)
                 && nextVoters(votesIn.get(), members).isEmpty();
     }
@@ -117,7 +118,7 @@ public final class LeaderDuties {
         boolean follows = announcement.votingStatus() == VotingStatus.ELIGIBLE && !announcement.unseated();
         if (placement.shouldLead(
                 voter,
-                follows && announcement.reachableCount() > others.liveness().countHere(),
+                follows && announcement.reachableCount() > others.liveness().reachableCount(),
                 nowNanos)) {
             var unused =
                     operations.once(new Operation.Seal(announcement.generation().voters(), voter));
@@ -126,18 +127,18 @@ public final class LeaderDuties {
 
     /** Handles a pong. A seal may have waited for it. */
     public void onPong(String id, long pongNumber, Optional<Seat> seat, long nowNanos) {
-        if (livenessCheck.answered(id, pongNumber, nowNanos)) {
+        if (livenessCheck.onPong(id, pongNumber, nowNanos)) {
             tick(seat, nowNanos);
         }
     }
 
     private boolean isReachable(String voter) {
-        return voter.equals(self) || others.liveness().isHere(voter);
+        return voter.equals(self) || others.liveness().isReachable(voter);
     }
 
     private Set<String> reachableOthers(List<String> voters) {
         return voters.stream()
-                .filter(id -> !id.equals(self) && others.liveness().isHere(id))
+                .filter(id -> !id.equals(self) && others.liveness().isReachable(id))
                 .collect(Collectors.toSet());
     }
 

@@ -93,7 +93,7 @@ public final class QuorumLossPolicy {
         }
         long gone = others.count(present, isDead.or(id -> others.isGone(present, id)));
         boolean over = gone == rest || (gone >= present.majority() && view.isLeaderless(DEATH_TIMEOUT));
-        return !seated && over && !others.hearsVoter(view.nowNanos()) ? Decision.ABANDON : Decision.STAY;
+        return !seated && over && !others.hasReachableVoter(view.nowNanos()) ? Decision.ABANDON : Decision.STAY;
     }
 
     /**
@@ -110,7 +110,7 @@ public final class QuorumLossPolicy {
         return present.members()
                 .filter(id -> VoterIds.isDurable(id) && !id.equals(self))
                 .filter(id -> !others.isGone(present, id)
-                        || (plan.strict() && others.carrier().equals(Optional.of(id))));
+                        || (plan.strict() && others.loneSurvivor().equals(Optional.of(id))));
     }
 
     /**
@@ -147,7 +147,7 @@ public final class QuorumLossPolicy {
                 && other.wasFormedEmptyAfter(present)
                 && awaited(present)
                         .anyMatch(id ->
-                                view.seat().isEmpty() || !others.liveness().isHere(id))) {
+                                view.seat().isEmpty() || !others.liveness().isReachable(id))) {
             return false;
         }
         return others.count(present, id -> others.isGone(present, id)) >= present.majority()

@@ -8,8 +8,8 @@ import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.state.Counters;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.VoterIds;
-import dev.carabiner.internal.consensus.voters.Contacts;
 import dev.carabiner.internal.consensus.voters.Location;
+import dev.carabiner.internal.consensus.voters.PeerConnections;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.mesh.Mesh;
 import dev.carabiner.internal.ports.JournalStats;
@@ -74,7 +74,7 @@ public final class MemberRegisters implements LiveMembers {
     private volatile boolean actsForLeader;
 
     /** The state and the work that are confined to the coordination context. */
-    private final class ConsensusHost implements Contacts {
+    private final class ConsensusHost implements PeerConnections {
         private final MemberIds ids;
         private final RegisterBus bus;
         private final EndedIncarnations ended;
@@ -206,7 +206,7 @@ public final class MemberRegisters implements LiveMembers {
         }
 
         private JoinList judgeJoinList() {
-            return founders() == 0 || isFounder(ids.self()) ? JoinList.SUFFICIENT : JoinList.WITHOUT_THIS_MEMBER;
+            return founderCount() == 0 || isFounder(ids.self()) ? JoinList.SUFFICIENT : JoinList.WITHOUT_THIS_MEMBER;
         }
 
         RaftStatus report() {
@@ -283,14 +283,14 @@ public final class MemberRegisters implements LiveMembers {
         }
 
         @Override
-        public boolean isHere(String id) {
+        public boolean isSelfOrConnected(String id) {
             return VoterIds.isDurable(id)
                     ? ids.incarnationOf(id).isPresent()
                     : locationOf(id).isPresent();
         }
 
         @Override
-        public void meet(String id) {
+        public void connect(String id) {
             if (VoterIds.isDurable(id)) {
                 ids.connect(id);
             } else {
@@ -300,7 +300,7 @@ public final class MemberRegisters implements LiveMembers {
         }
 
         @Override
-        public boolean hasSearched() {
+        public boolean hasFinishedDiscovery() {
             return mesh.hasSearched() && (directory.isEmpty() || !isRefused());
         }
 
@@ -315,7 +315,7 @@ public final class MemberRegisters implements LiveMembers {
         public boolean hasEnded(String id) {
             // A firewall can refuse connections to a running member. That is harmless only if
             // forming needs so many members that no group can form beside a working one.
-            return hasEnded(id, plan.strict() && founders() == 0);
+            return hasEnded(id, plan.strict() && founderCount() == 0);
         }
 
         @Override
@@ -346,7 +346,7 @@ public final class MemberRegisters implements LiveMembers {
         }
 
         @Override
-        public int founders() {
+        public int founderCount() {
             List<Set<String>> found = mesh.found();
             boolean oneEach = found.stream().allMatch(at -> at.size() <= 1);
             return oneEach && found.size() >= plan.seats() ? found.size() : 0;

@@ -20,11 +20,11 @@ final class DurableQuorum {
      *
      * @param out voters that will never take part again
      */
-    static List<String> keptIn(List<String> next, Generation present, Set<String> out) {
+    static List<String> preservedIn(List<String> next, Generation present, Set<String> out) {
         List<String> durable = present.members()
                 .filter(id -> VoterIds.isDurable(id) && !out.contains(id))
                 .toList();
-        if (durable.size() < present.majority() || next.isEmpty() || has(next)) {
+        if (durable.size() < present.majority() || next.isEmpty() || hasDurableMajority(next)) {
             return next;
         }
         if (next.size() < present.voters().size()) {
@@ -34,7 +34,7 @@ final class DurableQuorum {
         Iterator<String> spare =
                 durable.stream().filter(id -> !next.contains(id)).iterator();
         // Replace from the end of the list: first vacant seats, then new voters.
-        for (int seat = voters.size() - 1; seat >= 0 && spare.hasNext() && !has(voters); seat--) {
+        for (int seat = voters.size() - 1; seat >= 0 && spare.hasNext() && !hasDurableMajority(voters); seat--) {
             if (!VoterIds.isDurable(voters.get(seat))) {
                 voters.set(seat, spare.next());
             }
@@ -42,7 +42,7 @@ final class DurableQuorum {
         return voters;
     }
 
-    private static boolean has(List<String> voters) {
+    private static boolean hasDurableMajority(List<String> voters) {
         return voters.stream().filter(VoterIds::isDurable).count() > voters.size() / 2;
     }
 }

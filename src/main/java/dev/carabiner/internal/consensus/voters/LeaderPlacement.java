@@ -11,10 +11,10 @@ import java.util.Optional;
  */
 public final class LeaderPlacement {
     /** How long an advantage must last: longer than two voters can disagree about a dead member. */
-    static final Duration DELAY = Duration.ofSeconds(2);
+    static final Duration HANDOVER_DELAY = Duration.ofSeconds(2);
 
     /** The shortest time between two handovers by this member. */
-    static final Duration INTERVAL = Duration.ofSeconds(10);
+    static final Duration HANDOVER_INTERVAL = Duration.ofSeconds(10);
 
     private final Map<String, Advantage> advantages = new HashMap<>();
     private Optional<Long> movedNanos = Optional.empty();
@@ -23,17 +23,17 @@ public final class LeaderPlacement {
     private record Advantage(long sinceNanos, long untilNanos) {}
 
     /** Records an announcement of a follower. Returns whether the follower should lead now. */
-    public boolean shouldLead(String follower, boolean hearsMore, long nowNanos) {
+    public boolean shouldLead(String follower, boolean reachesMore, long nowNanos) {
         advantages.values().removeIf(old -> nowNanos - old.untilNanos() >= MemberLiveness.SILENCE_TIMEOUT.toNanos());
         Advantage before = advantages.remove(follower);
-        if (!hearsMore) {
+        if (!reachesMore) {
             return false;
         }
         long since = before == null ? nowNanos : before.sinceNanos();
         advantages.put(follower, new Advantage(since, nowNanos));
-        boolean moves = nowNanos - since >= DELAY.toNanos()
+        boolean moves = nowNanos - since >= HANDOVER_DELAY.toNanos()
                 && movedNanos
-                        .filter(last -> nowNanos - last < INTERVAL.toNanos())
+                        .filter(last -> nowNanos - last < HANDOVER_INTERVAL.toNanos())
                         .isEmpty();
         if (moves) {
             movedNanos = Optional.of(nowNanos);

@@ -18,9 +18,9 @@ public final class LivenessCheck {
     public static final Duration TIMEOUT = Duration.ofMillis(500);
 
     private final PacketSender sender;
-    private long number;
+    private long round;
     private long begunNanos;
-    private Set<String> called = Set.of();
+    private Set<String> pinged = Set.of();
     private Set<String> missing = Set.of();
 
     public LivenessCheck(PacketSender sender) {
@@ -32,17 +32,17 @@ public final class LivenessCheck {
      * that are missing. A round counts once: the next seal needs another round.
      */
     public boolean isComplete(Set<String> members, long nowNanos) {
-        if (!called.equals(members)) {
-            called = Set.copyOf(members);
+        if (!pinged.equals(members)) {
+            pinged = Set.copyOf(members);
             missing = new HashSet<>(members);
             begunNanos = nowNanos;
-            number++;
+            round++;
         }
         if (missing.isEmpty()) {
             end();
             return true;
         }
-        missing.forEach(id -> sender.send(id, new Packet.Ping(number)));
+        missing.forEach(id -> sender.send(id, new Packet.Ping(round)));
         return false;
     }
 
@@ -50,8 +50,8 @@ public final class LivenessCheck {
      * Counts a pong, and returns whether it completes the round. A late pong does not count: this
      * member may have stalled, and the sender may have died meanwhile.
      */
-    public boolean answered(String id, long call, long nowNanos) {
-        return call == number
+    public boolean onPong(String id, long pongNumber, long nowNanos) {
+        return pongNumber == round
                 && nowNanos - begunNanos < TIMEOUT.toNanos()
                 && missing.contains(id)
                 && missing.remove(id)
@@ -70,7 +70,7 @@ public final class LivenessCheck {
 
     /** Forgets the round in progress. */
     public void end() {
-        called = Set.of();
+        pinged = Set.of();
         missing = Set.of();
     }
 }

@@ -17,14 +17,14 @@ public final class MemberLiveness {
     private static final Duration STALL_LIMIT = Duration.ofMillis(600);
 
     private final Map<String, Entry> members = new HashMap<>();
-    private long lookedNanos;
+    private long lastTickNanos;
 
     private static final class Entry {
-        private long heardNanos;
-        private VotingStatus intent = VotingStatus.ELIGIBLE;
+        private long receivedNanos;
+        private VotingStatus votingStatus = VotingStatus.ELIGIBLE;
         private Location location = Location.UNKNOWN;
         /** Whether the member is reachable. {@link #sinceNanos} is when that last changed. */
-        private boolean here;
+        private boolean reachable;
 
         private long sinceNanos;
         /** When the member last had its seat, or was given new time to take it. */
@@ -33,7 +33,7 @@ public final class MemberLiveness {
         private boolean seated;
 
         Entry(long nowNanos) {
-            heardNanos = nowNanos - SILENCE_TIMEOUT.toNanos();
+            receivedNanos = nowNanos - SILENCE_TIMEOUT.toNanos();
             sinceNanos = nowNanos;
             seatedNanos = nowNanos;
         }
@@ -44,10 +44,10 @@ public final class MemberLiveness {
      *
      * @param seated false if it should have a seat and has none
      */
-    public void heard(String id, VotingStatus intent, boolean seated, long nowNanos) {
+    public void onAnnounced(String id, VotingStatus votingStatus, boolean seated, long nowNanos) {
         Entry entry = members.computeIfAbsent(id, first -> new Entry(nowNanos));
-        entry.heardNanos = nowNanos;
-        entry.intent = intent;
+        entry.receivedNanos = nowNanos;
+        entry.votingStatus = votingStatus;
         entry.seated = seated;
         if (seated) {
             entry.seatedNanos = nowNanos;
@@ -55,19 +55,19 @@ public final class MemberLiveness {
     }
 
     /** The member counts as away from the next tick on, until it announces itself again. */
-    void closed(String id, long nowNanos) {
+    void onDisconnected(String id, long nowNanos) {
         Entry entry = members.get(id);
         if (entry != null) {
-            entry.heardNanos = nowNanos - SILENCE_TIMEOUT.toNanos();
+            entry.receivedNanos = nowNanos - SILENCE_TIMEOUT.toNanos();
         }
     }
 
     /** A member has missed a ping. It counts as away at once, until it announces itself again. */
-    public void missed(String id, long nowNanos) {
-        closed(id, nowNanos);
+    public void onPingMissed(String id, long nowNanos) {
+        onDisconnected(id, nowNanos);
         Entry entry = members.get(id);
         if (entry != null) {
-            entry.here = false;
+            entry.reachable = false;
             entry.sinceNanos = nowNanos;
         }
     }
@@ -80,41 +80,41 @@ public final class MemberLiveness {
      * @param voters of the present generation, including those that never sent a packet
      * @return how long this member has stalled, in nanoseconds; 0 if it has not
      */
-    long look(Collection<String> voters, long nowNanos) {
+    long tick(Collection<String> voters, long nowNanos) {
         voters.forEach(id -> members.computeIfAbsent(id, never -> new Entry(nowNanos)));
-        long pauseNanos = nowNanos - lookedNanos;
+        long pauseNanos = nowNanos - lastTickNanos;
         boolean stalled = pauseNanos > STALL_LIMIT.toNanos();
-        lookedNanos = nowNanos;
+        lastTickNanos = nowNanos;
         members.values().forEach(entry -> {
-            boolean here = nowNanos - entry.heardNanos < SILENCE_TIMEOUT.toNanos();
-            if (entry.here != here || stalled) {
-                entry.here = here;
+            boolean reachable = nowNanos - entry.receivedNanos < SILENCE_TIMEOUT.toNanos();
+            if (entry.reachable != reachable || stalled) {
+                entry.reachable = reachable;
                 entry.sinceNanos = nowNanos;
                 entry.seatedNanos = nowNanos;
             }
         });
         members.entrySet()
-                .removeIf(entry -> !entry.getValue().here
+                .removeIf(entry -> !entry.getValue().reachable
                         && !voters.contains(entry.getKey())
                         && nowNanos - entry.getValue().sinceNanos > FORGET_DELAY.toNanos());
         return stalled ? pauseNanos : 0;
     }
 
     /** Records where members run, so that it is still known when they are gone. */
-    void locate(Contacts contacts) {
-        members.forEach((id, entry) -> entry.location = contacts.locationOf(id).orElse(entry.location));
+    void locate(PeerConnections peers) {
+        members.forEach((id, entry) -> entry.location = peers.locationOf(id).orElse(entry.location));
     }
 
-    public int countHere() {
-        int here = 0;
+    public int reachableCount() {
+        int reachable = 0;
         for (Entry entry : members.values()) {
-            here += entry.here ? 1 : 0;
+            reachable += entry.reachable ? 1 : 0;
         }
-        return here;
+        return reachable;
     }
 
     /** Gives these members time to take their seats in a new generation. */
-    public void begins(Collection<String> voters, long nowNanos) {
+    public void onGeneration(Collection<String> voters, long nowNanos) {
         members.forEach((id, entry) -> {
             if (voters.contains(id)) {
                 entry.seatedNanos = nowNanos;
@@ -133,9 +133,9 @@ public final class MemberLiveness {
                 .map(each -> new VoterSelection.Candidate(
                         each.getKey(),
                         isFounder.test(each.getKey()),
-                        each.getValue().here,
+                        each.getValue().reachable,
                         Duration.ofNanos(nowNanos - each.getValue().sinceNanos),
-                        each.getValue().intent,
+                        each.getValue().votingStatus,
                         Duration.ofNanos(nowNanos - each.getValue().seatedNanos),
                         each.getValue().location))
                 .toList();
@@ -148,9 +148,9 @@ public final class MemberLiveness {
     }
 
     /** Returns the status that a member has announced last. */
-    public VotingStatus intentOf(String id) {
+    public VotingStatus votingStatusOf(String id) {
         Entry entry = members.get(id);
-        return entry == null ? VotingStatus.ELIGIBLE : entry.intent;
+        return entry == null ? VotingStatus.ELIGIBLE : entry.votingStatus;
     }
 
     /** Whether the member is a voter, or was reachable within the last minute. */
@@ -158,21 +158,21 @@ public final class MemberLiveness {
         return members.containsKey(id);
     }
 
-    public boolean isHere(String id) {
+    public boolean isReachable(String id) {
         Entry entry = members.get(id);
-        return entry != null && entry.here;
+        return entry != null && entry.reachable;
     }
 
     /** Returns how long a member has been away; zero if it is reachable or unknown. */
     public Duration awayFor(String id, long nowNanos) {
         Entry entry = members.get(id);
-        return entry == null || entry.here ? Duration.ZERO : Duration.ofNanos(nowNanos - entry.sinceNanos);
+        return entry == null || entry.reachable ? Duration.ZERO : Duration.ofNanos(nowNanos - entry.sinceNanos);
     }
 
     /** Returns the members that have not announced that they leave, including silent ones. */
     Stream<String> staying() {
         return members.entrySet().stream()
-                .filter(each -> !each.getValue().intent.isShuttingDown())
+                .filter(each -> !each.getValue().votingStatus.isShuttingDown())
                 .map(Map.Entry::getKey);
     }
 }

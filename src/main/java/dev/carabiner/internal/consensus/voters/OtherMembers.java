@@ -21,35 +21,35 @@ import java.util.stream.Stream;
 /** Tracks which other members are reachable, fresh, in another group, or have ended. */
 public final class OtherMembers {
     private final String self;
-    private final Contacts contacts;
+    private final PeerConnections peers;
     private final MemberLiveness liveness = new MemberLiveness();
     /** The members that know of no group. */
     private final Map<String, Fresh> fresh = new HashMap<>();
     /** The members that have announced another group, and so have no seat in this one. */
-    private final Set<String> elsewhere = new HashSet<>();
+    private final Set<String> inOtherGroup = new HashSet<>();
 
     /** The seats that voters have given up for good, by voter. */
     private final Map<String, Packet.Left> left = new HashMap<>();
 
     /** A durable member that has left its group and continues alone with the registers. */
-    private Optional<String> carrier = Optional.empty();
+    private Optional<String> loneSurvivor = Optional.empty();
 
-    private final Namesakes namesakes;
+    private final SameNameCheck sameNames;
     private final Survivors survivors;
-    private OptionalLong voterNanos = OptionalLong.empty();
+    private OptionalLong voterSeenNanos = OptionalLong.empty();
 
     /** @param partner whether it may form a group with this member */
-    private record Fresh(boolean partner, long heardNanos) {}
+    private record Fresh(boolean partner, long receivedNanos) {}
 
-    public OtherMembers(String self, Contacts contacts, PacketSender sender) {
+    public OtherMembers(String self, PeerConnections peers, PacketSender sender) {
         this.self = self;
-        this.contacts = contacts;
-        this.namesakes = new Namesakes(self, contacts, sender);
-        this.survivors = new Survivors(self, contacts, sender);
+        this.peers = peers;
+        this.sameNames = new SameNameCheck(self, peers, sender);
+        this.survivors = new Survivors(self, peers, sender);
     }
 
-    public Namesakes namesakes() {
-        return namesakes;
+    public SameNameCheck sameNames() {
+        return sameNames;
     }
 
     public Survivors survivors() {
@@ -61,51 +61,54 @@ public final class OtherMembers {
     }
 
     /** Records that a member is fresh, and whether it may form a group with this member. */
-    public void isFresh(String id, boolean partner, long nowNanos) {
+    public void onFresh(String id, boolean partner, long nowNanos) {
         fresh.put(id, new Fresh(partner, nowNanos));
-        carrier = carrier.filter(known -> !known.equals(id));
+        loneSurvivor = loneSurvivor.filter(known -> !known.equals(id));
     }
 
     /** Records a member's announcement. {@code own} has the generation of this member. */
-    public void hears(String id, Packet.Announcement news, GenerationTracker own, long nowNanos) {
-        boolean foreign = own.isForeign(news.generation());
+    public void onAnnouncement(String id, Packet.Announcement announcement, GenerationTracker own, long nowNanos) {
+        boolean foreign = own.isForeign(announcement.generation());
         fresh.remove(id);
-        boolean unused = foreign ? elsewhere.add(id) : elsewhere.remove(id);
-        boolean carries = (foreign || own.present().isEmpty())
+        boolean unused = foreign ? inOtherGroup.add(id) : inOtherGroup.remove(id);
+        boolean continuesAlone = (foreign || own.present().isEmpty())
                 && VoterIds.isDurable(id)
-                && news.generation().isContinuedAloneBy(id);
-        carrier = carries ? Optional.of(id) : carrier.filter(known -> !known.equals(id));
+                && announcement.generation().isContinuedAloneBy(id);
+        loneSurvivor = continuesAlone ? Optional.of(id) : loneSurvivor.filter(known -> !known.equals(id));
         // A member of another group does not vote in this one.
-        VotingStatus intent = foreign ? VotingStatus.NON_VOTING : news.votingStatus();
-        liveness.heard(id, intent, !(news.unseated() && own.isPresent(news.generation())), nowNanos);
-        namesakes.hears(news, nowNanos);
-        if (own.isPresent(news.generation()) && news.generation().voters().contains(id)) {
-            voterNanos = OptionalLong.of(nowNanos);
+        VotingStatus votingStatus = foreign ? VotingStatus.NON_VOTING : announcement.votingStatus();
+        liveness.onAnnounced(
+                id, votingStatus, !(announcement.unseated() && own.isPresent(announcement.generation())), nowNanos);
+        sameNames.onAnnouncement(announcement, nowNanos);
+        if (own.isPresent(announcement.generation())
+                && announcement.generation().voters().contains(id)) {
+            voterSeenNanos = OptionalLong.of(nowNanos);
         }
-        if (!news.leader().isEmpty()) {
+        if (!announcement.leader().isEmpty()) {
             survivors.forget(id);
         }
     }
 
     /** Returns the member that continues alone with the registers, unless its directory is lost. */
-    public Optional<String> carrier() {
-        return carrier.filter(id -> !isReplaced(id));
+    public Optional<String> loneSurvivor() {
+        return loneSurvivor.filter(id -> !isReplaced(id));
     }
 
     /** Call this on entering a generation, whose voters then have the registers. */
-    public void forgetCarrier() {
-        carrier = Optional.empty();
+    public void forgetLoneSurvivor() {
+        loneSurvivor = Optional.empty();
     }
 
     /** Whether another voter has announced the present generation within the last second. */
-    public boolean hearsVoter(long nowNanos) {
-        return voterNanos.isPresent() && nowNanos - voterNanos.getAsLong() < MemberLiveness.SILENCE_TIMEOUT.toNanos();
+    public boolean hasReachableVoter(long nowNanos) {
+        return voterSeenNanos.isPresent()
+                && nowNanos - voterSeenNanos.getAsLong() < MemberLiveness.SILENCE_TIMEOUT.toNanos();
     }
 
-    public void closed(String id, long nowNanos) {
+    public void onDisconnected(String id, long nowNanos) {
         fresh.remove(id);
         survivors.forget(id);
-        liveness.closed(id, nowNanos);
+        liveness.onDisconnected(id, nowNanos);
     }
 
     /** Returns the members that know of no group. */
@@ -122,27 +125,29 @@ public final class OtherMembers {
     }
 
     /** Records that a member has given up its seats in a group. */
-    public void heardLeft(String id, Packet.Left said) {
-        left.put(id, said);
+    public void onLeft(String id, Packet.Left declared) {
+        left.put(id, declared);
     }
 
     /** Whether a voter has declared that it will never have a seat in this generation again. */
     public boolean hasLeft(Generation generation, String id) {
-        Packet.Left said = left.get(id);
-        return said != null && said.group().equals(generation.group()) && said.reached() >= generation.number();
+        Packet.Left declared = left.get(id);
+        return declared != null
+                && declared.group().equals(generation.group())
+                && declared.reached() >= generation.number();
     }
 
     /** Forgets the state that concerns the group that this member leaves. */
     public void leaveGroup() {
-        elsewhere.clear();
+        inOtherGroup.clear();
         survivors.forget(self);
         liveness.clear();
     }
 
     /** Returns all members that the leader can choose voters from, and all present voters. */
     public List<VoterSelection.Candidate> candidates(long nowNanos) {
-        boolean open = contacts.founders() == 0;
-        return liveness.candidates(nowNanos, id -> open || contacts.isFounder(id));
+        boolean open = peers.founderCount() == 0;
+        return liveness.candidates(nowNanos, id -> open || peers.isFounder(id));
     }
 
     /**
@@ -151,16 +156,16 @@ public final class OtherMembers {
      * @param voters of the present generation
      * @return how long this member has stalled, in nanoseconds; 0 if it has not
      */
-    public long look(List<String> voters, long nowNanos) {
-        long stalledNanos = liveness.look(voters, nowNanos);
-        liveness.locate(contacts);
+    public long tick(List<String> voters, long nowNanos) {
+        long stalledNanos = liveness.tick(voters, nowNanos);
+        liveness.locate(peers);
         List<String> watched =
-                Stream.concat(voters.stream(), carrier.stream()).distinct().toList();
-        namesakes.look(watched, nowNanos);
-        survivors.look(nowNanos);
+                Stream.concat(voters.stream(), loneSurvivor.stream()).distinct().toList();
+        sameNames.tick(watched, nowNanos);
+        survivors.expire(nowNanos);
         left.keySet().retainAll(voters);
         long silence = MemberLiveness.SILENCE_TIMEOUT.toNanos();
-        fresh.values().removeIf(each -> nowNanos - each.heardNanos() >= silence);
+        fresh.values().removeIf(each -> nowNanos - each.receivedNanos() >= silence);
         return stalledNanos;
     }
 
@@ -176,16 +181,16 @@ public final class OtherMembers {
      * name. A durable member may come back anywhere and at any time, so only its name counts.
      */
     public boolean isReplaced(String id) {
-        return namesakes.isReplaced(id) || (!VoterIds.isDurable(id) && contacts.isReplaced(id));
+        return sameNames.isReplaced(id) || (!VoterIds.isDurable(id) && peers.isReplaced(id));
     }
 
     /** Whether a packet can be sent or queued. None is queued for a disconnected durable member. */
-    public boolean takesPackets(String id) {
-        return !VoterIds.isDurable(id) || contacts.isHere(id);
+    public boolean canSendTo(String id) {
+        return !VoterIds.isDurable(id) || peers.isSelfOrConnected(id);
     }
 
     public boolean hasEnded(String id) {
-        return namesakes.isReplaced(id) || (!VoterIds.isDurable(id) && contacts.hasEnded(id));
+        return sameNames.isReplaced(id) || (!VoterIds.isDurable(id) && peers.hasEnded(id));
     }
 
     /** Whether it is proven that a voter will never take part in this generation again. */
@@ -195,7 +200,7 @@ public final class OtherMembers {
 
     /** Whether a voter takes no part in this generation any more, as far as this member knows. */
     public boolean isGone(Generation generation, String id) {
-        return hasLeft(generation, id) || hasEnded(id) || elsewhere.contains(id);
+        return hasLeft(generation, id) || hasEnded(id) || inOtherGroup.contains(id);
     }
 
     /**
@@ -203,13 +208,13 @@ public final class OtherMembers {
      * leave, including silent ones and those that have only just connected.
      */
     public Stream<String> staying() {
-        return Stream.concat(liveness.staying(), contacts.connected().stream().filter(id -> !liveness.isKnown(id)));
+        return Stream.concat(liveness.staying(), peers.connected().stream().filter(id -> !liveness.isKnown(id)));
     }
 
     /** Counts the other seats of a generation that are vacant, or whose voter matches. */
-    public long count(Generation generation, Predicate<String> isSo) {
+    public long count(Generation generation, Predicate<String> filter) {
         return generation.voters().stream()
-                .filter(id -> !id.equals(self) && (Generation.isVacant(id) || isSo.test(id)))
+                .filter(id -> !id.equals(self) && (Generation.isVacant(id) || filter.test(id)))
                 .count();
     }
 

@@ -20,31 +20,31 @@ public final class Survivors {
             .thenComparingLong(Packet.QuorumLost::lastIndex);
 
     private final String self;
-    private final Contacts contacts;
+    private final PeerConnections peers;
     private final PacketSender sender;
-    private final Map<String, Heard> survivors = new HashMap<>();
+    private final Map<String, Report> survivors = new HashMap<>();
 
-    private record Heard(Packet.QuorumLost lost, long nanos) {}
+    private record Report(Packet.QuorumLost lost, long nanos) {}
 
-    Survivors(String self, Contacts contacts, PacketSender sender) {
+    Survivors(String self, PeerConnections peers, PacketSender sender) {
         this.self = self;
-        this.contacts = contacts;
+        this.peers = peers;
         this.sender = sender;
     }
 
     /** Notifies all members that this member is a survivor. Call this at each tick while it is. */
     public void announce(Packet.QuorumLost lost, long nowNanos) {
-        heard(self, lost, nowNanos);
-        contacts.connected().forEach(id -> sender.send(id, lost));
+        onQuorumLost(self, lost, nowNanos);
+        peers.connected().forEach(id -> sender.send(id, lost));
     }
 
-    public void heard(String id, Packet.QuorumLost lost, long nowNanos) {
-        survivors.put(id, new Heard(lost, nowNanos));
+    public void onQuorumLost(String id, Packet.QuorumLost lost, long nowNanos) {
+        survivors.put(id, new Report(lost, nowNanos));
     }
 
     /** Forgets the survivors that have stopped sending. */
-    void look(long nowNanos) {
-        survivors.values().removeIf(heard -> nowNanos - heard.nanos() >= MemberLiveness.SILENCE_TIMEOUT.toNanos());
+    void expire(long nowNanos) {
+        survivors.values().removeIf(report -> nowNanos - report.nanos() >= MemberLiveness.SILENCE_TIMEOUT.toNanos());
     }
 
     void forget(String id) {
@@ -55,7 +55,7 @@ public final class Survivors {
     public List<String> ids() {
         return survivors.entrySet().stream()
                 .sorted(Comparator.comparing(
-                                (Map.Entry<String, Heard> each) ->
+                                (Map.Entry<String, Report> each) ->
                                         each.getValue().lost(),
                                 PROGRESS.reversed())
                         .thenComparing(Map.Entry::getKey))
@@ -64,6 +64,7 @@ public final class Survivors {
     }
 
     public Optional<String> groupOf(String id) {
-        return Optional.ofNullable(survivors.get(id)).map(heard -> heard.lost().group());
+        return Optional.ofNullable(survivors.get(id))
+                .map(report -> report.lost().group());
     }
 }

@@ -20,7 +20,7 @@ public record VoterPlan(int seats, boolean strict) {
      *
      * @param founders the number of those addresses; 0 if they are not known
      */
-    public int founding(int founders) {
+    public int neededToForm(int founders) {
         return !strict ? 1 : Math.max(seats, founders - majority() + 1);
     }
 

@@ -40,16 +40,16 @@ public final class VoterSelection {
      *
      * @param founder whether it may form a group. Only while founders vote is it certain that no
      *     second group can form beside this one
-     * @param here whether it has announced itself within the last second
+     * @param reachable whether it has announced itself within the last second
      * @param since how long it has been reachable, or away
      * @param unseated how long it has been reachable without a seat that it should have
      */
     public record Candidate(
             String id,
             boolean founder,
-            boolean here,
+            boolean reachable,
             Duration since,
-            VotingStatus intent,
+            VotingStatus votingStatus,
             Duration unseated,
             Location location) {
         static Candidate unknown(String id) {
@@ -63,21 +63,21 @@ public final class VoterSelection {
 
         /** Hides that a voter is stopping, so that it is replaced only once it is gone. */
         Candidate asIfItCrashed() {
-            return intent == VotingStatus.STOPPING
-                    ? new Candidate(id, founder, here, since, VotingStatus.ELIGIBLE, unseated, location)
+            return votingStatus == VotingStatus.STOPPING
+                    ? new Candidate(id, founder, reachable, since, VotingStatus.ELIGIBLE, unseated, location)
                     : this;
         }
 
         boolean isGone() {
-            return !here && since.compareTo(REPLACEMENT_DELAY) >= 0;
+            return !reachable && since.compareTo(REPLACEMENT_DELAY) >= 0;
         }
 
         boolean lacksSeat() {
-            return here && intent != VotingStatus.NON_VOTING && unseated.compareTo(UNSEATED_TIMEOUT) >= 0;
+            return reachable && votingStatus != VotingStatus.NON_VOTING && unseated.compareTo(UNSEATED_TIMEOUT) >= 0;
         }
 
-        boolean mayBegin() {
-            return here && intent == VotingStatus.ELIGIBLE && since.compareTo(VOTE_DELAY) >= 0;
+        boolean mayBecomeVoter() {
+            return reachable && votingStatus == VotingStatus.ELIGIBLE && since.compareTo(VOTE_DELAY) >= 0;
         }
     }
 
@@ -104,8 +104,8 @@ public final class VoterSelection {
         List<Candidate> voters = present.members()
                 .map(id -> known.getOrDefault(id, Candidate.unknown(id)))
                 .toList();
-        long holders = voters.stream().filter(Candidate::here).count();
-        if (holders < present.majority()) {
+        long reachableVoters = voters.stream().filter(Candidate::reachable).count();
+        if (reachableVoters < present.majority()) {
             return Optional.empty();
         }
         List<Candidate> newcomers = newcomers(present, voters, members, plan);
@@ -114,24 +114,24 @@ public final class VoterSelection {
                 && newcomers.stream().noneMatch(Candidate::isDurable);
         List<Candidate> seen =
                 seatsStay ? voters.stream().map(Candidate::asIfItCrashed).toList() : voters;
-        List<String> next = DurableQuorum.keptIn(choose(present, seen, newcomers, plan), present, out);
-        boolean begins = next.stream()
-                        .filter(id -> known.containsKey(id) && known.get(id).here())
+        List<String> next = DurableQuorum.preservedIn(choose(present, seen, newcomers, plan), present, out);
+        boolean hasQuorum = next.stream()
+                        .filter(id -> known.containsKey(id) && known.get(id).reachable())
                         .count()
                 > next.size() / 2;
         boolean unseated = voters.stream().anyMatch(Candidate::lacksSeat);
         boolean same = new HashSet<>(next).equals(new HashSet<>(present.voters()));
-        return !begins || (same && !unseated) ? Optional.empty() : Optional.of(next);
+        return !hasQuorum || (same && !unseated) ? Optional.empty() : Optional.of(next);
     }
 
     /** Whether a majority of the voters is reachable, can vote, and is not shutting down. */
     public static boolean quorumStays(Generation present, Collection<Candidate> members) {
         return members.stream()
-                        .filter(member -> member.here()
+                        .filter(member -> member.reachable()
                                 && !member.lacksSeat()
                                 && present.voters().contains(member.id()))
-                        .filter(voter -> voter.intent() == VotingStatus.ELIGIBLE
-                                || voter.intent() == VotingStatus.PREPARING_TO_LEAVE)
+                        .filter(voter -> voter.votingStatus() == VotingStatus.ELIGIBLE
+                                || voter.votingStatus() == VotingStatus.PREPARING_TO_LEAVE)
                         .count()
                 >= present.majority();
     }
@@ -143,7 +143,7 @@ public final class VoterSelection {
         int most =
                 present.voters().size() == 1 ? plan.seats() : present.voters().size() - present.majority();
         List<Candidate> rest = new ArrayList<>(members);
-        rest.removeIf(member -> !member.mayBegin() || present.voters().contains(member.id()));
+        rest.removeIf(member -> !member.mayBecomeVoter() || present.voters().contains(member.id()));
         List<Candidate> seated = new ArrayList<>(voters);
         seated.removeIf(voter -> !stays(voter));
         List<Candidate> chosen = new ArrayList<>();
@@ -172,43 +172,45 @@ public final class VoterSelection {
 
     /** Whether each seat has a voter that no other member would replace. This is the usual case. */
     private static boolean isSettled(Generation present, Collection<Candidate> members, VoterPlan plan) {
-        int well = 0;
+        int healthy = 0;
         boolean volatileVoter = false;
         boolean durableSpare = false;
         for (Candidate member : members) {
             boolean votes = present.voters().contains(member.id());
             if (member.founder() && stays(member) && !member.lacksSeat() && votes) {
-                well++;
+                healthy++;
             }
             volatileVoter |= votes && !member.isDurable();
             durableSpare |= !votes && member.isDurable();
         }
-        return well == plan.seats() && present.voters().size() == well && !(volatileVoter && durableSpare);
+        return healthy == plan.seats() && present.voters().size() == healthy && !(volatileVoter && durableSpare);
     }
 
     private static List<String> choose(
             Generation present, List<Candidate> voters, List<Candidate> newcomers, VoterPlan plan) {
-        boolean whole = voters.stream().allMatch(Candidate::here);
+        boolean allReachable = voters.stream().allMatch(Candidate::reachable);
         Stream<Candidate> ranked = Stream.concat(
                         voters.stream().filter(VoterSelection::stays),
-                        newcomers.stream().filter(newcomer -> whole && mayDisplace(newcomer)))
+                        newcomers.stream().filter(newcomer -> allReachable && mayDisplace(newcomer)))
                 .sorted(RANK);
-        List<String> here = Stream.of(
+        List<String> reachable = Stream.of(
                         ranked.map(Candidate::id),
-                        ids(newcomers, newcomer -> !whole || !mayDisplace(newcomer)),
-                        ids(voters, voter -> !voter.isGone() && voter.intent() == VotingStatus.PREPARING_TO_LEAVE))
+                        ids(newcomers, newcomer -> !allReachable || !mayDisplace(newcomer)),
+                        ids(
+                                voters,
+                                voter -> !voter.isGone() && voter.votingStatus() == VotingStatus.PREPARING_TO_LEAVE))
                 .flatMap(Function.identity())
                 .toList();
-        int seats = !plan.strict() && here.size() == 1 ? 1 : plan.seats();
-        if (here.size() <= seats / 2) {
-            return here.subList(0, here.isEmpty() ? 0 : (here.size() - 1) / 2 * 2 + 1);
+        int seats = !plan.strict() && reachable.size() == 1 ? 1 : plan.seats();
+        if (reachable.size() <= seats / 2) {
+            return reachable.subList(0, reachable.isEmpty() ? 0 : (reachable.size() - 1) / 2 * 2 + 1);
         }
-        List<String> next = new ArrayList<>(here.subList(0, Math.min(seats, here.size())));
+        List<String> next = new ArrayList<>(reachable.subList(0, Math.min(seats, reachable.size())));
         if (seats > 1) {
             ids(
                             voters,
-                            voter -> voter.intent() == VotingStatus.STOPPING
-                                    || (voter.isGone() && voter.intent() != VotingStatus.LEAVING))
+                            voter -> voter.votingStatus() == VotingStatus.STOPPING
+                                    || (voter.isGone() && voter.votingStatus() != VotingStatus.LEAVING))
                     .limit(seats - next.size())
                     .forEach(next::add);
         }
@@ -220,7 +222,7 @@ public final class VoterSelection {
     }
 
     private static boolean stays(Candidate voter) {
-        return !voter.isGone() && voter.intent() == VotingStatus.ELIGIBLE;
+        return !voter.isGone() && voter.votingStatus() == VotingStatus.ELIGIBLE;
     }
 
     private static Stream<String> ids(List<Candidate> voters, Predicate<Candidate> filter) {

@@ -27,7 +27,7 @@ class JoiningTest {
         }
 
         @Override
-        public void meet(String id) {
+        public void connect(String id) {
             met.add(id);
         }
     };

@@ -4,7 +4,7 @@ import dev.carabiner.internal.base.binary.Format;
 import java.util.Optional;
 
 /** Contacts that have found all others. Each may form a group, and none has ended. */
-public interface OpenContacts extends Contacts {
+public interface OpenContacts extends PeerConnections {
     @Override
     default int format() {
         return Format.NEWEST;
@@ -16,10 +16,10 @@ public interface OpenContacts extends Contacts {
     }
 
     @Override
-    default void meet(String id) {}
+    default void connect(String id) {}
 
     @Override
-    default boolean hasSearched() {
+    default boolean hasFinishedDiscovery() {
         return true;
     }
 
@@ -34,7 +34,7 @@ public interface OpenContacts extends Contacts {
     }
 
     @Override
-    default int founders() {
+    default int founderCount() {
         return 0;
     }
 

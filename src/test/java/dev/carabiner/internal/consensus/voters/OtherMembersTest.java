@@ -18,12 +18,12 @@ final class OtherMembersTest {
         Generation generation = new Generation("1/b", 5, List.of("b", "c", "d"));
         Map<String, String> names = Map.of("c", "node-2");
 
-        others.hears(
+        others.onAnnouncement(
                 "b",
                 new Packet.Announcement(generation, true, "", VotingStatus.ELIGIBLE, false, true, 1, names),
                 new GenerationTracker("a"),
                 0);
 
-        assertThat(others.namesakes().namesOf(List.of("c"))).isEqualTo(names);
+        assertThat(others.sameNames().namesOf(List.of("c"))).isEqualTo(names);
     }
 }

@@ -134,9 +134,9 @@ class VoterSelectionTest {
         return new Candidate(
                 member.id(),
                 true,
-                member.here(),
+                member.reachable(),
                 member.since(),
-                member.intent(),
+                member.votingStatus(),
                 Duration.ZERO,
                 new Location(name, host, zone));
     }

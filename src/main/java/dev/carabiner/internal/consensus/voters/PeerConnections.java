@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.Optional;
 
 /** What a member knows of the others from its mesh connections. Simulations replace it. */
-public interface Contacts {
+public interface PeerConnections {
     /** Returns the newest {@link Format} that this member and all connected ones know. */
     int format();
 
@@ -16,15 +16,15 @@ public interface Contacts {
     Collection<String> connected();
 
     /** Whether this is the id of this member, or of a connected one. */
-    default boolean isHere(String id) {
+    default boolean isSelfOrConnected(String id) {
         return locationOf(id).isPresent();
     }
 
     /** Connects to a member, if there is no connection yet. */
-    void meet(String id);
+    void connect(String id);
 
     /** Whether this member has had time to find those that started before it. */
-    boolean hasSearched();
+    boolean hasFinishedDiscovery();
 
     /**
      * Whether this incarnation has ended: another one has taken its place, or its address refuses
@@ -39,7 +39,7 @@ public interface Contacts {
      * Returns the number of addresses at which members may form a group; 0 if that is not known, or
      * too few for a group. With 0, any member that {@link #mayForm} takes part.
      */
-    int founders();
+    int founderCount();
 
     /**
      * Whether this member may form a group without an operator's command. It must not if hosts may
@@ -47,7 +47,7 @@ public interface Contacts {
      */
     boolean mayForm();
 
-    /** Whether a member is at one of the addresses that {@link #founders} counts. */
+    /** Whether a member is at one of the addresses that {@link #founderCount} counts. */
     boolean isFounder(String id);
 
     /**
