@@ -47,7 +47,7 @@ public final class Gateways {
             Readiness readiness,
             GatewaySettings settings,
             GatewayInstrumentation watch) {
-        return open(vertx, operations, readiness, settings, SocketTimeouts.USUAL, watch);
+        return open(vertx, operations, readiness, settings, SocketTimeouts.DEFAULT, watch);
     }
 
     static Future<Gateways> open(

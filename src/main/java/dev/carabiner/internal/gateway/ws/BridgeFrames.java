@@ -28,7 +28,7 @@ import java.util.Set;
  * returned with the response; no other client sees it or can send to it.
  */
 final class BridgeFrames implements Subprotocol {
-    private static final int MAX_REPLY_ADDRESS = 64;
+    private static final int REPLY_ADDRESS_LIMIT = 64;
 
     /** The topic to watch for each event address. */
     private static final Map<String, String> TOPICS = Map.of(
@@ -42,7 +42,7 @@ final class BridgeFrames implements Subprotocol {
             "lock.changed", "carabiner.events.locks");
 
     /** The field with the client's listening address, by message type. */
-    private static final Map<String, String> ANSWERED_TO =
+    private static final Map<String, String> RESPONSE_ADDRESS_FIELDS =
             Map.of("send", "replyAddress", "register", "address", "unregister", "address");
 
     private static final Set<String> FIELDS = Set.of("type", "address", "headers", "body", "replyAddress");
@@ -80,7 +80,7 @@ final class BridgeFrames implements Subprotocol {
         List<String> messages = new ArrayList<>(packed.size());
         for (Object message : packed) {
             if (!(message instanceof String string)) {
-                throw broken();
+                throw notSockJs();
             }
             messages.add(string);
         }
@@ -89,40 +89,41 @@ final class BridgeFrames implements Subprotocol {
 
     private static Object packed(String text) throws Unacceptable {
         try {
-            return StrictJson.read(text).orElseThrow(BridgeFrames::broken);
+            return StrictJson.read(text).orElseThrow(BridgeFrames::notSockJs);
         } catch (StrictJson.Malformed malformed) {
-            throw broken();
+            throw notSockJs();
         }
     }
 
-    private static Unacceptable broken() {
+    private static Unacceptable notSockJs() {
         return new Unacceptable(1002, "not a SockJS message");
     }
 
     @Override
     public void read(String message, Listener listener) {
-        Optional<String> answered = Optional.empty();
+        Optional<String> responseAddress = Optional.empty();
         Request request;
         try {
             JsonObject frame = JsonText.object("message", message);
-            answered = toAnswer(frame);
+            responseAddress = responseAddress(frame);
             if (frame.getValue("type") instanceof String type && type.equals("ping")) {
                 return; // A ping only shows that the client is alive.
             }
             request = request(frame);
         } catch (RuntimeException refused) {
             OperationFailure why = Failures.shown("a bridge message", refused);
-            listener.refused(why);
-            new To(answered).failure(why).ifPresent(listener::say);
+            listener.onInvalid(why);
+            new AddressEncoder(responseAddress).failure(why).ifPresent(listener::onErrorResponse);
             return;
         }
-        listener.ask(request);
+        listener.onRequest(request);
     }
 
     /** Returns the address for the response, if the message has a valid one. */
-    private static Optional<String> toAnswer(JsonObject frame) {
-        String field = frame.getValue("type") instanceof String type ? ANSWERED_TO.getOrDefault(type, "") : "";
-        return frame.getValue(field) instanceof String address && address.length() <= MAX_REPLY_ADDRESS
+    private static Optional<String> responseAddress(JsonObject frame) {
+        String field =
+                frame.getValue("type") instanceof String type ? RESPONSE_ADDRESS_FIELDS.getOrDefault(type, "") : "";
+        return frame.getValue(field) instanceof String address && address.length() <= REPLY_ADDRESS_LIMIT
                 ? Optional.of(address)
                 : Optional.empty();
     }
@@ -157,15 +158,15 @@ final class BridgeFrames implements Subprotocol {
             throw forbidden("address", address, EventBusGateway.ADDRESS);
         }
         Object reply = frame.getValue("replyAddress");
-        Optional<String> replyAddress = toAnswer(frame);
+        Optional<String> replyAddress = responseAddress(frame);
         if (reply != null && replyAddress.isEmpty()) {
-            throw BadRequests.of("replyAddress", reply, "a string of at most " + MAX_REPLY_ADDRESS + " characters");
+            throw BadRequests.of("replyAddress", reply, "a string of at most " + REPLY_ADDRESS_LIMIT + " characters");
         }
         BusRequest request = BusRequest.parse(frame.getValue("body"));
         if (request.op().equals(Op.WATCH_START.label()) || request.op().equals(Op.WATCH_STOP.label())) {
             throw BadRequests.of("op", request.op(), "a handler registered for one of the event addresses");
         }
-        return new Request(replyAddress.orElse(""), request.op(), request.args(), new To(replyAddress));
+        return new Request(replyAddress.orElse(""), request.op(), request.args(), new AddressEncoder(replyAddress));
     }
 
     private Request watch(Op op, String address) {
@@ -179,7 +180,7 @@ final class BridgeFrames implements Subprotocol {
                                     ", ", TOPICS.keySet().stream().sorted().toList()));
         }
         JsonObject args = new JsonObject().put("topics", new JsonArray().add(topic));
-        return new Request("", op.label(), args, new Registering(new To(Optional.of(address))));
+        return new Request("", op.label(), args, new FailureOnlyEncoder(new AddressEncoder(Optional.of(address))));
     }
 
     private static OperationFailure forbidden(String field, String value, String expected) {
@@ -203,10 +204,10 @@ final class BridgeFrames implements Subprotocol {
     }
 
     /** Encodes responses for an address. Without an address, the client still gets failures. */
-    private final class To implements Reply {
+    private final class AddressEncoder implements ResponseEncoder {
         private final Optional<String> address;
 
-        private To(Optional<String> address) {
+        private AddressEncoder(Optional<String> address) {
             this.address = address;
         }
 
@@ -227,7 +228,7 @@ final class BridgeFrames implements Subprotocol {
     }
 
     /** Encodes only failures: the events show a client that its registration succeeded. */
-    private record Registering(Reply failing) implements Reply {
+    private record FailureOnlyEncoder(ResponseEncoder delegate) implements ResponseEncoder {
         @Override
         public Optional<String> success(JsonObject result) {
             return Optional.empty();
@@ -235,7 +236,7 @@ final class BridgeFrames implements Subprotocol {
 
         @Override
         public Optional<String> failure(OperationFailure why) {
-            return failing.failure(why);
+            return delegate.failure(why);
         }
     }
 }

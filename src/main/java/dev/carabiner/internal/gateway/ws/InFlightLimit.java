@@ -16,17 +16,17 @@ final class InFlightLimit {
      * How many waits may be pending at once. A wait does not count as a request in flight, and does
      * not hold up later requests. The member also bounds the bytes of the waits of all its sockets.
      */
-    static final int MAX_WAITS = 20_000;
+    static final int WAIT_LIMIT = 20_000;
     /**
      * The number of requests in flight at which further ones queue, until half have completed.
      * Renewals and releases have their own count, which pauses reading at this number.
      */
-    static final int MAX_IN_FLIGHT = 1000;
+    static final int IN_FLIGHT_LIMIT = 1000;
 
     private final ReadBackpressure backpressure;
-    private int waiting;
+    private int waits;
     private int inFlight;
-    private int upkeep;
+    private int renewalsAndReleases;
     private boolean full;
 
     InFlightLimit(ReadBackpressure backpressure) {
@@ -41,9 +41,9 @@ final class InFlightLimit {
      */
     Runnable begin(Subprotocol.Request request) {
         if (Upkeep.includes(request.op())) {
-            return keepUp();
+            return beginRenewalOrRelease();
         }
-        return isWait(request) ? park() : carryOut();
+        return isWait(request) ? beginWait() : beginOrdinary();
     }
 
     /** Whether a request other than a renewal or release may begin. */
@@ -57,33 +57,33 @@ final class InFlightLimit {
                 && wait.doubleValue() > 0;
     }
 
-    private Runnable park() {
-        if (waiting >= MAX_WAITS) {
+    private Runnable beginWait() {
+        if (waits >= WAIT_LIMIT) {
             throw LockFailures.saturated(
-                    "waits: " + (waiting + 1) + " (expected: at most " + MAX_WAITS + " on a socket)");
+                    "waits: " + (waits + 1) + " (expected: at most " + WAIT_LIMIT + " on a socket)");
         }
-        waiting++;
-        return () -> waiting--;
+        waits++;
+        return () -> waits--;
     }
 
-    private Runnable carryOut() {
+    private Runnable beginOrdinary() {
         inFlight++;
-        full |= inFlight >= MAX_IN_FLIGHT;
+        full |= inFlight >= IN_FLIGHT_LIMIT;
         return () -> {
             inFlight--;
-            full &= inFlight > MAX_IN_FLIGHT / 2;
+            full &= inFlight > IN_FLIGHT_LIMIT / 2;
         };
     }
 
-    private Runnable keepUp() {
-        upkeep++;
-        if (upkeep >= MAX_IN_FLIGHT) {
-            backpressure.hold(Reason.REQUESTS_UNDER_WAY);
+    private Runnable beginRenewalOrRelease() {
+        renewalsAndReleases++;
+        if (renewalsAndReleases >= IN_FLIGHT_LIMIT) {
+            backpressure.hold(Reason.IN_FLIGHT_FULL);
         }
         return () -> {
-            upkeep--;
-            if (upkeep <= MAX_IN_FLIGHT / 2) {
-                backpressure.release(Reason.REQUESTS_UNDER_WAY);
+            renewalsAndReleases--;
+            if (renewalsAndReleases <= IN_FLIGHT_LIMIT / 2) {
+                backpressure.release(Reason.IN_FLIGHT_FULL);
             }
         };
     }

@@ -69,12 +69,12 @@ public final class JsonFrames implements Subprotocol {
             frame = RequestFrame.parse(json);
         } catch (RuntimeException refused) {
             OperationFailure why = Failures.shown("a frame", refused);
-            listener.refused(why);
-            new ById(id).failure(why).ifPresent(listener::say);
+            listener.onInvalid(why);
+            new IdEncoder(id).failure(why).ifPresent(listener::onErrorResponse);
             return;
         }
         String name = frame.id().map(Object::toString).orElse("");
-        listener.ask(new Request(name, frame.op(), frame.args(), new ById(frame.id())));
+        listener.onRequest(new Request(name, frame.op(), frame.args(), new IdEncoder(frame.id())));
     }
 
     @Override
@@ -82,22 +82,22 @@ public final class JsonFrames implements Subprotocol {
         return Optional.of(new JsonObject().put("event", name).put("data", data).encode());
     }
 
-    private record ById(Optional<Object> id) implements Reply {
+    private record IdEncoder(Optional<Object> id) implements ResponseEncoder {
         @Override
         public Optional<String> success(JsonObject result) {
-            return Optional.of(answer().put("ok", true).put("result", result).encode());
+            return Optional.of(response().put("ok", true).put("result", result).encode());
         }
 
         @Override
         public Optional<String> failure(OperationFailure why) {
             return Optional.of(
-                    answer().put("ok", false).put("error", why.toJson()).encode());
+                    response().put("ok", false).put("error", why.toJson()).encode());
         }
 
-        private JsonObject answer() {
-            JsonObject answer = new JsonObject();
-            answer.put("id", id.orElse(null));
-            return answer;
+        private JsonObject response() {
+            JsonObject response = new JsonObject();
+            response.put("id", id.orElse(null));
+            return response;
         }
     }
 }

@@ -20,17 +20,17 @@ final class ParsedMessage implements Subprotocol.Listener {
     private ParsedMessage() {}
 
     @Override
-    public void ask(Subprotocol.Request asked) {
-        request = Optional.of(asked);
+    public void onRequest(Subprotocol.Request parsed) {
+        request = Optional.of(parsed);
     }
 
     @Override
-    public void say(String text) {
+    public void onErrorResponse(String text) {
         response = Optional.of(text);
     }
 
     @Override
-    public void refused(OperationFailure why) {
+    public void onInvalid(OperationFailure why) {
         refusal = Optional.of(why);
     }
 

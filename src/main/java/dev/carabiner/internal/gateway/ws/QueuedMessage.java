@@ -35,7 +35,7 @@ final class QueuedMessage {
         WAIT,
         /** An acquire that does not wait. */
         TRY,
-        UPKEEP,
+        RENEWAL_OR_RELEASE,
         PING,
         OTHER
     }
@@ -47,12 +47,12 @@ final class QueuedMessage {
         this.waitMillis = WholeNumber.of(args.getValue("wait")).orElse(0L);
         this.kind = kindOf(parsed.op(), waitMillis);
         this.leases = Upkeep.leases(parsed.op(), args);
-        this.lock = acquires() && args.getValue("lock") instanceof String name ? name : "";
+        this.lock = isAcquire() && args.getValue("lock") instanceof String name ? name : "";
         long chars = leases.stream().mapToLong(String::length).sum() + text.length() + lock.length();
         this.bytes = Character.BYTES * chars + OVERHEAD_BYTES * (1L + leases.size());
     }
 
-    boolean acquires() {
+    boolean isAcquire() {
         return kind == Kind.WAIT || kind == Kind.TRY;
     }
 
@@ -71,6 +71,6 @@ final class QueuedMessage {
         if (op.equals(RequestFrame.PING)) {
             return Kind.PING;
         }
-        return Upkeep.includes(op) ? Kind.UPKEEP : Kind.OTHER;
+        return Upkeep.includes(op) ? Kind.RENEWAL_OR_RELEASE : Kind.OTHER;
     }
 }

@@ -15,15 +15,15 @@ final class ReadBackpressure {
     /** The reasons to stop reading. */
     enum Reason {
         /** The client does not read its responses. */
-        ANSWERS_UNREAD,
+        RESPONSES_UNREAD,
         /** The client does not read the pongs to its pings. */
         PONGS_UNREAD,
         /** The client has reached the limit of renewals and releases in flight. */
-        REQUESTS_UNDER_WAY,
+        IN_FLIGHT_FULL,
         /** The backlog of the socket has reached its limit. */
         BACKLOG_FULL,
         /** The client has sent an access token whose signing key is being fetched. */
-        KEY_UNDER_WAY,
+        FETCHING_KEY,
         /** The client sends requests faster than its rate allows. */
         TOO_FAST
     }

@@ -19,7 +19,7 @@ final class ServerShutdown extends ChannelInboundHandlerAdapter {
     }
 
     /** @param action runs on the event loop of the channel */
-    static void notice(Channel channel, Runnable action) {
+    static void install(Channel channel, Runnable action) {
         ChannelPipeline pipeline = channel.pipeline();
         // The last handler is that of Vert.x.
         pipeline.addBefore(pipeline.lastContext().name(), null, new ServerShutdown(action));

@@ -20,7 +20,7 @@ final class SocketBacklog {
     /** Room for about as many plain waits as a socket may have in flight. */
     static final long BYTES_LIMIT = 16 << 20;
     /** The bytes that a socket may queue even if other sockets have spent the member's budget. */
-    private static final long SHARE_BYTES = 4 << 10;
+    private static final long GUARANTEED_BYTES = 4 << 10;
     /** How many messages may queue that are not acquires, renewals or releases. */
     private static final int OTHERS_LIMIT = 1_000;
     /**
@@ -29,7 +29,7 @@ final class SocketBacklog {
      */
     private static final int EARLY_PING_LIMIT = 100;
     /** How long any message may queue before {@link #sweep} refuses or promotes it. */
-    private static final long PATIENCE_MILLIS = 1_000;
+    private static final long SWEEP_DELAY_MILLIS = 1_000;
 
     private static final int SWEEP_LIMIT = 5_000;
 
@@ -52,22 +52,22 @@ final class SocketBacklog {
 
     /** Whether further waits must be refused. */
     boolean isFull() {
-        return bytes >= BYTES_LIMIT || (bytes >= SHARE_BYTES && budget.isSpent());
+        return bytes >= BYTES_LIMIT || (bytes >= GUARANTEED_BYTES && budget.isSpent());
     }
 
     /** Whether reading must pause. Waits alone never cause that. */
-    boolean isOverfull() {
-        return others >= OTHERS_LIMIT || (bytes - waitBytes >= SHARE_BYTES && isFull());
+    boolean mustPauseReading() {
+        return others >= OTHERS_LIMIT || (bytes - waitBytes >= GUARANTEED_BYTES && isFull());
     }
 
     /** Whether a queued message names this lease. */
-    boolean names(String lease) {
+    boolean containsLease(String lease) {
         return urgent.byLease.containsKey(lease) || ordinary.byLease.containsKey(lease);
     }
 
     /** Whether an acquire of this lease is in the ordinary queue. */
-    boolean awaitsAcquire(String lease) {
-        return ordinary.of(lease).stream().anyMatch(QueuedMessage::acquires);
+    boolean hasOrdinaryAcquire(String lease) {
+        return ordinary.of(lease).stream().anyMatch(QueuedMessage::isAcquire);
     }
 
     /** Appends a message to the ordinary queue. The message must name at most one lease. */
@@ -107,7 +107,7 @@ final class SocketBacklog {
     /** Removes and returns the acquires of this lease. */
     List<QueuedMessage> takeAcquires(String lease) {
         List<QueuedMessage> acquires = Stream.concat(urgent.of(lease).stream(), ordinary.of(lease).stream())
-                .filter(QueuedMessage::acquires)
+                .filter(QueuedMessage::isAcquire)
                 .toList();
         acquires.forEach(this::remove);
         return acquires;
@@ -134,25 +134,27 @@ final class SocketBacklog {
         if (waits == 0) {
             return List.of();
         }
-        List<QueuedMessage> over = new ArrayList<>();
-        Set<String> awaited = new HashSet<>();
+        List<QueuedMessage> overdue = new ArrayList<>();
+        Set<String> locksWithQueuedAcquire = new HashSet<>();
         boolean onlyWaits = bytes == waitBytes;
         for (QueuedMessage message : all()) {
             long queued = message.queuedMillis(nowNanos);
-            if (queued < PATIENCE_MILLIS || over.size() == SWEEP_LIMIT) {
+            if (queued < SWEEP_DELAY_MILLIS || overdue.size() == SWEEP_LIMIT) {
                 continue;
             }
             boolean isWait = message.kind == Kind.WAIT;
-            if (isWait ? queued >= message.waitMillis : (message.acquires() && awaited.contains(message.lock))) {
+            if (isWait
+                    ? queued >= message.waitMillis
+                    : (message.isAcquire() && locksWithQueuedAcquire.contains(message.lock))) {
                 remove(message);
-                over.add(message);
-            } else if (!isWait && ordinary.leadsItsLease(message)) {
+                overdue.add(message);
+            } else if (!isWait && ordinary.isFirstForItsLeases(message)) {
                 promote(message);
-            } else if (!onlyWaits && message.acquires() && ordinary.messages.contains(message)) {
-                awaited.add(message.lock);
+            } else if (!onlyWaits && message.isAcquire() && ordinary.messages.contains(message)) {
+                locksWithQueuedAcquire.add(message.lock);
             }
         }
-        return List.copyOf(over);
+        return List.copyOf(overdue);
     }
 
     /** Drops all messages, and gives their bytes back to the member. */
@@ -192,7 +194,7 @@ final class SocketBacklog {
             return byLease.getOrDefault(lease, Set.of());
         }
 
-        boolean leadsItsLease(QueuedMessage message) {
+        boolean isFirstForItsLeases(QueuedMessage message) {
             return messages.contains(message)
                     && message.leases.stream()
                             .allMatch(lease -> of(lease).iterator().next().equals(message));

@@ -36,7 +36,7 @@ final class SocketIntake {
 
     private static final long REFUSAL_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     /** The time left to a wait, however late it is admitted: enough to be granted a free lock. */
-    private static final long LEAST_WAIT_MILLIS = 500;
+    private static final long MIN_WAIT_MILLIS = 500;
 
     private static final Set<String> CANCEL_FIELDS = Set.of("lock", "leaseId", "token");
 
@@ -50,9 +50,9 @@ final class SocketIntake {
     private final Deque<String> unread = new ArrayDeque<>();
 
     /** Set until the borrowed rate tokens are due, and briefly after a full batch. */
-    private boolean resting;
+    private boolean admissionPaused;
 
-    private boolean busy;
+    private boolean proceeding;
     private boolean closed;
     private int refusals;
     private int borrowed;
@@ -62,7 +62,7 @@ final class SocketIntake {
         /** Whether a further request other than a renewal or release may be in flight. */
         boolean hasRoom();
 
-        void begin(ParsedMessage message, RequestTurn turn);
+        void begin(ParsedMessage message, RequestAdmission admission);
 
         void refuse(Subprotocol.Request request, OperationFailure why);
 
@@ -105,34 +105,34 @@ final class SocketIntake {
      * because the outer call continues the loop.
      */
     void proceed() {
-        if (busy) {
+        if (proceeding) {
             return;
         }
-        busy = true;
+        proceeding = true;
         try {
             int begun = 0;
             while (!closed) {
-                if (!backlog.isEmpty() && mayBegin(backlog.first().kind)) {
-                    beginFirst();
+                if (!backlog.isEmpty() && mayAdmit(backlog.first().kind)) {
+                    admitFirst();
                     if (++begun >= BATCH_LIMIT) {
-                        rest(1);
+                        pauseAdmission(1);
                     }
                 } else if (!readNext()) {
                     break;
                 }
             }
         } finally {
-            busy = false;
+            proceeding = false;
         }
     }
 
     /** Refuses overdue acquires, and responds to a queued ping. Called several times a second. */
     void tick(long nowNanos) {
-        if (backlog.isEmpty() || backpressure.isHeldFor(Reason.ANSWERS_UNREAD)) {
+        if (backlog.isEmpty() || backpressure.isHeldFor(Reason.RESPONSES_UNREAD)) {
             return;
         }
-        backlog.sweep(nowNanos).forEach(late -> refuse(parse(late.text), crowded()));
-        backlog.takeEarlyPing().ifPresent(ping -> outlet.begin(parse(ping.text), RequestTurn.FREE));
+        backlog.sweep(nowNanos).forEach(late -> refuse(parse(late.text), backlogFull()));
+        backlog.takeEarlyPing().ifPresent(ping -> outlet.begin(parse(ping.text), RequestAdmission.FREE));
         proceed();
     }
 
@@ -144,27 +144,29 @@ final class SocketIntake {
         backpressure.release(Reason.BACKLOG_FULL);
     }
 
-    private boolean mayBegin(Kind kind) {
-        return !resting
-                && !backpressure.isHeldFor(Reason.ANSWERS_UNREAD)
-                && (kind == Kind.UPKEEP ? !backpressure.isHeldFor(Reason.REQUESTS_UNDER_WAY) : outlet.hasRoom());
+    private boolean mayAdmit(Kind kind) {
+        return !admissionPaused
+                && !backpressure.isHeldFor(Reason.RESPONSES_UNREAD)
+                && (kind == Kind.RENEWAL_OR_RELEASE
+                        ? !backpressure.isHeldFor(Reason.IN_FLIGHT_FULL)
+                        : outlet.hasRoom());
     }
 
-    private void beginFirst() {
+    private void admitFirst() {
         QueuedMessage first = backlog.first();
         backlog.remove(first);
         ParsedMessage message = parse(first.text);
-        long queued = first.acquires() ? first.queuedMillis(System.nanoTime()) : 0;
+        long queued = first.isAcquire() ? first.queuedMillis(System.nanoTime()) : 0;
         if (first.kind == Kind.WAIT) {
             message.args()
-                    .put("wait", Math.max(Math.min(first.waitMillis, LEAST_WAIT_MILLIS), first.waitMillis - queued));
+                    .put("wait", Math.max(Math.min(first.waitMillis, MIN_WAIT_MILLIS), first.waitMillis - queued));
         }
-        payAndBegin(message, new RequestTurn(1, queued, first.cancelled));
+        payAndBegin(message, new RequestAdmission(1, queued, first.cancelled));
     }
 
     /** Reads one message, and returns whether that was possible. */
     private boolean readNext() {
-        if (backlog.isOverfull()) {
+        if (backlog.mustPauseReading()) {
             backpressure.hold(Reason.BACKLOG_FULL);
         } else {
             backpressure.release(Reason.BACKLOG_FULL);
@@ -174,14 +176,14 @@ final class SocketIntake {
         }
         String text = unread.remove();
         ParsedMessage message = parse(text);
-        if (!principal.isKnown()) {
+        if (!principal.isAuthenticated()) {
             beginLogin(message, rates.borrow(principal.key(), System.nanoTime()));
         } else if (message.op().equals(RequestFrame.AUTH)) {
             beginLogin(message, rates.borrowLogin(principal.key(), System.nanoTime()));
         } else if (Upkeep.includes(message.op())) {
-            readUpkeep(text, message);
-        } else if (backlog.isEmpty() && mayBegin(Kind.OTHER)) {
-            payAndBegin(message, RequestTurn.PAID);
+            readRenewalOrRelease(text, message);
+        } else if (backlog.isEmpty() && mayAdmit(Kind.OTHER)) {
+            payAndBegin(message, RequestAdmission.PAID);
         } else {
             queue(text, message);
         }
@@ -193,9 +195,9 @@ final class SocketIntake {
      * if the client sends them too fast, reading pauses.
      */
     private void beginLogin(ParsedMessage message, OptionalLong due) {
-        pause(due.orElse(ClientRates.DELAY_LIMIT_NANOS));
+        pauseReading(due.orElse(ClientRates.DELAY_LIMIT_NANOS));
         if (due.isPresent()) {
-            outlet.begin(message, RequestTurn.PAID);
+            outlet.begin(message, RequestAdmission.PAID);
         } else {
             refuse(message, rates.tooManyLogins());
         }
@@ -205,29 +207,29 @@ final class SocketIntake {
      * Begins a renewal or release at once, unless a queued message names one of its leases or the
      * rate holds it back. A cancel first removes the queued acquires of its lease.
      */
-    private void readUpkeep(String text, ParsedMessage message) {
+    private void readRenewalOrRelease(String text, ParsedMessage message) {
         if (backlog.isEmpty() && rates.upkeep().isEmpty()) {
-            outlet.begin(message, RequestTurn.FREE);
+            outlet.begin(message, RequestAdmission.FREE);
             return;
         }
         long now = System.nanoTime();
-        QueuedMessage upkeep = new QueuedMessage(text, message, now);
+        QueuedMessage queued = new QueuedMessage(text, message, now);
         List<QueuedMessage> cancelled =
-                endsWait(message) && !upkeep.leases.isEmpty() ? backlog.takeAcquires(upkeep.leases.get(0)) : List.of();
-        upkeep.cancelled = cancelled.stream()
+                endsWait(message) && !queued.leases.isEmpty() ? backlog.takeAcquires(queued.leases.get(0)) : List.of();
+        queued.cancelled = cancelled.stream()
                 .flatMap(acquire -> parse(acquire.text).request().stream())
                 .map(Subprotocol.Request::withoutArgs)
                 .toList();
-        UpkeepCharges.Item item = new UpkeepCharges.Item(principal.key(), message.op(), upkeep.leases);
-        if (upkeep.leases.stream().noneMatch(backlog::names)
+        UpkeepCharges.Item item = new UpkeepCharges.Item(principal.key(), message.op(), queued.leases);
+        if (queued.leases.stream().noneMatch(backlog::containsLease)
                 && rates.upkeep().map(charges -> charges.tryPass(item, now)).orElse(true)) {
-            outlet.begin(message, new RequestTurn(0, 0, upkeep.cancelled));
+            outlet.begin(message, new RequestAdmission(0, 0, queued.cancelled));
         } else if (Upkeep.renews(message.op())
-                || isOfLiveLease(upkeep)
-                || upkeep.leases.stream().noneMatch(backlog::awaitsAcquire)) {
-            backlog.addUrgent(upkeep);
+                || isOfLiveLease(queued)
+                || queued.leases.stream().noneMatch(backlog::hasOrdinaryAcquire)) {
+            backlog.addUrgent(queued);
         } else {
-            backlog.add(upkeep); // No lease yet: its acquire must not pass other acquires.
+            backlog.add(queued); // No lease yet: its acquire must not pass other acquires.
         }
     }
 
@@ -240,19 +242,19 @@ final class SocketIntake {
 
     private void queue(String text, ParsedMessage message) {
         QueuedMessage queued = new QueuedMessage(text, message, System.nanoTime());
-        if (queued.acquires() && backlog.isFull()) {
+        if (queued.isAcquire() && backlog.isFull()) {
             if (++refusals % REFUSAL_LIMIT == 0) {
-                pause(REFUSAL_DELAY_NANOS);
+                pauseReading(REFUSAL_DELAY_NANOS);
             }
-            refuse(message, crowded());
-        } else if (queued.acquires() && isOfLiveLease(queued)) {
+            refuse(message, backlogFull());
+        } else if (queued.isAcquire() && isOfLiveLease(queued)) {
             backlog.addUrgent(queued); // An acquire of a live lease renews it.
         } else {
             backlog.add(queued);
         }
     }
 
-    private static OperationFailure crowded() {
+    private static OperationFailure backlogFull() {
         return LockFailures.saturated("requests: too many queued on this socket (expected: fewer at once)");
     }
 
@@ -263,39 +265,40 @@ final class SocketIntake {
                         .isPresent();
     }
 
-    private void payAndBegin(ParsedMessage message, RequestTurn turn) {
+    private void payAndBegin(ParsedMessage message, RequestAdmission admission) {
         OptionalLong due = rates.borrow(principal.key(), System.nanoTime());
         long nanos = due.orElse(ClientRates.DELAY_LIMIT_NANOS);
         if (nanos == 0 || nanos >= ClientRates.DELAY_LIMIT_NANOS || ++borrowed >= rates.turnOf(principal.key())) {
             borrowed = 0;
-            rest(nanos);
+            pauseAdmission(nanos);
         }
         if (due.isPresent()) {
-            outlet.begin(message, turn);
+            outlet.begin(message, admission);
         } else {
             refuse(message, rates.tooMany(principal.key()));
-            turn.cancelled().forEach(acquire -> outlet.refuse(acquire, crowded()));
+            admission.cancelled().forEach(acquire -> outlet.refuse(acquire, backlogFull()));
         }
     }
 
     /** Refuses a request. An invalid message has none, and gets its own error instead. */
     private void refuse(ParsedMessage message, OperationFailure why) {
         message.request()
-                .ifPresentOrElse(request -> outlet.refuse(request, why), () -> outlet.begin(message, RequestTurn.FREE));
+                .ifPresentOrElse(
+                        request -> outlet.refuse(request, why), () -> outlet.begin(message, RequestAdmission.FREE));
     }
 
     /** Pauses admission from the backlog. Reading continues, so renewals still pass. */
-    private void rest(long nanos) {
-        if (nanos > 0 && !resting) {
-            resting = true;
+    private void pauseAdmission(long nanos) {
+        if (nanos > 0 && !admissionPaused) {
+            admissionPaused = true;
             outlet.after(nanos, () -> {
-                resting = false;
+                admissionPaused = false;
                 proceed();
             });
         }
     }
 
-    private void pause(long nanos) {
+    private void pauseReading(long nanos) {
         if (nanos > 0) {
             backpressure.hold(Reason.TOO_FAST);
             outlet.after(nanos, () -> backpressure.release(Reason.TOO_FAST));

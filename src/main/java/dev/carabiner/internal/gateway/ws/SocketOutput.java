@@ -14,17 +14,17 @@ import java.time.Duration;
  */
 final class SocketOutput {
     /** The size of the write queue above which reading pauses, until half of this size is left. */
-    private static final long FULL = 64 << 10;
+    private static final long PAUSE_LIMIT = 64 << 10;
     /**
      * The size of the write queue above which the next message closes the connection. It is far
      * above the size that pauses reading, because events and the responses to earlier requests are
      * still added to a full queue.
      */
-    private static final long MAX_QUEUED = 8 << 20;
+    private static final long CLOSE_LIMIT = 8 << 20;
 
     private final ServerWebSocket socket;
     private final Channel channel;
-    private final ReadBackpressure reading;
+    private final ReadBackpressure backpressure;
     private final Runnable onRoom;
     /**
      * Counted here: Vert.x checks the socket's own limit only after handling everything that it
@@ -44,13 +44,13 @@ final class SocketOutput {
 
     /**
      * @param channel the channel of the socket
-     * @param reading is held while the queue is full
+     * @param backpressure is held while the queue is full
      * @param onRoom runs when the queue is no longer full
      */
-    SocketOutput(ServerWebSocket socket, Channel channel, ReadBackpressure reading, Runnable onRoom) {
+    SocketOutput(ServerWebSocket socket, Channel channel, ReadBackpressure backpressure, Runnable onRoom) {
         this.socket = socket;
         this.channel = channel;
-        this.reading = reading;
+        this.backpressure = backpressure;
         this.onRoom = onRoom;
     }
 
@@ -59,25 +59,25 @@ final class SocketOutput {
         if (socket.isClosed()) {
             return true; // The client is gone, so it cannot be slow.
         }
-        if (queued > MAX_QUEUED) {
+        if (queued > CLOSE_LIMIT) {
             return false;
         }
         int size = message.length();
         queued += size;
-        socket.writeTextMessage(message).onComplete(done -> written(size)).onFailure(this::noteBreak);
-        if (!full && queued > FULL) {
+        socket.writeTextMessage(message).onComplete(done -> onWritten(size)).onFailure(this::onWriteFailure);
+        if (!full && queued > PAUSE_LIMIT) {
             full = true;
             fullSinceNanos = congested ? fullSinceNanos : System.nanoTime();
-            reading.hold(ReadBackpressure.Reason.ANSWERS_UNREAD);
+            backpressure.hold(ReadBackpressure.Reason.RESPONSES_UNREAD);
         }
         return true;
     }
 
-    private void written(int size) {
+    private void onWritten(int size) {
         queued -= size;
-        if (full && queued <= FULL / 2) {
+        if (full && queued <= PAUSE_LIMIT / 2) {
             full = false;
-            reading.release(ReadBackpressure.Reason.ANSWERS_UNREAD);
+            backpressure.release(ReadBackpressure.Reason.RESPONSES_UNREAD);
             onRoom.run();
         }
     }
@@ -86,21 +86,21 @@ final class SocketOutput {
      * Handles a ping from the client. Vert.x sends each pong by itself, even if the client reads
      * none. So reading pauses as soon as the pongs back up, which slows a flood of pings.
      */
-    void pinged() {
+    void onPing() {
         if (!congested && socket.writeQueueFull()) {
             congested = true;
             fullSinceNanos = full ? fullSinceNanos : System.nanoTime();
-            reading.hold(ReadBackpressure.Reason.PONGS_UNREAD);
+            backpressure.hold(ReadBackpressure.Reason.PONGS_UNREAD);
             socket.drainHandler(drained -> {
                 congested = false;
-                reading.release(ReadBackpressure.Reason.PONGS_UNREAD);
+                backpressure.release(ReadBackpressure.Reason.PONGS_UNREAD);
             });
         }
     }
 
     void ping() {
         if (!socket.isClosed()) {
-            socket.writePing(Buffer.buffer()).onFailure(this::noteBreak);
+            socket.writePing(Buffer.buffer()).onFailure(this::onWriteFailure);
         }
     }
 
@@ -114,7 +114,7 @@ final class SocketOutput {
     }
 
     /** Sends a close frame after everything that is queued. */
-    void sayClose(short code, String reason) {
+    void sendClose(short code, String reason) {
         if (!socket.isClosed()) {
             socket.close(code, reason).onFailure(gone -> {});
             // After a corrupted frame, Vert.x closes the channel as soon as this method returns.
@@ -128,7 +128,7 @@ final class SocketOutput {
      * takes forever if the client does not read. A close through the last handler, which belongs to
      * Vert.x, waits too.
      */
-    void cut() {
+    void closeChannel() {
         channel.pipeline().lastContext().close().addListener(closed -> {});
     }
 
@@ -136,7 +136,7 @@ final class SocketOutput {
      * Records a broken connection. A write that fails because the channel was already closed does
      * not count; any other I/O error does.
      */
-    private void noteBreak(Throwable cause) {
+    private void onWriteFailure(Throwable cause) {
         broken |= cause instanceof IOException && !(cause instanceof ClosedChannelException);
     }
 }

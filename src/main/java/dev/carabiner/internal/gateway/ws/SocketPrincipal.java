@@ -56,7 +56,7 @@ final class SocketPrincipal {
     }
 
     /** Sets the listener for events, and opens the session if the caller is known. */
-    void enter(BiConsumer<String, JsonObject> listener) {
+    void start(BiConsumer<String, JsonObject> listener) {
         events = listener;
         caller.ifPresent(this::open);
     }
@@ -65,7 +65,7 @@ final class SocketPrincipal {
         session = Optional.of(operations.open(known, events));
     }
 
-    boolean isKnown() {
+    boolean isAuthenticated() {
         return session.isPresent();
     }
 
@@ -118,10 +118,10 @@ final class SocketPrincipal {
         if (!(args.getValue("token") instanceof String credential)) {
             throw BadRequests.because("token", "not a string", "the credential");
         }
-        return become(authenticator.authenticate(credential, "ws " + client.shown()));
+        return switchTo(authenticator.authenticate(credential, "ws " + client.shown()));
     }
 
-    private JsonObject become(Caller next) {
+    private JsonObject switchTo(Caller next) {
         if (caller.isPresent() && !next.canContinueFor(caller.get())) {
             throw new OperationFailure(
                     ErrorCode.FORBIDDEN,
@@ -150,7 +150,7 @@ final class SocketPrincipal {
      * Returns the reason to close the socket, as text for the close frame: the client did not
      * authenticate in time, or its credential is no longer valid.
      */
-    Optional<String> objection(Duration timeout, long nowNanos) {
+    Optional<String> reasonToClose(Duration timeout, long nowNanos) {
         if (caller.isEmpty()) {
             return nowNanos - sinceNanos > timeout.toNanos()
                     ? Optional.of("no credential within " + timeout.toMillis() + " ms")
@@ -162,7 +162,7 @@ final class SocketPrincipal {
     }
 
     /** Whether the credential still serves for a new socket, because only its rights changed. */
-    boolean canComeBack() {
+    boolean canReconnect() {
         return caller.filter(authenticator::isChanged).isPresent();
     }
 
@@ -172,7 +172,7 @@ final class SocketPrincipal {
     }
 
     /** Closes the session because the connection has ended. */
-    void leave(Close cause) {
+    void closeSession(Close cause) {
         session.ifPresent(open -> open.close(cause));
     }
 }

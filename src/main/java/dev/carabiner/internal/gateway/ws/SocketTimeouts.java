@@ -16,6 +16,6 @@ public record SocketTimeouts(Duration ping, Duration silence, Duration write, Du
         this(ping, silence, write, Duration.ofSeconds(10), close);
     }
 
-    public static final SocketTimeouts USUAL = new SocketTimeouts(
+    public static final SocketTimeouts DEFAULT = new SocketTimeouts(
             Duration.ofSeconds(20), Duration.ofSeconds(60), Duration.ofSeconds(10), Duration.ofSeconds(5));
 }

@@ -47,30 +47,30 @@ interface Subprotocol {
     /** Receives what a message contains. */
     interface Listener {
         /** Receives the request of a valid message. */
-        void ask(Request request);
+        void onRequest(Request request);
 
         /** Receives the response to an invalid message. */
-        void say(String text);
+        void onErrorResponse(String text);
 
         /** Receives the error of an invalid message, apart from any response to it. */
-        default void refused(OperationFailure why) {}
+        default void onInvalid(OperationFailure why) {}
     }
 
     /**
      * A request from a client.
      *
      * @param id the client's id for the request, for logs; empty if it has none
-     * @param reply encodes the outcome
+     * @param encoder encodes the outcome
      */
-    record Request(String id, String op, JsonObject args, Reply reply) {
+    record Request(String id, String op, JsonObject args, ResponseEncoder encoder) {
         /** Returns a copy that suffices for the response, and does not retain the arguments. */
         Request withoutArgs() {
-            return new Request(id, op, JsonObject.of(), reply);
+            return new Request(id, op, JsonObject.of(), encoder);
         }
     }
 
     /** Encodes the outcome of one request; empty where the subprotocol sends nothing. */
-    interface Reply {
+    interface ResponseEncoder {
         Optional<String> success(JsonObject result);
 
         Optional<String> failure(OperationFailure why);

@@ -56,7 +56,7 @@ final class WebSocketConnection {
     private final ClientRates rates;
     private final Subprotocol subprotocol;
     /** The id of this connection in logs; the ids of its requests begin with it. */
-    private final RequestId connection;
+    private final RequestId connectionId;
 
     private final SocketPrincipal principal;
 
@@ -76,9 +76,9 @@ final class WebSocketConnection {
      */
     private boolean stopping;
     /** Set when either side ends the connection. Nothing is sent or carried out afterwards. */
-    private boolean over;
+    private boolean closed;
 
-    private long overSinceNanos;
+    private long closedSinceNanos;
 
     /** Begins to serve a socket that was just accepted, on its event loop. */
     WebSocketConnection(
@@ -92,7 +92,7 @@ final class WebSocketConnection {
         this.socket = socket;
         this.channel = channel;
         this.operations = operations;
-        this.connection = operations.ids().next();
+        this.connectionId = operations.ids().next();
         this.context = context;
         this.times = limits.times();
         this.silence = new PeerSilence(times.ping(), times.silence(), System.nanoTime());
@@ -104,29 +104,30 @@ final class WebSocketConnection {
         this.intake = new SocketIntake(subprotocol, principal, limits, backpressure, new IntakeOutlet());
         this.output = new SocketOutput(socket, channel, backpressure, intake::onRoom);
         this.principal = principal;
-        principal.enter((event, data) -> context.runOnContext(ignored -> push(event, data)));
+        principal.start((event, data) -> context.runOnContext(ignored -> sendEvent(event, data)));
         Channels.joinWrites(channel);
         socket.frameHandler(this::onFrame);
         socket.exceptionHandler(this::onException);
-        subprotocol.greeting(principal.isKnown()).ifPresent(this::send);
+        subprotocol.greeting(principal.isAuthenticated()).ifPresent(this::send);
         welcome();
     }
 
     /** Sends the event {@code welcome} once, if the client expects it and has authenticated. */
     private void welcome() {
-        if (welcomed || over || stopping || subprotocol.name().isEmpty()) {
+        if (welcomed || closed || stopping || subprotocol.name().isEmpty()) {
             return;
         }
-        principal.welcome().ifPresent(telling -> {
+        principal.welcome().ifPresent(welcomeData -> {
             welcomed = true;
-            telling.onSuccess(data -> push("welcome", data))
+            welcomeData
+                    .onSuccess(data -> sendEvent("welcome", data))
                     .onFailure(notYet -> welcomed = false); // This member is still joining; tick() retries.
         });
     }
 
     /** Sets an action for when the connection is gone. Call once, right after construction. */
     void onClosed(Runnable action) {
-        socket.closeHandler(closed -> {
+        socket.closeHandler(ignored -> {
             // While reading pauses, the close frame does not reach onFrame.
             boolean moved = Short.valueOf(MOVED).equals(socket.closeStatusCode());
             boolean notByClient = moved || broken || output.isBroken() || TlsTruncation.isTruncated(channel);
@@ -137,26 +138,27 @@ final class WebSocketConnection {
 
     /** Checks the timeouts of the client; called several times a second. */
     void tick(long nowNanos) {
-        if (!over) {
+        if (!closed) {
             principal
-                    .objection(times.auth(), nowNanos)
-                    .ifPresent(reason -> leave(principal.canComeBack() ? RIGHTS_CHANGED : UNAUTHENTICATED, reason));
+                    .reasonToClose(times.auth(), nowNanos)
+                    .ifPresent(
+                            reason -> disconnect(principal.canReconnect() ? RIGHTS_CHANGED : UNAUTHENTICATED, reason));
             intake.tick(nowNanos);
         }
-        if (over) {
-            if (nowNanos - overSinceNanos > times.close().toNanos()) {
-                output.cut();
+        if (closed) {
+            if (nowNanos - closedSinceNanos > times.close().toNanos()) {
+                output.closeChannel();
             }
         } else if (output.isStuck(times.write(), nowNanos)) {
-            leave(TRY_AGAIN_LATER, "the client is not reading");
+            disconnect(TRY_AGAIN_LATER, "the client is not reading");
         } else if (silence.isGone(nowNanos)) {
-            leave(INTERNAL_ERROR, "silent");
+            disconnect(INTERNAL_ERROR, "silent");
         } else if (silence.takePing(nowNanos)) {
             output.ping();
             if (subprotocol.name().isPresent()) {
                 // A browser page does not see ping frames, and its timers may run only once a
                 // minute. This event wakes the page.
-                push("ping", new JsonObject());
+                sendEvent("ping", new JsonObject());
             }
         } else {
             welcome();
@@ -172,21 +174,21 @@ final class WebSocketConnection {
         if (!stopping) {
             stopping = true;
             intake.close();
-            principal.retire().onComplete(retired -> leave(GOING_AWAY, "this member is leaving; try another one"));
+            principal.retire().onComplete(retired -> disconnect(GOING_AWAY, "this member is leaving; try another one"));
         }
     }
 
     /** Closes the socket now, even if requests are in flight. */
     void abandon() {
-        leave(GOING_AWAY, "this server is closing");
+        disconnect(GOING_AWAY, "this server is closing");
     }
 
     private void onFrame(WebSocketFrame frame) {
-        hear();
+        resetSilence();
         if (frame.type() == WebSocketFrameType.PING) {
-            output.pinged();
+            output.onPing();
         }
-        if (over || frame.type() == WebSocketFrameType.PING || frame.type() == WebSocketFrameType.PONG) {
+        if (closed || frame.type() == WebSocketFrameType.PING || frame.type() == WebSocketFrameType.PONG) {
             return;
         }
         if (frame.isClose()) {
@@ -199,13 +201,13 @@ final class WebSocketConnection {
                 intake.add(subprotocol.messages(message.get()));
             }
         } catch (Unacceptable refused) {
-            leave(refused.closeCode(), String.valueOf(refused.getMessage()));
+            disconnect(refused.closeCode(), String.valueOf(refused.getMessage()));
         }
     }
 
     private void onException(Throwable cause) {
         if (cause instanceof CorruptedWebSocketFrameException corrupted) {
-            leave(
+            disconnect(
                     (short) corrupted.closeStatus().code(),
                     corrupted.closeStatus().reasonText());
         } else if (!(cause instanceof HttpClosedException)) {
@@ -216,7 +218,7 @@ final class WebSocketConnection {
     }
 
     private void resume() {
-        hear(); // A pause in reading does not count as silence of the client.
+        resetSilence(); // A pause in reading does not count as silence of the client.
         intake.proceed();
         if (backpressure.isHeld() || socket.isClosed()) {
             return;
@@ -228,7 +230,7 @@ final class WebSocketConnection {
         }
     }
 
-    private void carryOut(Subprotocol.Request request, RequestTurn turn) {
+    private void carryOut(Subprotocol.Request request, RequestAdmission admission) {
         try {
             if (request.op().equals(RequestFrame.AUTH)) {
                 authenticateWhenPrepared(request);
@@ -236,32 +238,33 @@ final class WebSocketConnection {
                 succeed(request, request.args());
             } else {
                 Session session = principal.session();
-                call(session, request, turn, inFlight.begin(request));
+                call(session, request, admission, inFlight.begin(request));
             }
         } catch (RuntimeException refused) {
             fail(request, refused);
-            turn.cancelled().forEach(acquire -> fail(acquire, refused));
+            admission.cancelled().forEach(acquire -> fail(acquire, refused));
         }
     }
 
-    private void call(Session session, Subprotocol.Request request, RequestTurn turn, Runnable ended) {
-        RequestId named = connection.of(request.id());
+    private void call(Session session, Subprotocol.Request request, RequestAdmission admission, Runnable ended) {
+        RequestId requestId = connectionId.of(request.id());
         // Retain no arguments: the member counts a wait's metadata as text, and parsed JSON can
         // take twenty times the memory.
         Subprotocol.Request pending = request.withoutArgs();
-        Future<JsonObject> outcome = Failures.call(session, named, request.op(), request.args());
-        rates.upkeep().ifPresent(charges -> report(charges, request, turn, outcome));
+        Future<JsonObject> outcome = Failures.call(session, requestId, request.op(), request.args());
+        rates.upkeep().ifPresent(charges -> reportToRates(charges, request, admission, outcome));
         outcome.onComplete(done -> {
             // The removed acquires fail only now, because an earlier attempt of such an acquire may
             // hold the lock until the owner has applied the cancel.
-            turn.cancelled()
+            admission
+                    .cancelled()
                     .forEach(acquire -> fail(
                             acquire,
                             done.succeeded()
                                     ? new OperationFailure(ErrorCode.LOST, "the acquire was cancelled")
                                     : done.cause()));
             if (done.succeeded()) {
-                succeed(pending, turn.amend(done.result()));
+                succeed(pending, admission.amend(done.result()));
             } else if (!stopping || !isUnavailable(done.cause())) {
                 fail(pending, done.cause());
             }
@@ -271,11 +274,14 @@ final class WebSocketConnection {
     }
 
     /** Reports the outcome to the rate limit, which charges only needless renewals and releases. */
-    private void report(
-            UpkeepCharges charges, Subprotocol.Request request, RequestTurn turn, Future<JsonObject> outcome) {
+    private void reportToRates(
+            UpkeepCharges charges,
+            Subprotocol.Request request,
+            RequestAdmission admission,
+            Future<JsonObject> outcome) {
         if (Upkeep.includes(request.op())) {
             UpkeepCharges.Item item = UpkeepCharges.Item.of(principal.key(), request.op(), request.args());
-            outcome.onComplete(done -> charges.settle(item, turn.tokens(), done, System.nanoTime()));
+            outcome.onComplete(done -> charges.settle(item, admission.rateTokens(), done, System.nanoTime()));
         } else if (request.op().equals(Op.LOCK_ACQUIRE.label())) {
             outcome.onSuccess(grant -> charges.granted(principal.key(), grant, System.nanoTime()));
         }
@@ -291,16 +297,16 @@ final class WebSocketConnection {
             authenticate(request);
             return;
         }
-        backpressure.hold(Reason.KEY_UNDER_WAY);
+        backpressure.hold(Reason.FETCHING_KEY);
         prepared.onComplete(ready -> {
             try {
-                if (!over && !stopping) {
+                if (!closed && !stopping) {
                     authenticate(request);
                 }
             } catch (RuntimeException bug) {
                 fail(request, bug);
             }
-            backpressure.release(Reason.KEY_UNDER_WAY);
+            backpressure.release(Reason.FETCHING_KEY);
         });
     }
 
@@ -311,56 +317,56 @@ final class WebSocketConnection {
         } catch (OperationFailure refused) {
             operations.refused(refused);
             fail(request, refused);
-            if (!principal.isKnown()) {
-                leave(UNAUTHENTICATED, "no valid credential");
+            if (!principal.isAuthenticated()) {
+                disconnect(UNAUTHENTICATED, "no valid credential");
             }
         }
     }
 
     private void succeed(Subprotocol.Request request, JsonObject result) {
-        Optional<String> answer;
+        Optional<String> response;
         try {
-            answer = request.reply().success(result);
+            response = request.encoder().success(result);
         } catch (RuntimeException bug) {
             // The result is not valid JSON. Without a response, the client would wait forever.
             fail(request, bug);
             return;
         }
-        answer.ifPresent(this::send);
+        response.ifPresent(this::send);
     }
 
     private void fail(Subprotocol.Request request, Throwable cause) {
-        request.reply().failure(Failures.shown(request.op(), cause)).ifPresent(this::send);
+        request.encoder().failure(Failures.shown(request.op(), cause)).ifPresent(this::send);
     }
 
-    private void push(String event, JsonObject data) {
+    private void sendEvent(String event, JsonObject data) {
         subprotocol.event(event, data).ifPresent(this::send);
     }
 
     private void send(String message) {
-        if (!over && !output.offer(message)) {
-            leave(TRY_AGAIN_LATER, "the client is not reading");
+        if (!closed && !output.offer(message)) {
+            disconnect(TRY_AGAIN_LATER, "the client is not reading");
         }
     }
 
-    private void hear() {
+    private void resetSilence() {
         silence.heard(System.nanoTime());
     }
 
     /** Closes the connection from this side. */
-    private void leave(short code, String reason) {
-        if (!over) {
+    private void disconnect(short code, String reason) {
+        if (!closed) {
             end(Close.BY_SERVER);
-            output.sayClose(code, reason);
+            output.sendClose(code, reason);
         }
     }
 
     private void end(Close cause) {
-        if (!over) {
-            over = true;
-            overSinceNanos = System.nanoTime();
+        if (!closed) {
+            closed = true;
+            closedSinceNanos = System.nanoTime();
             intake.close();
-            principal.leave(cause);
+            principal.closeSession(cause);
         }
     }
 
@@ -372,9 +378,9 @@ final class WebSocketConnection {
         }
 
         @Override
-        public void begin(ParsedMessage message, RequestTurn turn) {
+        public void begin(ParsedMessage message, RequestAdmission admission) {
             if (message.request().isPresent()) {
-                carryOut(message.request().get(), turn);
+                carryOut(message.request().get(), admission);
             } else {
                 message.refusal().ifPresent(operations::refused);
                 message.response().ifPresent(WebSocketConnection.this::send);

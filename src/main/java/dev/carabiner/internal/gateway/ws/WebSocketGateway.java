@@ -100,9 +100,9 @@ public final class WebSocketGateway {
             exchange.fail(BadRequests.because("Upgrade", "not a WebSocket handshake", "websocket"));
         } else if (!VERSION.equals(request.getHeader(VERSION_HEADER))) {
             request.response().putHeader(VERSION_HEADER, VERSION); // RFC 6455, section 4.4.
-            String asked = request.getHeader(VERSION_HEADER);
+            String version = request.getHeader(VERSION_HEADER);
             exchange.fail(BadRequests.because(
-                    VERSION_HEADER, asked == null ? "missing" : BadRequests.printable(asked), VERSION));
+                    VERSION_HEADER, version == null ? "missing" : BadRequests.printable(version), VERSION));
         } else if (!isHandshake(request)) {
             exchange.fail(notUnderstood());
         } else if (hasBody(request)) {
@@ -162,13 +162,13 @@ public final class WebSocketGateway {
         WebSocketConnection opened = new WebSocketConnection(
                 socket, channel(connection), context, operations, principal, limits, subprotocol);
         connections.add(opened);
-        ServerShutdown.notice(channel(connection), () -> Contexts.emit(context, opened, WebSocketConnection::abandon));
+        ServerShutdown.install(channel(connection), () -> Contexts.emit(context, opened, WebSocketConnection::abandon));
         open.opened();
         opened.onClosed(() -> {
             limiter.closed(connection);
             connections.remove(opened);
             open.closed();
-            noteEmpty();
+            completeIfEmpty();
         });
         if (closing) {
             opened.stop(); // close() came during the handshake, and missed this one.
@@ -201,11 +201,11 @@ public final class WebSocketGateway {
     public Future<Void> close() {
         closing = true;
         List.copyOf(connections).forEach(WebSocketConnection::stop);
-        noteEmpty();
+        completeIfEmpty();
         return empty.future();
     }
 
-    private void noteEmpty() {
+    private void completeIfEmpty() {
         if (closing && connections.isEmpty()) {
             empty.tryComplete();
         }

@@ -19,7 +19,7 @@ public final class ScriptedGateways {
 
     /** Opens the gateways; from then on the operations' sessions are only those of peers. */
     public static Gateways open(Vertx vertx, ScriptedOperations operations, GatewaySettings settings) throws Exception {
-        return open(vertx, operations, settings, SocketTimeouts.USUAL);
+        return open(vertx, operations, settings, SocketTimeouts.DEFAULT);
     }
 
     public static Gateways open(

@@ -71,7 +71,7 @@ class TokenGatewaysIT {
     }
 
     private Future<Gateways> open(Vertx on) {
-        return open(on, SocketTimeouts.USUAL);
+        return open(on, SocketTimeouts.DEFAULT);
     }
 
     private Future<Gateways> open(Vertx on, SocketTimeouts times) {
@@ -275,7 +275,7 @@ class TokenGatewaysIT {
 
     @Test
     void rate_countsBySubject_andWrongTokensByAddress() throws Exception {
-        port = Await.result(open(vertx, SocketTimeouts.USUAL, OptionalInt.of(1)))
+        port = Await.result(open(vertx, SocketTimeouts.DEFAULT, OptionalInt.of(1)))
                 .actualPort();
         String right = "Authorization: Bearer " + billing.token();
 

@@ -27,9 +27,9 @@ class BridgeFramesTest {
 
         assertThat(request.op()).isEqualTo("ring.owner");
         assertThat(request.args()).isEqualTo(new JsonObject().put("key", "k"));
-        assertThat(request.reply().success(new JsonObject().put("owner", "n1")))
+        assertThat(request.encoder().success(new JsonObject().put("owner", "n1")))
                 .hasValue(text("{'type':'rec','address':'r-1','body':{'owner':'n1'}}"));
-        assertThat(request.reply().failure(new OperationFailure(ErrorCode.HELD, "x: held")))
+        assertThat(request.encoder().failure(new OperationFailure(ErrorCode.HELD, "x: held")))
                 .hasValue(
                         text(
                                 "{'type':'err','address':'r-1','failureCode':409,'failureType':'RECIPIENT_FAILURE','message':'held: x: held'}"));
@@ -40,8 +40,8 @@ class BridgeFramesTest {
         Request request = asked("{'type':'send','address':'carabiner','body':{'op':'ring.get'}}");
 
         assertThat(request.args()).isEmpty();
-        assertThat(request.reply().success(new JsonObject())).isEmpty();
-        assertThat(request.reply().failure(new OperationFailure(ErrorCode.LOST, "gone")))
+        assertThat(request.encoder().success(new JsonObject())).isEmpty();
+        assertThat(request.encoder().failure(new OperationFailure(ErrorCode.LOST, "gone")))
                 .hasValue(text(
                         "{'type':'err','failureCode':410,'failureType':'RECIPIENT_FAILURE','message':'lost: gone'}"));
     }
@@ -58,8 +58,8 @@ class BridgeFramesTest {
 
         assertThat(request.op()).isEqualTo(op);
         assertThat(request.args().getJsonArray("topics")).containsExactly(topic);
-        assertThat(request.reply().success(new JsonObject())).isEmpty();
-        assertThat(request.reply()
+        assertThat(request.encoder().success(new JsonObject())).isEmpty();
+        assertThat(request.encoder()
                         .failure(new OperationFailure(ErrorCode.UNAVAILABLE, "no quorum"))
                         .orElseThrow())
                 .contains("\"address\":\"" + address + "\"");
@@ -159,12 +159,12 @@ class BridgeFramesTest {
         List<Object> heard = new ArrayList<>();
         plain.read(text(message), new Subprotocol.Listener() {
             @Override
-            public void ask(Request request) {
+            public void onRequest(Request request) {
                 heard.add(request);
             }
 
             @Override
-            public void say(String text) {
+            public void onErrorResponse(String text) {
                 heard.add(text);
             }
         });

@@ -140,14 +140,14 @@ class DecoderFuzzTest {
         boolean[] asked = new boolean[1];
         subprotocol.read(message, new Subprotocol.Listener() {
             @Override
-            public void ask(Subprotocol.Request request) {
+            public void onRequest(Subprotocol.Request request) {
                 asked[0] = true;
-                assertAnswer(request.reply().failure(new OperationFailure(ErrorCode.HELD, "held")));
-                assertAnswer(request.reply().success(new JsonObject().put("x", 1)));
+                assertAnswer(request.encoder().failure(new OperationFailure(ErrorCode.HELD, "held")));
+                assertAnswer(request.encoder().success(new JsonObject().put("x", 1)));
             }
 
             @Override
-            public void say(String text) {
+            public void onErrorResponse(String text) {
                 assertAnswer(Optional.of(text));
                 assertThat(text).containsAnyOf("bad_request", "forbidden").doesNotContain("internal");
             }

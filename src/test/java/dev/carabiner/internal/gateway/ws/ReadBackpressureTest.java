@@ -18,13 +18,13 @@ class ReadBackpressureTest {
     @Test
     void hold_forTwoReasons_pausesOnceAndResumesWithTheLast() {
         backpressure.hold(Reason.TOO_FAST);
-        backpressure.hold(Reason.ANSWERS_UNREAD);
+        backpressure.hold(Reason.RESPONSES_UNREAD);
         backpressure.hold(Reason.TOO_FAST);
         backpressure.release(Reason.TOO_FAST);
         assertThat(done).containsExactly("pause");
         assertThat(backpressure.isHeld()).isTrue();
 
-        backpressure.release(Reason.ANSWERS_UNREAD);
+        backpressure.release(Reason.RESPONSES_UNREAD);
         assertThat(done).containsExactly("pause", "resume");
         assertThat(backpressure.isHeld()).isFalse();
     }
@@ -34,7 +34,7 @@ class ReadBackpressureTest {
         backpressure.release(Reason.TOO_FAST);
         assertThat(done).isEmpty();
 
-        backpressure.hold(Reason.ANSWERS_UNREAD);
+        backpressure.hold(Reason.RESPONSES_UNREAD);
         backpressure.release(Reason.TOO_FAST);
         assertThat(done).containsExactly("pause");
     }
@@ -42,8 +42,8 @@ class ReadBackpressureTest {
     @Test
     void resume_mayHoldAgain() {
         onResume = () -> backpressure.hold(Reason.TOO_FAST);
-        backpressure.hold(Reason.REQUESTS_UNDER_WAY);
-        backpressure.release(Reason.REQUESTS_UNDER_WAY);
+        backpressure.hold(Reason.IN_FLIGHT_FULL);
+        backpressure.release(Reason.IN_FLIGHT_FULL);
 
         assertThat(done).containsExactly("pause", "resume", "pause");
         assertThat(backpressure.isHeld()).isTrue();

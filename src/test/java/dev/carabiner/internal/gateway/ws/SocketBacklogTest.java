@@ -21,14 +21,14 @@ class SocketBacklogTest {
         other.add(message("lock.acquire", "a", "2", 60_000));
 
         assertThat(budget.isSpent()).isTrue();
-        assertThat(backlog.isOverfull()).isFalse();
+        assertThat(backlog.mustPauseReading()).isFalse();
         assertThat(other.isFull()).isFalse();
         for (int i = 0; i < 20; i++) {
             other.add(message("lock.acquire", "a", "2", 0));
         }
-        assertThat(other.isOverfull()).isTrue();
+        assertThat(other.mustPauseReading()).isTrue();
         backlog.clear();
-        assertThat(other.isOverfull()).isFalse();
+        assertThat(other.mustPauseReading()).isFalse();
     }
 
     @Test

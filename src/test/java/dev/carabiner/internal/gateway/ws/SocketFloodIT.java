@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(VertxExtension.class)
 class SocketFloodIT {
     private static final int FRAME = 4096;
-    private static final SocketTimeouts PATIENT = SocketTimeouts.USUAL;
+    private static final SocketTimeouts PATIENT = SocketTimeouts.DEFAULT;
 
     private final ScriptedOperations operations = new ScriptedOperations();
     private Vertx vertx;
@@ -47,7 +47,7 @@ class SocketFloodIT {
     void waits_overTheBound_areTooManyAndHoldUpNothing() throws Exception {
         open(PATIENT, OptionalInt.empty());
         try (RawPeer peer = connected()) {
-            for (int i = 0; i < InFlightLimit.MAX_WAITS; i++) {
+            for (int i = 0; i < InFlightLimit.WAIT_LIMIT; i++) {
                 peer.sendText(request("" + i, "lock.acquire", "{'lock':'a" + i + "','wait':60000}"));
             }
             assertAlive(peer);
@@ -91,7 +91,7 @@ class SocketFloodIT {
     @Test
     void flood_ofRequestsThatTakeTheirTime_isHeldUpAndNotRefused() throws Exception {
         open(PATIENT, OptionalInt.empty());
-        int flood = 3 * InFlightLimit.MAX_IN_FLIGHT;
+        int flood = 3 * InFlightLimit.IN_FLIGHT_LIMIT;
         operations.slow = true;
         try (RawPeer peer = connected()) {
             Thread sender = new Thread(() -> {
@@ -104,7 +104,7 @@ class SocketFloodIT {
                 }
             });
             sender.start();
-            Await.until("held up", () -> operations.slowed.size() == InFlightLimit.MAX_IN_FLIGHT);
+            Await.until("held up", () -> operations.slowed.size() == InFlightLimit.IN_FLIGHT_LIMIT);
             int most = 0;
             for (int i = 0; i < flood; i++) {
                 most = Math.max(most, operations.slowed.size());
@@ -114,7 +114,7 @@ class SocketFloodIT {
                 assertThat(answer.getInteger("id")).isEqualTo(i);
                 assertThat(answer.getBoolean("ok")).isTrue();
             }
-            assertThat(most).isLessThanOrEqualTo(InFlightLimit.MAX_IN_FLIGHT);
+            assertThat(most).isLessThanOrEqualTo(InFlightLimit.IN_FLIGHT_LIMIT);
             sender.join();
         }
     }

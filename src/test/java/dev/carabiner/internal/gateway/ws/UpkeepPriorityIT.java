@@ -151,7 +151,7 @@ class UpkeepPriorityIT {
             return Future.succeededFuture(echo("lock.renew", args));
         });
         try (RawPeer peer = connected()) {
-            for (int i = 0; i < InFlightLimit.MAX_IN_FLIGHT; i++) {
+            for (int i = 0; i < InFlightLimit.IN_FLIGHT_LIMIT; i++) {
                 send(peer, "lock.get", JsonObject.of("lock", "a"));
             }
             send(peer, "lock.acquire", lease("a").put("wait", WAIT_MILLIS));
@@ -159,7 +159,7 @@ class UpkeepPriorityIT {
             send(peer, "lock.renew", lease("b"));
 
             List<JsonObject> results = new ArrayList<>();
-            for (int i = 0; i < InFlightLimit.MAX_IN_FLIGHT + 3; i++) {
+            for (int i = 0; i < InFlightLimit.IN_FLIGHT_LIMIT + 3; i++) {
                 results.add(result(peer));
             }
             results.removeIf(result -> result.getString("op").equals("lock.get"));

@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @ExtendWith(VertxExtension.class)
 class WebSocketGatewayIT {
     private static final int FRAME = 4096;
-    private static final SocketTimeouts PATIENT = SocketTimeouts.USUAL;
+    private static final SocketTimeouts PATIENT = SocketTimeouts.DEFAULT;
 
     private final ScriptedOperations operations = new ScriptedOperations();
     private Vertx vertx;
