@@ -116,7 +116,7 @@ public final class CarabinerClient {
         // Verticles may work under the locks of a client that belongs to Vert.x until they have stopped.
         Closeable closing = done -> {
             if (owner.deploymentID() == null) {
-                client.locks.vertxCloses();
+                client.locks.onVertxClosing();
                 Verticles.afterAllHaveStopped(vertx, client::close).onComplete(done);
             } else {
                 client.close().onComplete(done);

@@ -74,7 +74,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
 
     // Owned by the holder's context.
     private final CallerScopes scopes;
-    private final Map<String, Acquisition> asking = new HashMap<>();
+    private final Map<String, Acquisition> pendingAcquires = new HashMap<>();
     private final Map<String, LinkedLease> held = new LinkedHashMap<>();
     private final Set<SingletonVerticle> singletons = new LinkedHashSet<>();
     private final List<Consumer<Future<List<LinkedLease>>>> observers = new ArrayList<>();
@@ -99,7 +99,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         this.blocking = new LinkedBlockingLocks(context, this, work);
         this.watches = new LeaderWatches(context, link, scopes);
         this.groups = new PartitionGroups(context, link, this, watches, scopes);
-        link.listen(new Events());
+        link.listen(new LinkListener());
     }
 
     @Override
@@ -198,7 +198,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         scope.refusal()
                 .ifPresentOrElse(
                         acquisition::fail,
-                        () -> acquisition.begin(asking, lease -> {
+                        () -> acquisition.begin(pendingAcquires, lease -> {
                             scope.add(lease, use);
                             held.put(lease.leaseId(), lease);
                             lease.ended().onComplete(ended -> held.remove(lease.leaseId()));
@@ -235,8 +235,8 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     public SetAcquisition beginAll(List<String> names, LockOptions options, Use use, Optional<CallingVerticle> caller) {
         CallerScope scope = scopes.of(caller);
         boolean whileStopping = isStopping(caller);
-        SetAcquisition all = new SetAcquisition(context, options, (name, one) -> {
-            Acquisition acquisition = acquisition(name, one, Promise.promise());
+        SetAcquisition all = new SetAcquisition(context, options, (name, singleOptions) -> {
+            Acquisition acquisition = acquisition(name, singleOptions, Promise.promise());
             // The caller has no lease yet, so it cannot work under one or pass one on.
             begin(acquisition, scope, Use.VERTICLE, whileStopping);
             return acquisition;
@@ -314,7 +314,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     }
 
     /** Records that Vert.x has begun to close, and is about to stop all verticles. */
-    public void vertxCloses() {
+    public void onVertxClosing() {
         context.run(() -> {
             scopes.beginToEnd();
             Future<Void> unused = groups.close(); // Vert.x now closes the clients and pools that partitions use.
@@ -328,7 +328,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
      * @return completes when they have stopped, or after 5 s
      */
     public Future<Void> beginToClose() {
-        return here(() ->
+        return runOnHolderContext(() ->
                 scopes.within(STOP_TIMEOUT, Future.join(groups.close(), stopSingletons(SingletonVerticle::closed))));
     }
 
@@ -341,7 +341,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
      *     responded for 2 s; never fails
      */
     public Future<Void> close() {
-        return here(() -> {
+        return runOnHolderContext(() -> {
             if (closed.isEmpty()) {
                 Future<Void> left = groups.close(); // The scopes wait for partitions as for other work.
                 closed = Optional.of(stopSingletons(SingletonVerticle::closedOrAbandoned)
@@ -368,23 +368,23 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     /** Completes when the work that the caller's verticle runs under {@link #withLock} has ended. */
     public Future<Void> workEnded() {
         Optional<CallingVerticle> caller = context.verticle();
-        return here(() -> scopes.of(caller).workEnded());
+        return runOnHolderContext(() -> scopes.of(caller).workEnded());
     }
 
     /** The returned future has no context, because the caller's may end before the step does. */
-    private Future<Void> here(Supplier<Future<Void>> step) {
+    private Future<Void> runOnHolderContext(Supplier<Future<Void>> step) {
         Promise<Void> promise = Promise.promise();
         context.run(() -> step.get().onComplete(promise), promise::complete);
         return promise.future();
     }
 
-    private final class Events implements LockLink.Listener {
+    private final class LinkListener implements LockLink.Listener {
         @Override
         public void lost(String leaseId, long token, Lease.Loss how, String reason) {
             // Runs as a separate task, because an earlier grant may still be queued on the context.
             context.run(() -> {
                 LinkedLease lease = held.get(leaseId);
-                Acquisition acquisition = asking.get(leaseId);
+                Acquisition acquisition = pendingAcquires.get(leaseId);
                 if (acquisition != null) {
                     acquisition.heardLost();
                 } else if (lease != null && lease.token() == token) { // Else an earlier grant was lost.
@@ -400,15 +400,15 @@ public final class LinkedLocks implements Locks, ScopedLocks {
 
         @Override
         public void disconnected() {
-            context.run(() -> asking.values().forEach(Acquisition::watchOutage));
+            context.run(() -> pendingAcquires.values().forEach(Acquisition::watchOutage));
         }
 
         @Override
         public void reconnected() {
             context.run(() -> {
-                int told = 0;
+                int notified = 0;
                 for (LinkedLease lease : held.values()) {
-                    lease.reconnected(told++);
+                    lease.reconnected(notified++);
                 }
             });
         }

@@ -148,7 +148,7 @@ public final class MemberService {
         link = Optional.of(link(settings.bounds(), Optional.of(calls)));
         LinkedLocks locks = new LinkedLocks(holderContext(), link.get(), name());
         Contexts.onClose(vertx, closing -> {
-            locks.vertxCloses();
+            locks.onVertxClosing();
             closing.succeed();
         });
         return locks;
