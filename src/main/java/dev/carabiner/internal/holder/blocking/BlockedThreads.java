@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  */
 public final class BlockedThreads {
     private final HolderContext context;
-    private final Set<Runnable> open = ConcurrentHashMap.newKeySet();
+    private final Set<Runnable> wakeUps = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
     BlockedThreads(HolderContext context) {
@@ -44,48 +44,48 @@ public final class BlockedThreads {
 
     /** Runs a step on the holder's context. Fails with {@code unavailable} once the locks close. */
     <T> CompletableFuture<T> begin(Supplier<Future<T>> step) {
-        CompletableFuture<T> answer = new CompletableFuture<>();
-        Runnable wake = () -> answer.completeExceptionally(ServiceErrors.closed());
-        open.add(wake);
-        var unused = answer.whenComplete((result, failure) -> open.remove(wake));
+        CompletableFuture<T> future = new CompletableFuture<>();
+        Runnable wake = () -> future.completeExceptionally(ServiceErrors.closed());
+        wakeUps.add(wake);
+        var unused = future.whenComplete((result, failure) -> wakeUps.remove(wake));
         context.run(
                 () -> Future.<Void>succeededFuture()
                         .compose(now -> step.get())
-                        .onComplete(answer::complete, answer::completeExceptionally),
+                        .onComplete(future::complete, future::completeExceptionally),
                 this::close);
         if (closed) {
             wake.run();
         }
-        return answer;
+        return future;
     }
 
     /** Wakes all blocked threads, because the timers of their steps stop when Vert.x closes. */
     void close() {
         closed = true;
-        open.forEach(Runnable::run);
+        wakeUps.forEach(Runnable::run);
     }
 
     /** Waits for the result, or throws the failure with the stack trace of this thread. */
-    public static <T> T await(CompletableFuture<T> answer) throws InterruptedException {
-        parkUntilInterrupt(answer);
-        if (!answer.isDone()) {
+    public static <T> T await(CompletableFuture<T> future) throws InterruptedException {
+        parkUntilInterrupt(future);
+        if (!future.isDone()) {
             Thread.interrupted();
             throw new InterruptedException();
         }
-        return outcome(answer);
+        return outcome(future);
     }
 
     /** Like {@link #await}, but uninterruptible. Preserves the interrupt flag. */
-    public static <T> T join(CompletableFuture<T> answer) {
+    public static <T> T join(CompletableFuture<T> future) {
         boolean interrupted = false;
-        while (!answer.isDone()) {
+        while (!future.isDone()) {
             interrupted |= Thread.interrupted();
-            parkUntilInterrupt(answer);
+            parkUntilInterrupt(future);
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
         }
-        return outcome(answer);
+        return outcome(future);
     }
 
     /**
@@ -93,19 +93,19 @@ public final class BlockedThreads {
      * pool waits. If such a task requested the same lock, it would deadlock with the request below
      * it on the stack.
      */
-    private static void parkUntilInterrupt(CompletableFuture<?> answer) {
+    private static void parkUntilInterrupt(CompletableFuture<?> future) {
         Thread thread = Thread.currentThread();
-        var unused = answer.whenComplete((result, failure) -> LockSupport.unpark(thread));
+        var unused = future.whenComplete((result, failure) -> LockSupport.unpark(thread));
         VerticleTurn.giveAwayDuring(() -> {
-            while (!answer.isDone() && !thread.isInterrupted()) {
-                LockSupport.park(answer);
+            while (!future.isDone() && !thread.isInterrupted()) {
+                LockSupport.park(future);
             }
         });
     }
 
-    private static <T> T outcome(CompletableFuture<T> answer) {
+    private static <T> T outcome(CompletableFuture<T> future) {
         try {
-            return answer.join();
+            return future.join();
         } catch (CompletionException failed) {
             Throwable cause = Objects.requireNonNullElse(failed.getCause(), failed);
             throw cause instanceof LockException || cause instanceof OperationFailure

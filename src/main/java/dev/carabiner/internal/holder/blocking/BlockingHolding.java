@@ -32,10 +32,13 @@ abstract sealed class BlockingHolding {
     /**
      * The collaborators that all blocking leases of one holder share.
      *
-     * @param ofThread for each thread, the leases that only this thread will release
+     * @param threadLeases for each thread, the leases that only this thread will release
      */
     record Shared(
-            BlockedThreads threads, LeasedWork work, LossListeners listeners, ThreadLocal<Set<LinkedLease>> ofThread) {}
+            BlockedThreads threads,
+            LeasedWork work,
+            LossListeners listeners,
+            ThreadLocal<Set<LinkedLease>> threadLeases) {}
 
     private BlockingHolding(Shared shared, Holding held) {
         this.shared = shared;
@@ -88,7 +91,7 @@ abstract sealed class BlockingHolding {
     /** Marks this thread as working under the leases, until it runs the returned task. */
     Runnable enter() {
         Runnable leave = shared.work().enter();
-        Set<LinkedLease> own = shared.ofThread().get();
+        Set<LinkedLease> own = shared.threadLeases().get();
         own.addAll(linked());
         return () -> {
             linked().forEach(own::remove);
@@ -158,7 +161,7 @@ abstract sealed class BlockingHolding {
         }
 
         /** Downgrades, and waits no longer than for a release. A failure only delays readers. */
-        void downgradeBriefly() {
+        void downgradeWithTimeout() {
             boolean unused = BlockedThreads.join(shared.threads()
                     .begin(() -> shared.work()
                             .briefly(lease.downgradeHere().onFailure(failure -> warnUnlessLost("downgrade", failure)))

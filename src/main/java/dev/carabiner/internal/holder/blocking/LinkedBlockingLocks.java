@@ -72,13 +72,13 @@ public final class LinkedBlockingLocks implements BlockingLocks {
         try {
             return Optional.of(acquire(name, options));
         } catch (LockException refused) {
-            requireTaken(refused);
+            rethrowUnlessHeld(refused);
             return Optional.empty();
         }
     }
 
     /** Rethrows the failure, unless it only means that another caller holds the lock. */
-    static void requireTaken(LockException refused) {
+    static void rethrowUnlessHeld(LockException refused) {
         if (!ServiceErrors.is(ErrorCode.HELD, refused) && !ServiceErrors.is(ErrorCode.TIMEOUT, refused)) {
             throw refused;
         }
@@ -149,7 +149,7 @@ public final class LinkedBlockingLocks implements BlockingLocks {
             BlockedThreads.requireMayBlock("Locks.withLock or Locks.acquire");
             Optional<CallingVerticle> caller = context.verticle();
             LockOptions holding = options.whileHolding(
-                    SetAcquisition.holding(options, shared.ofThread().get()));
+                    SetAcquisition.holding(options, shared.threadLeases().get()));
             AcquireSpan span = AcquireSpan.begin(context, names);
             granted = shared.threads().begin(() -> {
                 SetAcquisition begun = locks.beginAll(names, holding, CallerScope.Use.WORK, caller);

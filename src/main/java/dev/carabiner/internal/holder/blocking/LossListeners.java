@@ -14,7 +14,7 @@ import java.util.function.Consumer;
  */
 final class LossListeners {
     private static final Logger LOG = System.getLogger(LossListeners.class.getName());
-    private final ThreadPoolExecutor threads = SpareThreads.named("carabiner-lost");
+    private final ThreadPoolExecutor threads = CallbackPools.named("carabiner-lost");
 
     LossListeners() {
         // All leases end before the close, so a late listener runs on the thread that adds it.

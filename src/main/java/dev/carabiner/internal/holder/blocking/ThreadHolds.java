@@ -51,8 +51,8 @@ final class ThreadHolds {
     private void check() {
         checking.set(false); // Reset first, so that a hold which this check misses schedules the next check.
         for (Key key : List.copyOf(holds.keySet())) {
-            ThreadLock.Hold left = key.thread().isAlive() ? null : holds.remove(key);
-            if (left != null && left.lease().isHeld()) {
+            ThreadLock.Hold orphaned = key.thread().isAlive() ? null : holds.remove(key);
+            if (orphaned != null && orphaned.lease().isHeld()) {
                 LOG.log(
                         System.Logger.Level.WARNING,
                         "lock {0} stays held although thread {1}, which locked it, has ended; unlock it in a finally block",

@@ -30,8 +30,8 @@ final class ThreadLock implements LeasedLock {
     record Hold(BlockingHolding.One lease, LockOptions options, long count, long writes, Runnable leave) {
         /** Any instance may unlock. If its mode has no holds, the other mode's count drops. */
         Hold plus(int more, LockOptions.Mode mode) {
-            long asked = mode == LockOptions.Mode.EXCLUSIVE ? writes + more : writes;
-            return new Hold(lease, options, count + more, Math.max(0, Math.min(asked, count + more)), leave);
+            long newWrites = mode == LockOptions.Mode.EXCLUSIVE ? writes + more : writes;
+            return new Hold(lease, options, count + more, Math.max(0, Math.min(newWrites, count + more)), leave);
         }
 
         LockOptions.Mode mode() {
@@ -77,7 +77,7 @@ final class ThreadLock implements LeasedLock {
             }
             return true;
         } catch (LockException refused) {
-            LinkedBlockingLocks.requireTaken(refused);
+            LinkedBlockingLocks.rethrowUnlessHeld(refused);
             return false;
         }
     }
@@ -88,7 +88,7 @@ final class ThreadLock implements LeasedLock {
             lockInterruptibly(options.waitingFor(Duration.ofNanos(Math.max(0, unit.toNanos(time)))));
             return true;
         } catch (LockException refused) {
-            LinkedBlockingLocks.requireTaken(refused);
+            LinkedBlockingLocks.rethrowUnlessHeld(refused);
             return false;
         }
     }
@@ -131,13 +131,13 @@ final class ThreadLock implements LeasedLock {
 
     @Override
     public void unlock() {
-        Hold hold = own();
+        Hold hold = requireHold();
         boolean lasted;
         if (hold.count() > 1) {
             Hold rest = hold.plus(-1, options.mode());
             holds.put(name, rest);
             if (rest.writes() == 0 && rest.mode() == LockOptions.Mode.EXCLUSIVE) {
-                rest.lease().downgradeBriefly();
+                rest.lease().downgradeWithTimeout();
             }
             lasted = hold.lease().isHeld();
         } else {
@@ -153,10 +153,10 @@ final class ThreadLock implements LeasedLock {
 
     @Override
     public BlockingLease lease() {
-        return own().lease();
+        return requireHold().lease();
     }
 
-    private Hold own() {
+    private Hold requireHold() {
         Hold hold = holds.get(name);
         if (hold == null) {
             throw new IllegalMonitorStateException(Thread.currentThread() + " does not hold lock " + name);

@@ -17,8 +17,8 @@ import java.util.concurrent.Executor;
 final class ThreadedPartitions implements PartitionHandler {
     private final BlockingHolding.Shared shared;
     private final BlockingPartitionHandler handler;
-    private final Executor starts = SpareThreads.named("carabiner-partition-start");
-    private final Executor stops = SpareThreads.named("carabiner-partition-stop");
+    private final Executor starts = CallbackPools.named("carabiner-partition-start");
+    private final Executor stops = CallbackPools.named("carabiner-partition-stop");
 
     private interface Call {
         void run() throws Exception;
@@ -31,7 +31,7 @@ final class ThreadedPartitions implements PartitionHandler {
 
     @Override
     public Future<Void> start(int partition, Lease lease) {
-        return on(starts, () -> {
+        return runOn(starts, () -> {
             if (!lease.isHeld()) {
                 throw ServiceErrors.lost(lease + " is not held any more");
             }
@@ -41,10 +41,10 @@ final class ThreadedPartitions implements PartitionHandler {
 
     @Override
     public Future<Void> stop(int partition) {
-        return on(stops, () -> handler.stop(partition));
+        return runOn(stops, () -> handler.stop(partition));
     }
 
-    private static Future<Void> on(Executor threads, Call call) {
+    private static Future<Void> runOn(Executor threads, Call call) {
         Promise<Void> done = Promise.promise();
         threads.execute(() -> {
             try {

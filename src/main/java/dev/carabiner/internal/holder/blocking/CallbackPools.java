@@ -5,10 +5,10 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** Makes pools for callbacks that may block. A pool has threads only while it has work. */
-final class SpareThreads {
+final class CallbackPools {
     private static final int THREAD_LIMIT = 16;
 
-    private SpareThreads() {}
+    private CallbackPools() {}
 
     static ThreadPoolExecutor named(String name) {
         ThreadGroup group = Thread.currentThread().getThreadGroup(); // Lets the pool's creator find its threads.
