@@ -108,7 +108,7 @@ public final class CarabinerClient {
         SocketLink link = new SocketLink(vertx, options, credentials, new Random());
         JsonLink json = new JsonLink(link::call, link::bulkBytes, link::welcome, link::outage);
         link.onDisconnect(json::disconnected);
-        link.onEvent(json::heard);
+        link.onEvent(json::onEvent);
         link.onReconnect(json::reconnected);
         OwnContext context = new OwnContext(vertx, link.context(), owner);
         CarabinerClient client =

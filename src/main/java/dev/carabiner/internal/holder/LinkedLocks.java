@@ -146,7 +146,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
 
     @Override
     public Acquisition request(String name, LockOptions options, Use use, Optional<CallingVerticle> caller) {
-        Promise<Lease> promise = context.answer();
+        Promise<Lease> promise = context.batchedPromise();
         Acquisition acquisition = acquisition(name, options, promise);
         AcquireSpan.begin(context, Collections.singletonList(name)).endWith(acquisition.outcome(), List::of);
         context.run(
@@ -386,7 +386,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
                 LinkedLease lease = held.get(leaseId);
                 Acquisition acquisition = pendingAcquires.get(leaseId);
                 if (acquisition != null) {
-                    acquisition.heardLost();
+                    acquisition.onLost();
                 } else if (lease != null && lease.token() == token) { // Else an earlier grant was lost.
                     lease.lose(how);
                 }

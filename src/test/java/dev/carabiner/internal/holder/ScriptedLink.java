@@ -158,7 +158,7 @@ public final class ScriptedLink {
     }
 
     public void tell(String event, JsonObject data) {
-        json.heard(event, data);
+        json.onEvent(event, data);
         time.settle();
     }
 }

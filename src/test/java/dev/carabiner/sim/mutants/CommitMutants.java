@@ -105,13 +105,13 @@ final class CommitMutants {
                     edit(
                             LANE,
                             "now.soft()), step); } else { lose(now, step); }",
-                            "now.soft()), step); } else { again(now); }"),
+                            "now.soft()), step); } else { retryOrFail(now); }"),
                     edit(LANE, "private void lose(Serving now, LockStep step) {", """
-                            private void again(Serving now) {
+                            private void retryOrFail(Serving now) {
                                 busy = true;
                                 context.bounded(register.read()).onComplete(read -> {
                                     if (read.failed() || read.result() == null) {
-                                        due = Optional.of(context.timers().after(Commit.RETRY_DELAY, () -> again(now)));
+                                        due = Optional.of(context.timers().after(Commit.RETRY_DELAY, () -> retryOrFail(now)));
                                         return;
                                     }
                                     busy = false;

@@ -44,14 +44,14 @@ final class HolderMutants {
                     "The listeners of lost() run before the library releases a lease.",
                     edit(
                             LEASE,
-                            "within(TELLING_TIMEOUT, \"lost()\", told.future())",
-                            "within(TELLING_TIMEOUT, \"lost()\", Future.succeededFuture())")),
+                            "within(NOTIFY_TIMEOUT, \"lost()\", notified.future())",
+                            "within(NOTIFY_TIMEOUT, \"lost()\", Future.succeededFuture())")),
             Mutant.of(
                     "holder abandons work without telling it",
                     "Work is told when its lease is left to expire.",
                     edit(
                             LEASE,
-                            "tellGone().onComplete(heard -> prolonged.onComplete(answered -> context.run(settled::complete)));",
+                            "notifyGone().onComplete(listenersRan -> prolonged.onComplete(completed -> context.run(settled::complete)));",
                             "stop(Stage.LOST); settled.complete();")),
             Mutant.of(
                     "holder of the last member has no owner",

@@ -57,7 +57,7 @@ final class KeepingMutants {
             Mutant.of(
                     "kept: a close releases plainly",
                     "A close and an undeployment send the minimum hold too.",
-                    edit(LEASE, "tellGone().transform(", "holdAtLeast(Duration.ZERO); tellGone().transform(")),
+                    edit(LEASE, "notifyGone().transform(", "holdAtLeast(Duration.ZERO); notifyGone().transform(")),
             Mutant.of(
                     "kept: an old member gets a plain release",
                     "Where members refuse a minimum hold, the lease is left to expire.",

@@ -31,14 +31,14 @@ import java.util.function.Consumer;
 @SuppressWarnings("NullAway.Init") // Fields are set in begin, before which nothing is sent.
 public final class Acquisition implements LockRequest {
     /** How long the holder retries even if the wait is shorter. A failover takes less time. */
-    static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(2);
+    static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(2);
 
     private final HolderContext context;
     private final LockLink link;
     private final String lock;
     private final LockOptions options;
     private final HolderFlow flow;
-    private final MaxWait bound;
+    private final MaxWait maxWait;
     private final long sinceNanos;
     private final long deadlineNanos;
     private final long graceNanos;
@@ -77,13 +77,13 @@ public final class Acquisition implements LockRequest {
         this.lock = lock;
         this.options = options;
         this.flow = flow;
-        this.bound = flow.maxWait();
+        this.maxWait = flow.maxWait();
         this.caller = caller;
         long now = context.nanoTime();
         this.sinceNanos = now;
         long waitingNanos = LeaseClock.nanos(options.waiting());
         this.deadlineNanos = now + waitingNanos;
-        this.graceNanos = now + Math.max(waitingNanos, ANSWER_TIMEOUT.toNanos());
+        this.graceNanos = now + Math.max(waitingNanos, RESPONSE_TIMEOUT.toNanos());
         outcome.future().onFailure(caller::fail);
     }
 
@@ -128,20 +128,20 @@ public final class Acquisition implements LockRequest {
     /**
      * Sends the first request, when {@link HolderFlow} admits it.
      *
-     * @param asking holds this acquire under its current lease id, until it is over
-     * @param keeper gets the lease before the caller does
+     * @param pending holds this acquire under its current lease id, until it is over
+     * @param registrar gets the lease before the caller does
      */
-    public void begin(Map<String, Acquisition> asking, Consumer<LinkedLease> keeper) {
-        byLeaseId = asking;
+    public void begin(Map<String, Acquisition> pending, Consumer<LinkedLease> registrar) {
+        byLeaseId = pending;
         flow.start(() -> {
             if (!over) {
-                askFirst(keeper);
+                sendFirst(registrar);
             }
         });
     }
 
-    private void askFirst(Consumer<LinkedLease> keeper) {
-        outcome.future().onSuccess(keeper::accept).onSuccess(this::give);
+    private void sendFirst(Consumer<LinkedLease> registrar) {
+        outcome.future().onSuccess(registrar::accept).onSuccess(this::give);
         try {
             drawLeaseId();
         } catch (OperationFailure refused) {
@@ -153,7 +153,7 @@ public final class Acquisition implements LockRequest {
             outageTimer.ifPresent(Timers.Timer::cancel);
         });
         watchOutage();
-        flow.retries().join(sinceNanos, deadlineNanos, this::ask).ifPresentOrElse(this::replaceTimer, this::ask);
+        flow.retries().join(sinceNanos, deadlineNanos, this::send).ifPresentOrElse(this::replaceTimer, this::send);
     }
 
     /** Returns how much longer the caller may be kept waiting; empty while there is a connection. */
@@ -202,30 +202,30 @@ public final class Acquisition implements LockRequest {
     }
 
     /** Sends the request. A retry during the wait prolongs it and keeps its place in the queue. */
-    private void ask() {
+    private void send() {
         assert context.isCurrent() : "not on the holder's context";
         cancelTimer();
         Duration left = Duration.ofNanos(Math.max(0, deadlineNanos - context.nanoTime()));
-        Duration wait = min(left, bound.longest());
+        Duration wait = min(left, maxWait.longest());
         long sentNanos = context.nanoTime();
         int attempt = ++lastAttempt;
-        LeaseKey asked = request.key();
+        LeaseKey sentKey = request.key();
         if (left.compareTo(wait) > 0) {
-            askAfter(bound.soonerThan(wait));
+            sendAfter(maxWait.prolongDelay(wait));
         }
         // At least 1 in a retry after the end of the wait: with 0 it would be another request.
         link.acquire(request, options.waiting().isZero() ? 0 : Math.max(1, wait.toMillis()), options.holding())
-                .onComplete(answer -> context.run(() -> {
-                    if (answer.succeeded()) {
-                        granted(asked, sentNanos, answer.result());
+                .onComplete(response -> context.run(() -> {
+                    if (response.succeeded()) {
+                        granted(sentKey, sentNanos, response.result());
                     } else if (attempt == lastAttempt && !over) {
-                        refused(answer.cause(), wait);
+                        refused(response.cause(), wait);
                     }
                 }));
     }
 
-    private void granted(LeaseKey granted, long sentNanos, Grant answer) {
-        FencingToken token = answer.token();
+    private void granted(LeaseKey granted, long sentNanos, Grant response) {
+        FencingToken token = response.token();
         LinkedLease delivered = outcome.future().result();
         if (granted.equals(request.key()) && delivered != null && delivered.token() == token.value()) {
             return; // The grant of a retry counts as a renewal; the caller has the lease.
@@ -239,8 +239,8 @@ public final class Acquisition implements LockRequest {
         }
         cancelTimer();
         lastAttempt++; // From now on, ignore failures of earlier requests.
-        long from = LeaseClock.grantedNanos(sentNanos, answer.waitedMillis(), context.nanoTime());
-        LinkedLease.Terms terms = new LinkedLease.Terms(token, from, answer.ttlMillis());
+        long from = LeaseClock.grantedNanos(sentNanos, response.waitedMillis(), context.nanoTime());
+        LinkedLease.Terms terms = new LinkedLease.Terms(token, from, response.ttlMillis());
         long ttlNanos = Duration.ofMillis(terms.ttlMillis()).toNanos();
         if (leftNanos(terms) >= ttlNanos / 2) {
             deliver(terms);
@@ -268,14 +268,14 @@ public final class Acquisition implements LockRequest {
      */
     private void confirm(FencingToken token, long giveUpNanos) {
         long sentNanos = context.nanoTime();
-        LeaseKey asked = request.key();
-        link.renew(asked, token)
-                .onComplete(answer -> context.run(() -> {
-                    if (over || !asked.equals(request.key())) {
+        LeaseKey sentKey = request.key();
+        link.renew(sentKey, token)
+                .onComplete(response -> context.run(() -> {
+                    if (over || !sentKey.equals(request.key())) {
                         return;
                     }
-                    if (answer.succeeded()) {
-                        LinkedLease.Terms terms = new LinkedLease.Terms(token, sentNanos, answer.result());
+                    if (response.succeeded()) {
+                        LinkedLease.Terms terms = new LinkedLease.Terms(token, sentNanos, response.result());
                         if (leftNanos(terms) > 0) {
                             deliver(terms);
                         } else {
@@ -284,10 +284,10 @@ public final class Acquisition implements LockRequest {
                                     giveUpNanos,
                                     ServiceErrors.unavailable("responses take longer than the time to live"));
                         }
-                    } else if (ServiceErrors.code(answer.cause()) == ErrorCode.LOST) {
+                    } else if (ServiceErrors.code(response.cause()) == ErrorCode.LOST) {
                         lapsed();
                     } else {
-                        confirmAgain(token, giveUpNanos, ServiceErrors.forCaller(answer.cause()));
+                        confirmAgain(token, giveUpNanos, ServiceErrors.forCaller(response.cause()));
                     }
                 }));
     }
@@ -305,11 +305,11 @@ public final class Acquisition implements LockRequest {
     private void lapsed() {
         forgetLeaseId();
         drawLeaseId();
-        again(ServiceErrors.unavailable("the lease ended before its grant arrived"));
+        retryOrFail(ServiceErrors.unavailable("the lease ended before its grant arrived"));
     }
 
     /** The service reports that the lease was granted and lost before the grant arrived here. */
-    public void heardLost() {
+    public void onLost() {
         if (!over) {
             lastAttempt++;
             cancelTimer();
@@ -320,23 +320,23 @@ public final class Acquisition implements LockRequest {
     private void refused(Throwable failure, Duration wait) {
         ErrorCode code = ServiceErrors.code(failure);
         // The link may have sent the request to another member before, which granted it.
-        unknown |= ServiceErrors.isRepeated(failure);
+        unknown |= ServiceErrors.isRetried(failure);
         boolean waiting = context.nanoTime() - deadlineNanos < 0;
         Optional<Duration> retryAfter = LockFailures.retryAfter(failure);
-        if (request.otherLimits() && failure instanceof OperationFailure said && LockFailures.isOfFormat(said)) {
+        if (request.otherLimits() && failure instanceof OperationFailure error && LockFailures.isOfFormat(error)) {
             fail(ServiceErrors.forCaller(failure)); // Retries would hide the need to upgrade.
         } else if (code == ErrorCode.UNAVAILABLE) {
             unknown = true;
-            again(ServiceErrors.forCaller(failure));
+            retryOrFail(ServiceErrors.forCaller(failure));
         } else if (code == ErrorCode.LOST) {
             lapsed();
         } else if (code == ErrorCode.TIMEOUT && waiting) {
             // The holder split the wait, and prolonged it too late. Nothing is held.
             forgetLeaseId();
             drawLeaseId();
-            ask();
-        } else if (code == ErrorCode.BAD_REQUEST && bound.lower(wait, ErrorDetails.of(failure))) {
-            ask();
+            send();
+        } else if (code == ErrorCode.BAD_REQUEST && maxWait.lower(wait, ErrorDetails.of(failure))) {
+            send();
         } else if (code == ErrorCode.HELD && !options.waiting().isZero()) {
             fail(ServiceErrors.timeout("the lock was not granted in time"));
         } else if (waiting && retryAfter.isPresent()) {
@@ -345,17 +345,17 @@ public final class Acquisition implements LockRequest {
                             retryAfter.get(),
                             sinceNanos,
                             deadlineNanos,
-                            this::ask,
+                            this::send,
                             () -> fail(ServiceErrors.forCaller(failure))));
         } else {
             fail(ServiceErrors.forCaller(failure));
         }
     }
 
-    private void again(LockException otherwise) {
+    private void retryOrFail(LockException otherwise) {
         Duration next = backoff.next();
         if (context.nanoTime() + next.toNanos() - graceNanos < 0) {
-            askAfter(next);
+            sendAfter(next);
         } else {
             fail(otherwise);
         }
@@ -386,8 +386,8 @@ public final class Acquisition implements LockRequest {
             // live.
             RetriedRelease cancelling = RetriedRelease.cancel(context, link, request);
             failure = Optional.of(why);
-            cancelling.firstTry().onSuccess(tried -> outcome.tryFail(why));
-            Future.join(cancelling.answered(), outcome.future()).onComplete(ended -> settled.complete());
+            cancelling.firstAttempt().onSuccess(tried -> outcome.tryFail(why));
+            Future.join(cancelling.outcome(), outcome.future()).onComplete(ended -> settled.complete());
             cancelListener.accept(why);
         } else {
             outcome.fail(why);
@@ -395,8 +395,8 @@ public final class Acquisition implements LockRequest {
         }
     }
 
-    private void askAfter(Duration delay) {
-        replaceTimer(context.after(delay, this::ask));
+    private void sendAfter(Duration delay) {
+        replaceTimer(context.after(delay, this::send));
     }
 
     /** Sets the only timer. An earlier one would keep requesting a lease that has ended. */

@@ -43,7 +43,7 @@ public interface HolderContext extends Timers {
      * The same, but only this context may complete it. Its future may stay incomplete until the
      * caller's context has run.
      */
-    default <T> Promise<T> answer() {
+    default <T> Promise<T> batchedPromise() {
         return promise();
     }
 

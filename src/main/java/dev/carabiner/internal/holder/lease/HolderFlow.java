@@ -9,7 +9,7 @@ public final class HolderFlow {
     private static final Duration MAX_WAIT = Duration.ofHours(1);
 
     /** How many acquires begin in one iteration of the holder's context. */
-    private static final int TURN_LIMIT = 512;
+    private static final int ITERATION_LIMIT = 512;
 
     private final MaxWait maxWait = new MaxWait(MAX_WAIT);
     private final Pacer starts;
@@ -17,7 +17,7 @@ public final class HolderFlow {
     private final RetryQueue retries;
 
     public HolderFlow(HolderContext context, LockLink link) {
-        this.starts = new Pacer(context, TURN_LIMIT);
+        this.starts = new Pacer(context, ITERATION_LIMIT);
         this.renewals = new RenewalSchedule(context, link);
         this.retries = new RetryQueue(context);
     }

@@ -137,12 +137,12 @@ public final class JsonLink implements LockLink {
         }
         if (holdCheck.isComplete() || millis != checkedHoldMillis) {
             checkedHoldMillis = millis;
-            holdCheck = askForHold(unused, millis);
+            holdCheck = probeHold(unused, millis);
         }
         return holdCheck; // Shared, or a burst of acquires would crowd out the real renewals.
     }
 
-    private Future<Void> askForHold(LeaseKey unused, long millis) {
+    private Future<Void> probeHold(LeaseKey unused, long millis) {
         return call(Op.LOCK_RENEW, lease(unused).put("ttl", millis))
                 .<Void>mapEmpty()
                 .recover(failure -> {
@@ -193,7 +193,7 @@ public final class JsonLink implements LockLink {
     }
 
     /** Handles an event of the member, on the holder's context. */
-    public void heard(String event, JsonObject data) {
+    public void onEvent(String event, JsonObject data) {
         if (event.equals(LockEvents.LOST)) {
             listener.lost(data.getString("leaseId"), data.getLong("token"), loss(data.getString("reason")), "");
         } else if (event.equals(LockEvents.CHANGED)) {

@@ -29,7 +29,7 @@ public final class LinkedLease implements Lease, Holding {
     private static final Logger LOG = System.getLogger(LinkedLease.class.getName());
 
     /** How long the holder waits for the listeners of {@link #lost} on a context that is blocked. */
-    private static final Duration TELLING_TIMEOUT = Duration.ofMillis(500);
+    private static final Duration NOTIFY_TIMEOUT = Duration.ofMillis(500);
 
     /** Until this time before its end, a lease uses coarse timers, which leases share. */
     private static final long NEAR_NANOS = 40_000_000;
@@ -56,7 +56,7 @@ public final class LinkedLease implements Lease, Holding {
     private volatile int downgrades;
 
     /** The end of the minimum hold. */
-    private volatile OptionalLong keptUntilNanos = OptionalLong.empty();
+    private volatile OptionalLong atLeastUntilNanos = OptionalLong.empty();
 
     /** The end of the maximum hold. */
     private volatile OptionalLong atMostUntilNanos = OptionalLong.empty();
@@ -160,7 +160,7 @@ public final class LinkedLease implements Lease, Holding {
 
     @Override
     public void holdAtLeast(Duration duration) {
-        keptUntilNanos = duration.isZero()
+        atLeastUntilNanos = duration.isZero()
                 ? OptionalLong.empty()
                 : OptionalLong.of(context.nanoTime() + LeaseClock.nanos(duration));
     }
@@ -177,7 +177,7 @@ public final class LinkedLease implements Lease, Holding {
 
     @Override
     public Future<Void> release() {
-        Promise<Void> promise = context.answer();
+        Promise<Void> promise = context.batchedPromise();
         context.run(() -> releaseHere().onComplete(promise), () -> releaseAfterTheEnd()
                 .onComplete(promise));
         return promise.future();
@@ -217,10 +217,10 @@ public final class LinkedLease implements Lease, Holding {
     /** Starts the expiry timer and renewals. Runs on the holder's context, like all below. */
     void begin() {
         renewals.ifPresent(entry -> entry.renewed(granted.countsFromNanos(), granted.ttlMillis()));
-        watchTheClock();
+        scheduleExpiry();
     }
 
-    private void watchTheClock() {
+    private void scheduleExpiry() {
         long left = untilNanos - context.nanoTime();
         if (left < 1_000_000) { // Timers count in milliseconds.
             lose(Loss.EXPIRED);
@@ -233,7 +233,7 @@ public final class LinkedLease implements Lease, Holding {
 
     private void expireIfOver() {
         if (stage == Stage.HELD) {
-            watchTheClock();
+            scheduleExpiry();
         }
     }
 
@@ -256,8 +256,8 @@ public final class LinkedLease implements Lease, Holding {
 
     public Future<Void> renewHere(long ttlMillis) {
         // Later renewals use the new ttl, and the schedule would notice a shorter one too late.
-        long asked = renewing ? Math.max(ttlMillis, latestTtlMillis) : ttlMillis;
-        return ifHeld(() -> sendRenewal(() -> link.renewFor(key, granted.token(), asked)));
+        long requestedMillis = renewing ? Math.max(ttlMillis, latestTtlMillis) : ttlMillis;
+        return ifHeld(() -> sendRenewal(() -> link.renewFor(key, granted.token(), requestedMillis)));
     }
 
     public Future<Void> downgradeHere() {
@@ -266,7 +266,7 @@ public final class LinkedLease implements Lease, Holding {
             Future<Void> request = link.downgrade(key, granted.token());
             request.onFailure(
                     failure -> context.run(() -> countDowngrades(ServiceErrors.hadNoEffect(failure) ? -1 : 0)));
-            return answered(request, shared -> {});
+            return handleResponse(request, shared -> {});
         });
     }
 
@@ -287,24 +287,24 @@ public final class LinkedLease implements Lease, Holding {
 
     private Future<Void> sendRenewal(Supplier<Future<Long>> request) {
         long sentNanos = context.nanoTime();
-        return answered(request.get(), ttl -> renewed(sentNanos, ttl));
+        return handleResponse(request.get(), ttl -> renewed(sentNanos, ttl));
     }
 
-    private <T> Future<Void> answered(Future<T> request, Consumer<T> success) {
+    private <T> Future<Void> handleResponse(Future<T> request, Consumer<T> success) {
         Promise<Void> promise = Promise.promise();
-        request.onComplete(answer -> context.run(() -> {
-            if (answer.succeeded()) {
-                success.accept(answer.result());
-            } else if (ServiceErrors.code(answer.cause()) == ErrorCode.LOST) {
+        request.onComplete(response -> context.run(() -> {
+            if (response.succeeded()) {
+                success.accept(response.result());
+            } else if (ServiceErrors.code(response.cause()) == ErrorCode.LOST) {
                 lose(Loss.GONE);
             }
             // A response after the end changes nothing: callers may have acted on the loss.
             if (stage != Stage.HELD) {
                 promise.fail(ServiceErrors.lost(this + " is not held any more"));
-            } else if (answer.succeeded()) {
+            } else if (response.succeeded()) {
                 promise.complete();
             } else {
-                promise.fail(ServiceErrors.forCaller(answer.cause()));
+                promise.fail(ServiceErrors.forCaller(response.cause()));
             }
         }));
         return promise.future();
@@ -350,24 +350,24 @@ public final class LinkedLease implements Lease, Holding {
             lingers = true;
             Future<Void> prolonged =
                     minimumHold().map(MinimumHold::leaveToExpire).orElseGet(Future::succeededFuture);
-            tellGone().onComplete(heard -> prolonged.onComplete(answered -> context.run(settled::complete)));
+            notifyGone().onComplete(listenersRan -> prolonged.onComplete(completed -> context.run(settled::complete)));
         }
     }
 
     /** Reports a loss, and releases the lease when its listeners have run. */
     public void revoke() {
         if (stage == Stage.HELD) {
-            tellGone().transform(heard -> sendRelease()).onComplete(answered -> settled.complete());
+            notifyGone().transform(listenersRan -> sendRelease()).onComplete(completed -> settled.complete());
         }
     }
 
-    private Future<Void> tellGone() {
+    private Future<Void> notifyGone() {
         stop(Stage.LOST);
-        Promise<Void> told = Promise.promise();
+        Promise<Void> notified = Promise.promise();
         // A context runs the listeners of a future in order, so this one comes last.
-        Future.join(List.copyOf(lostThere.values())).onComplete(heard -> context.run(told::complete));
+        Future.join(List.copyOf(lostThere.values())).onComplete(listenersRan -> context.run(notified::complete));
         lost.complete(Loss.GONE);
-        return new Deadlines(context).within(TELLING_TIMEOUT, "lost()", told.future());
+        return new Deadlines(context).within(NOTIFY_TIMEOUT, "lost()", notified.future());
     }
 
     private void stop(Stage next) {
@@ -385,11 +385,12 @@ public final class LinkedLease implements Lease, Holding {
         }
         if (stage == Stage.HELD) {
             stop(Stage.RELEASED);
-            sendRelease().onComplete(answer -> {
-                if (answer.succeeded() && answer.result()) {
+            sendRelease().onComplete(response -> {
+                if (response.succeeded() && response.result()) {
                     released.complete();
                 } else {
-                    released.fail(answer.failed() ? answer.cause() : ServiceErrors.lost(this + " had already ended"));
+                    released.fail(
+                            response.failed() ? response.cause() : ServiceErrors.lost(this + " had already ended"));
                 }
                 settled.complete();
             });
@@ -405,16 +406,16 @@ public final class LinkedLease implements Lease, Holding {
         RetriedRelease release = minimumHold()
                 .map(RetriedRelease::release)
                 .orElseGet(() -> RetriedRelease.release(context, link, key, granted.token(), latestTtlMillis));
-        return release.answered();
+        return release.outcome();
     }
 
     private Optional<MinimumHold> minimumHold() {
-        OptionalLong kept = keptUntilNanos;
-        if (kept.isEmpty()) {
+        OptionalLong atLeastUntil = atLeastUntilNanos;
+        if (atLeastUntil.isEmpty()) {
             return Optional.empty();
         }
         Terms latest = new Terms(granted.token(), latestFromNanos, latestTtlMillis);
-        return Optional.of(new MinimumHold(context, link, key, latest, kept.getAsLong()));
+        return Optional.of(new MinimumHold(context, link, key, latest, atLeastUntil.getAsLong()));
     }
 
     private final class Renewals implements RenewalSchedule.Listener {

@@ -42,7 +42,7 @@ public final class MaxWait {
     }
 
     /** How long after its start the holder must prolong a wait, to keep its place in the queue. */
-    Duration soonerThan(Duration wait) {
+    Duration prolongDelay(Duration wait) {
         Duration tenth = wait.dividedBy(10);
         return wait.minus(tenth.compareTo(PROLONG_LEAD_TIME) < 0 ? tenth : PROLONG_LEAD_TIME);
     }

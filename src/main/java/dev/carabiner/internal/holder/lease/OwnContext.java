@@ -95,7 +95,7 @@ public final class OwnContext implements HolderContext {
     }
 
     @Override
-    public <T> Promise<T> answer() {
+    public <T> Promise<T> batchedPromise() {
         return new BatchedPromise<>(vertx.getOrCreateContext());
     }
 

@@ -25,11 +25,11 @@ public final class RenewalSchedule {
     private static final long BULK_TTL_MILLIS = 5_000;
 
     /** A lease is renewed early, with others, by at most its time to live divided by this. */
-    private static final int EARLY_PART = 30;
+    private static final int EARLY_DIVISOR = 30;
 
     // The limits on renewals in flight. Further ones wait here, the earliest expiry first.
-    private static final int LEAST_WINDOW = 256;
-    private static final int MOST_WINDOW = 4_096;
+    private static final int MIN_WINDOW = 256;
+    private static final int MAX_WINDOW = 4_096;
     private static final int REQUEST_LIMIT = 512;
 
     /** A slower response halves the window: members give up after 1.8 s, and the work is then wasted. */
@@ -113,8 +113,8 @@ public final class RenewalSchedule {
          */
         @SuppressWarnings("ReferenceEquality") // Which set it is, not what it holds.
         void reconnected(int before) {
-            long nanos = context.nanoTime() + Math.max(0, before - LEAST_WINDOW) * RECONNECT_INTERVAL.toNanos();
-            if (before < LEAST_WINDOW || (place == scheduled && nanos - atNanos < 0)) {
+            long nanos = context.nanoTime() + Math.max(0, before - MIN_WINDOW) * RECONNECT_INTERVAL.toNanos();
+            if (before < MIN_WINDOW || (place == scheduled && nanos - atNanos < 0)) {
                 schedule(nanos);
             }
         }
@@ -151,7 +151,7 @@ public final class RenewalSchedule {
                 place.remove(this);
             }
             if (request != null && --request.open == 0) {
-                request.repeat.cancel();
+                request.retryTimer.cancel();
             }
             place = null;
             request = null;
@@ -195,7 +195,7 @@ public final class RenewalSchedule {
         long now = timerNanos + Math.max(0, context.nanoTime() - timerNanos); // The timer may be early.
         while (!scheduled.isEmpty()) {
             Entry first = scheduled.first();
-            if (first.atNanos - now > first.part(EARLY_PART, 0, 1_000).toNanos()) {
+            if (first.atNanos - now > first.part(EARLY_DIVISOR, 0, 1_000).toNanos()) {
                 wakeAt(first.atNanos);
                 break;
             } else if (first.goesAlone()) {
@@ -231,7 +231,7 @@ public final class RenewalSchedule {
         private final boolean counted;
 
         /** Retries the renewals, because the response may be lost. */
-        private final Timers.Timer repeat;
+        private final Timers.Timer retryTimer;
 
         private int open;
 
@@ -239,10 +239,10 @@ public final class RenewalSchedule {
             this.entries = entries;
             this.counted = !entries.get(0).goesAlone();
             this.open = entries.size();
-            this.repeat = context.after(entries.get(0).part(6, 20, 3_000), this::repeat);
+            this.retryTimer = context.after(entries.get(0).part(6, 20, 3_000), this::retry);
         }
 
-        private void repeat() {
+        private void retry() {
             entries.stream().filter(entry -> entry.request == this).forEach(Entry::renew);
         }
 
@@ -253,27 +253,27 @@ public final class RenewalSchedule {
             }
             count(1);
             GrantId first = entries.get(0).grant;
-            Future<RenewedAll> answer = entries.size() == 1
+            Future<RenewedAll> response = entries.size() == 1
                     ? link.renew(first.key(), first.token())
                             .map(ttl -> new RenewedAll(List.of(new RenewedAll.Kept(ttl))))
                     : link.renewAll(entries.stream().map(entry -> entry.grant).toList());
-            answer.onComplete(outcome -> context.run(() -> answered(outcome)));
+            response.onComplete(outcome -> context.run(() -> onResponse(outcome)));
         }
 
-        private void answered(AsyncResult<RenewedAll> answer) {
+        private void onResponse(AsyncResult<RenewedAll> response) {
             count(-1);
             if (context.nanoTime() - sentNanos > SLOW_RESPONSE.toNanos()) {
-                window = Math.max(LEAST_WINDOW, window / 2);
-            } else if (answer.succeeded() && !due.isEmpty()) {
-                window = Math.min(MOST_WINDOW, window + 1 + entries.size() / 4);
+                window = Math.max(MIN_WINDOW, window / 2);
+            } else if (response.succeeded() && !due.isEmpty()) {
+                window = Math.min(MAX_WINDOW, window + 1 + entries.size() / 4);
             }
             for (int i = 0; i < entries.size(); i++) {
                 Entry entry = entries.get(i);
-                if (answer.failed()) {
-                    failed(entry, answer.cause());
-                } else if (answer.result().outcomes().get(i) instanceof RenewedAll.Kept kept) {
-                    entry.listener.renewed(sentNanos, kept.ttlMillis());
-                } else if (answer.result().outcomes().get(i) instanceof RenewedAll.Failed failed) {
+                if (response.failed()) {
+                    failed(entry, response.cause());
+                } else if (response.result().outcomes().get(i) instanceof RenewedAll.Kept renewed) {
+                    entry.listener.renewed(sentNanos, renewed.ttlMillis());
+                } else if (response.result().outcomes().get(i) instanceof RenewedAll.Failed failed) {
                     failed(entry, failed.why());
                 }
             }

@@ -19,15 +19,15 @@ public final class RetriedRelease {
 
     // Owned by the holder's context.
     private final Promise<Void> first = Promise.promise();
-    private final Promise<Boolean> answered = Promise.promise();
+    private final Promise<Boolean> outcome = Promise.promise();
     private final Backoff backoff = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(5));
-    private boolean repeated; // An earlier request may have been carried out.
+    private boolean retried; // An earlier request may have been carried out.
 
     private RetriedRelease(HolderContext context, long ttlMillis, Supplier<Future<Void>> request) {
         this.context = context;
         this.request = request;
         this.giveUpNanos = context.nanoTime() + Duration.ofMillis(ttlMillis).toNanos();
-        ask();
+        send();
     }
 
     /** Begins to release a lease. Runs on the holder's context. */
@@ -47,7 +47,7 @@ public final class RetriedRelease {
     }
 
     /** Completes when the first attempt has ended, for callers that cannot wait long. */
-    Future<Void> firstTry() {
+    Future<Void> firstAttempt() {
         return first.future();
     }
 
@@ -55,17 +55,17 @@ public final class RetriedRelease {
      * Whether this request ended the lease, as far as is known. Fails with {@code unavailable} if
      * the service did not respond in time.
      */
-    public Future<Boolean> answered() {
-        return answered.future();
+    public Future<Boolean> outcome() {
+        return outcome.future();
     }
 
-    private void ask() {
+    private void send() {
         request.get()
-                .onComplete(answer -> context.run(() -> {
-                    if (answer.succeeded()) {
-                        answered.complete(true);
+                .onComplete(response -> context.run(() -> {
+                    if (response.succeeded()) {
+                        outcome.complete(true);
                     } else {
-                        failed(answer.cause());
+                        failed(response.cause());
                     }
                     first.tryComplete();
                 }));
@@ -75,14 +75,14 @@ public final class RetriedRelease {
         ErrorCode code = ServiceErrors.code(failure);
         if (code == ErrorCode.LOST) {
             // A retry may get "lost" because an earlier attempt ended the lease.
-            answered.complete(repeated || ServiceErrors.isRepeated(failure));
+            outcome.complete(retried || ServiceErrors.isRetried(failure));
         } else if (code != ErrorCode.UNAVAILABLE && code != ErrorCode.TOO_MANY) {
-            answered.fail(ServiceErrors.forCaller(failure));
+            outcome.fail(ServiceErrors.forCaller(failure));
         } else if (context.nanoTime() + backoff.peek().toNanos() - giveUpNanos >= 0) {
-            answered.fail(ServiceErrors.unavailable("the lease may or may not have ended: " + failure.getMessage()));
+            outcome.fail(ServiceErrors.unavailable("the lease may or may not have ended: " + failure.getMessage()));
         } else {
-            repeated |= code == ErrorCode.UNAVAILABLE;
-            Timers.Timer unused = context.after(backoff.next(), this::ask);
+            retried |= code == ErrorCode.UNAVAILABLE;
+            Timers.Timer unused = context.after(backoff.next(), this::send);
         }
     }
 }

@@ -11,8 +11,8 @@ import java.util.TreeSet;
  * callers. Renewals and releases never wait here. Runs on the holder's context.
  */
 public final class RetryQueue {
-    private static final int PIECE = 128;
-    private static final Duration PIECE_INTERVAL = Duration.ofMillis(10);
+    private static final int BATCH_LIMIT = 128;
+    private static final Duration BATCH_INTERVAL = Duration.ofMillis(10);
 
     private final HolderContext context;
 
@@ -63,13 +63,13 @@ public final class RetryQueue {
 
     private void resume() {
         paused = false;
-        for (int i = 0; i < PIECE && !paused && !waiting.isEmpty(); i++) {
+        for (int i = 0; i < BATCH_LIMIT && !paused && !waiting.isEmpty(); i++) {
             Retry next = waiting.first();
             next.cancel();
             next.task.run();
         }
         if (!paused && !waiting.isEmpty()) {
-            resumeAfter(PIECE_INTERVAL);
+            resumeAfter(BATCH_INTERVAL);
         }
     }
 

@@ -16,33 +16,33 @@ public final class ServiceErrors {
      * counts as {@code unavailable}, because the outcome is unknown.
      */
     static ErrorCode code(Throwable failure) {
-        if (failure instanceof OperationFailure answer && answer.code() != ErrorCode.INTERNAL) {
-            return answer.code();
+        if (failure instanceof OperationFailure response && response.code() != ErrorCode.INTERNAL) {
+            return response.code();
         }
         return ErrorCode.UNAVAILABLE;
     }
 
     /** Whether a failure, as the caller gets it, has this code. */
     public static boolean is(ErrorCode code, @Nullable Throwable failure) {
-        return failure instanceof LockException said && said.code().equals(code.label());
+        return failure instanceof LockException error && error.code().equals(code.label());
     }
 
     /** Whether the link had sent the request before, over another connection. */
-    static boolean isRepeated(Throwable failure) {
+    static boolean isRetried(Throwable failure) {
         return failure instanceof OperationFailure refused && refused.details().getBoolean(LockLink.REPEATED, false);
     }
 
     /** Whether the service has refused a request for certain, so that it changed nothing. */
     static boolean hadNoEffect(Throwable failure) {
         return failure instanceof OperationFailure refused
-                && !isRepeated(refused)
+                && !isRetried(refused)
                 && (code(refused) != ErrorCode.UNAVAILABLE || LockFailures.isOfFormat(refused));
     }
 
     /** The failure as the caller gets it. */
     public static LockException forCaller(Throwable failure) {
-        if (failure instanceof LockException said) {
-            return said;
+        if (failure instanceof LockException error) {
+            return error;
         }
         JsonObject details = failure instanceof OperationFailure error ? error.details() : new JsonObject();
         return new LockException(code(failure).label(), String.valueOf(failure.getMessage()), details);

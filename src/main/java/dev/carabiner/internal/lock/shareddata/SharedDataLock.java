@@ -97,7 +97,7 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
         } else if (state == State.HELD) {
             end(State.RELEASED);
             RetriedRelease.release(context, link, key, token, ttl.toMillis())
-                    .answered()
+                    .outcome()
                     .onComplete(this::released);
         }
         return freed.future();

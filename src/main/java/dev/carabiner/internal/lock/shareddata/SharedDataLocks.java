@@ -147,7 +147,7 @@ public final class SharedDataLocks implements MemberLocks {
             return Future.succeededFuture();
         }
         caller.fail(LockFailures.unavailable(why));
-        return RetriedRelease.cancel(context, link, request).answered();
+        return RetriedRelease.cancel(context, link, request).outcome();
     }
 
     private void lost(String leaseId, long token, Lease.Loss how, String reason) {
