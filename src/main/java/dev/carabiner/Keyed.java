@@ -229,7 +229,7 @@ public final class Keyed {
             return new ShardLoop(lockOf(name, shard), shard, options, handler, ports);
         });
         works.add(work);
-        Runnable forget = here.onRingChange(work::look);
+        Runnable forget = here.onRingChange(work::reconcile);
         ShardAlarm alarm = new ShardAlarm(
                 IntStream.range(0, count).mapToObj(shard -> lockOf(name, shard)).toList(),
                 () -> locks.groups().heldNames(SHARD_LOCKS + name + "/"),
@@ -241,7 +241,7 @@ public final class Keyed {
             forget.run();
             works.remove(work);
         });
-        work.look();
+        work.reconcile();
         return work;
     }
 

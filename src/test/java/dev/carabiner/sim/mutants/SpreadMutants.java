@@ -19,7 +19,7 @@ final class SpreadMutants {
                     "a partition starts under an unconfirmed place",
                     "Who takes a partition confirms its place afterwards.",
                     Mutant.failing("ParticipationTest#partition_takenUnderAPlaceThatHasEnded_isReleasedAndNeverStarts"),
-                    edit("Participation", "here(own.renew())", "Future.succeededFuture()")),
+                    edit("Participation", "onHolderContext(own.renew())", "Future.succeededFuture()")),
             Mutant.of(
                     "a partition that did not stop is released",
                     "No lease is released under work that may run.",

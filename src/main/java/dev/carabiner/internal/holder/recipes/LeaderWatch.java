@@ -31,10 +31,10 @@ final class LeaderWatch {
 
     // Owned by the holder's context.
     private Optional<Timers.Timer> timer = Optional.empty();
-    private Optional<List<Leader>> told = Optional.empty();
-    private boolean looking;
-    private boolean hinted;
-    private boolean over;
+    private Optional<List<Leader>> lastNotified = Optional.empty();
+    private boolean reading;
+    private boolean readAgain;
+    private boolean stopped;
 
     /** How many holders the watch reports, and how long a lost event may hide a change. */
     enum Kind {
@@ -64,22 +64,22 @@ final class LeaderWatch {
 
     /** Returns a future that completes when this watch has ended. */
     Future<Void> begin() {
-        if (!over) {
+        if (!stopped) {
             subscribe();
         }
         return ended.future();
     }
 
     private void subscribe() {
-        look(() -> link.watch(lock));
+        read(() -> link.watch(lock));
     }
 
     /** Reads the holders again, because they may have changed. */
-    void hint() {
-        if (looking) {
-            hinted = true; // The response in flight may be older than this change.
-        } else if (!over) {
-            look(this::get);
+    void refresh() {
+        if (reading) {
+            readAgain = true; // The response in flight may be older than this change.
+        } else if (!stopped) {
+            read(this::get);
         }
     }
 
@@ -87,23 +87,24 @@ final class LeaderWatch {
         return link.holders(lock);
     }
 
-    private void look(Supplier<Future<List<Leader>>> read) {
+    private void read(Supplier<Future<List<Leader>>> query) {
         timer.ifPresent(Timers.Timer::cancel);
-        looking = true;
-        hinted = false;
-        read.get()
+        reading = true;
+        readAgain = false;
+        query.get()
                 // A client that may not watch, or has too many topics already, can still read.
                 .recover(unwatched -> get())
                 .onComplete(leader -> context.run(() -> {
-                    looking = false;
-                    if (over) {
+                    reading = false;
+                    if (stopped) {
                         return;
                     }
                     if (leader.succeeded()) {
-                        tell(leader.result().stream().limit(kind.holders).toList());
+                        notifyIfChanged(
+                                leader.result().stream().limit(kind.holders).toList());
                     }
-                    if (hinted) {
-                        look(this::get);
+                    if (readAgain) {
+                        read(this::get);
                     } else {
                         timer = Optional.of(
                                 context.after(leader.succeeded() ? kind.pollInterval : RETRY_DELAY, this::subscribe));
@@ -111,16 +112,16 @@ final class LeaderWatch {
                 }));
     }
 
-    private void tell(List<Leader> leader) {
-        if (!told.equals(Optional.of(leader))) {
-            told = Optional.of(leader);
+    private void notifyIfChanged(List<Leader> leader) {
+        if (!lastNotified.equals(Optional.of(leader))) {
+            lastNotified = Optional.of(leader);
             observer.accept(leader);
         }
     }
 
     void end() {
-        if (!over) {
-            over = true;
+        if (!stopped) {
+            stopped = true;
             timer.ifPresent(Timers.Timer::cancel);
             ended.complete();
         }

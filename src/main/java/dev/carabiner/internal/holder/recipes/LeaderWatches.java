@@ -31,9 +31,9 @@ public final class LeaderWatches {
         context.run(() -> {
             List<LeaderWatch> watching = watches.computeIfAbsent(watch.lock(), lock -> new ArrayList<>());
             watching.add(watch);
-            Runnable forget = scopes.of(caller).onClose(watch::end);
+            Runnable unregister = scopes.of(caller).onClose(watch::end);
             watch.begin().onComplete(ended -> {
-                forget.run();
+                unregister.run();
                 if (watching.remove(watch) && watching.isEmpty()) {
                     watches.remove(watch.lock());
                     link.unwatch(watch.lock());
@@ -44,6 +44,6 @@ public final class LeaderWatches {
 
     /** Notifies the watches of a lock that its holders may have changed. */
     public void changed(String lock) {
-        context.run(() -> List.copyOf(watches.getOrDefault(lock, List.of())).forEach(LeaderWatch::hint));
+        context.run(() -> List.copyOf(watches.getOrDefault(lock, List.of())).forEach(LeaderWatch::refresh));
     }
 }

@@ -85,7 +85,7 @@ final class LeasedRun {
     }
 
     /** Stops the work if it is no longer wanted. */
-    void look() {
+    void stopIfUnwanted() {
         if (phase == Phase.RUNNING && !wanted.getAsBoolean()) {
             stop();
         }
@@ -109,7 +109,7 @@ final class LeasedRun {
             if (outcome.succeeded()) {
                 backoff.reset();
                 phase = Phase.RUNNING;
-                look();
+                stopIfUnwanted();
             } else {
                 LOG.log(System.Logger.Level.WARNING, this + " did not start", outcome.cause());
                 retry(this::start, Outcome.NOT_STARTED);

@@ -27,7 +27,7 @@ public final class LinkedElection implements Election {
     private final String name;
 
     // Owned by the holder's context.
-    private final Set<Acquisition> standing = new LinkedHashSet<>();
+    private final Set<Acquisition> campaigns = new LinkedHashSet<>();
 
     public LinkedElection(HolderContext context, LockLink link, ScopedLocks locks, LeaderWatches watches, String name) {
         this.context = context;
@@ -51,8 +51,8 @@ public final class LinkedElection implements Election {
         Acquisition campaign =
                 locks.request(lockOf(name), options.exclusive(), CallerScope.Use.VERTICLE, context.verticle());
         context.run(() -> {
-            standing.add(campaign);
-            campaign.outcome().onComplete(decided -> standing.remove(campaign));
+            campaigns.add(campaign);
+            campaign.outcome().onComplete(decided -> campaigns.remove(campaign));
         });
         return campaign.granted().map(lease -> new Leadership(name, lease));
     }
@@ -62,9 +62,10 @@ public final class LinkedElection implements Election {
         Promise<Void> promise = context.promise();
         context.run(
                 () -> {
-                    List<Acquisition> all = List.copyOf(standing);
+                    List<Acquisition> all = List.copyOf(campaigns);
                     all.forEach(campaign -> campaign.giveUp(ServiceErrors.timeout("the campaign was withdrawn")));
-                    Future.join(all.stream().map(Acquisition::outcome).toList()).onComplete(told -> promise.complete());
+                    Future.join(all.stream().map(Acquisition::outcome).toList())
+                            .onComplete(ended -> promise.complete());
                 },
                 promise::complete);
         return promise.future();

@@ -109,8 +109,8 @@ final class Participation {
 
     private void adaptShare() {
         rank().ifPresent(rank -> {
-            share.regrouped(rank, group.size());
-            runs.keepAtMost(share.limit());
+            share.onGroupChanged(rank, group.size());
+            runs.retainAtMost(share.limit());
         });
     }
 
@@ -144,7 +144,7 @@ final class Participation {
             return;
         }
         busy = true;
-        place.map(this::look).orElseGet(this::join).onComplete(outcome -> {
+        place.map(this::checkPartitions).orElseGet(this::join).onComplete(outcome -> {
             if (outcome.failed()) {
                 failed(ServiceErrors.forCaller(outcome.cause()));
             }
@@ -169,7 +169,7 @@ final class Participation {
 
     /** Like the other steps of a round, this returns the pause before the next round. */
     private Future<Duration> join() {
-        return here(ports.takePlace())
+        return onHolderContext(ports.takePlace())
                 .recover(refused -> Future.failedFuture(explained(refused)))
                 .map(granted -> {
                     place = Optional.of(granted);
@@ -196,31 +196,29 @@ final class Participation {
     private void leave() {
         place.ifPresent(own -> placeReleased = own.releaseHere());
         place = Optional.empty();
-        runs.keepAtMost(0);
+        runs.retainAtMost(0);
     }
 
-    private Future<Duration> look(LinkedLease own) {
+    private Future<Duration> checkPartitions(LinkedLease own) {
         if (rank().isEmpty()) {
             ports.readGroup();
         }
-        return here(ports.heldNames()).compose(names -> {
+        return onHolderContext(ports.heldNames()).compose(names -> {
             if (!isAt(own) || rank().isEmpty()) {
                 return Future.succeededFuture(backoff.next());
             }
-            List<Integer> free = freeBeside(names);
+            List<Integer> free = freePartitions(names);
             admitted = true;
             warned = false;
             ready.tryComplete();
-            List<Integer> chosen = share.choose(free, runs.kept(), context.nanoTime());
-            runs.keepAtMost(share.limit());
-            boolean rests = free.isEmpty() && runs.kept() >= share.quota();
-            return chosen.isEmpty()
-                    ? Future.succeededFuture(rests ? POLL_INTERVAL : backoff.next())
-                    : take(chosen, own);
+            List<Integer> chosen = share.choose(free, runs.retained(), context.nanoTime());
+            runs.retainAtMost(share.limit());
+            boolean idle = free.isEmpty() && runs.retained() >= share.quota();
+            return chosen.isEmpty() ? Future.succeededFuture(idle ? POLL_INTERVAL : backoff.next()) : take(chosen, own);
         });
     }
 
-    private List<Integer> freeBeside(List<String> heldNames) {
+    private List<Integer> freePartitions(List<String> heldNames) {
         BitSet held = new BitSet();
         heldNames.stream().flatMap(name -> PartitionLocks.parse(name).stream()).forEach(partition -> {
             if (partition.group().equals(locks)) {
@@ -238,20 +236,23 @@ final class Participation {
     private Future<Duration> take(List<Integer> chosen, LinkedLease own) {
         Map<Integer, LinkedLease> taken = new LinkedHashMap<>();
         List<Future<LinkedLease>> tries = chosen.stream()
-                .map(partition -> here(ports.take(partition)).onSuccess(lease -> taken.put(partition, lease)))
+                .map(partition ->
+                        onHolderContext(ports.take(partition)).onSuccess(lease -> taken.put(partition, lease)))
                 .toList();
-        return Future.join(tries).transform(tried -> here(own.renew())).transform(confirmed -> {
-            List<Future<Void>> releases = new ArrayList<>();
-            taken.forEach((partition, lease) -> {
-                if (confirmed.succeeded() && isAt(own) && runs.kept() < share.limit()) {
-                    backoff.reset();
-                    run(partition, lease);
-                } else {
-                    releases.add(lease.releaseHere());
-                }
-            });
-            return Future.join(releases).otherwiseEmpty().map(released -> backoff.next());
-        });
+        return Future.join(tries)
+                .transform(tried -> onHolderContext(own.renew()))
+                .transform(confirmed -> {
+                    List<Future<Void>> releases = new ArrayList<>();
+                    taken.forEach((partition, lease) -> {
+                        if (confirmed.succeeded() && isAt(own) && runs.retained() < share.limit()) {
+                            backoff.reset();
+                            run(partition, lease);
+                        } else {
+                            releases.add(lease.releaseHere());
+                        }
+                    });
+                    return Future.join(releases).otherwiseEmpty().map(released -> backoff.next());
+                });
     }
 
     private void run(int partition, LinkedLease lease) {
@@ -260,7 +261,7 @@ final class Participation {
             if (outcome != LeasedRun.Outcome.STOPPED) {
                 share.failed(partition, context.nanoTime());
             }
-            if (end.isPresent() || runs.kept() < share.limit()) {
+            if (end.isPresent() || runs.retained() < share.limit()) {
                 wake();
             }
         });
@@ -296,9 +297,9 @@ final class Participation {
                 "count: " + locks.count() + " (expected: " + other + ", with which " + locks.name() + " runs now)");
     }
 
-    private <T> Future<T> here(Future<T> answer) {
+    private <T> Future<T> onHolderContext(Future<T> future) {
         Promise<T> promise = Promise.promise();
-        answer.onComplete(outcome -> context.run(() -> promise.handle(outcome)));
+        future.onComplete(outcome -> context.run(() -> promise.handle(outcome)));
         return promise.future();
     }
 }

@@ -100,14 +100,14 @@ public final class PartitionGroups {
             this.options = options;
             this.runs = new PartitionRuns(context, handler);
             this.participation = new Participation(context, names, runs, this);
-            this.watch = new LeaderWatch(context, link, names.group(), LeaderWatch.Kind.GROUP, this::regrouped);
+            this.watch = new LeaderWatch(context, link, names.group(), LeaderWatch.Kind.GROUP, this::onGroupChanged);
         }
 
         private void begin() {
             open.add(participation);
-            Runnable forget = scopes.of(caller).onClose(participation::close);
+            Runnable unregister = scopes.of(caller).onClose(participation::close);
             participation.closed().onComplete(over -> {
-                forget.run();
+                unregister.run();
                 watch.end();
                 open.remove(participation);
             });
@@ -118,15 +118,15 @@ public final class PartitionGroups {
             }
         }
 
-        private void regrouped(List<Leader> holders) {
+        private void onGroupChanged(List<Leader> holders) {
             participants = holders.stream()
                     .map(holder -> new Participant(holder.text(), holder.term()))
                     .toList();
             participation.regrouped(participants);
-            observers.forEach(this::tell);
+            observers.forEach(this::notifyObserver);
         }
 
-        private void tell(Consumer<List<Participant>> observer) {
+        private void notifyObserver(Consumer<List<Participant>> observer) {
             if (!participants.isEmpty()) {
                 observer.accept(participants);
             }
@@ -155,7 +155,7 @@ public final class PartitionGroups {
 
         @Override
         public void readGroup() {
-            watch.hint();
+            watch.refresh();
         }
 
         @Override
@@ -187,13 +187,13 @@ public final class PartitionGroups {
             Promise<Void> ended = Promise.promise();
             context.run(() -> {
                 observers.add(observer);
-                Runnable forget = scopes.of(observing).onClose(ended::tryComplete);
+                Runnable unregister = scopes.of(observing).onClose(ended::tryComplete);
                 participation.closed().onComplete(over -> ended.tryComplete());
                 ended.future().onComplete(over -> {
-                    forget.run();
+                    unregister.run();
                     observers.remove(observer);
                 });
-                tell(observer);
+                notifyObserver(observer);
             });
             return () -> {
                 cancelled.set(true);

@@ -28,14 +28,18 @@ final class PartitionRuns {
     // Owned by the holder's context, except that any thread may read the runs.
     private final Map<Integer, Run> runs = new ConcurrentHashMap<>();
     /** The partitions that this participant intends to continue running, oldest first. */
-    private final Map<Integer, LeasedRun> kept = new LinkedHashMap<>();
+    private final Map<Integer, LeasedRun> retained = new LinkedHashMap<>();
 
     private record Run(LeasedRun work, LinkedLease lease) {}
 
     /** Must be called on the context on which the handler is to run. */
     PartitionRuns(HolderContext context, PartitionHandler handler) {
         this.ports = new LeasedRun.Ports(
-                "partition", new AtCaller(context.here(Runnable::run), handler), ATTEMPT_LIMIT, context::run, context);
+                "partition",
+                new OnCallerContext(context.here(Runnable::run), handler),
+                ATTEMPT_LIMIT,
+                context::run,
+                context);
     }
 
     /** May be called from any thread. */
@@ -49,8 +53,8 @@ final class PartitionRuns {
         return Collections.unmodifiableSet(running);
     }
 
-    int kept() {
-        return kept.size();
+    int retained() {
+        return retained.size();
     }
 
     /** Whether the run of this partition has not finished yet, even if its lease is lost. */
@@ -65,11 +69,11 @@ final class PartitionRuns {
 
     /** Runs a partition until it is given up or lost. Completes once its lease is settled. */
     Future<LeasedRun.Outcome> run(int partition, LinkedLease lease) {
-        LeasedRun work = new LeasedRun(ports, partition, lease, () -> kept.containsKey(partition));
+        LeasedRun work = new LeasedRun(ports, partition, lease, () -> retained.containsKey(partition));
         runs.put(partition, new Run(work, lease));
-        kept.put(partition, work);
+        retained.put(partition, work);
         // The handler may release the lease, and that counts as a loss.
-        lease.ended().onComplete(ended -> kept.remove(partition, work));
+        lease.ended().onComplete(ended -> retained.remove(partition, work));
         return work.begin(lease.ended()).compose(outcome -> {
             if (outcome == LeasedRun.Outcome.NOT_STOPPED) {
                 lease.abandon();
@@ -88,18 +92,18 @@ final class PartitionRuns {
      * oldest. The newest stay, because they may have been adopted from participants that cannot
      * start them.
      */
-    void keepAtMost(int limit) {
-        List<Map.Entry<Integer, LeasedRun>> surplus = kept.entrySet().stream()
+    void retainAtMost(int limit) {
+        List<Map.Entry<Integer, LeasedRun>> surplus = retained.entrySet().stream()
                 .sorted(Comparator.comparing(entry -> entry.getValue().isRunning()))
-                .limit(Math.max(0, kept.size() - limit))
+                .limit(Math.max(0, retained.size() - limit))
                 .map(Map.Entry::copyOf)
                 .toList();
-        surplus.forEach(entry -> kept.remove(entry.getKey()));
-        surplus.forEach(entry -> entry.getValue().look());
+        surplus.forEach(entry -> retained.remove(entry.getKey()));
+        surplus.forEach(entry -> entry.getValue().stopIfUnwanted());
     }
 
     /** Calls a handler on its own context, which may be busy for so long that the lease expires. */
-    private record AtCaller(Consumer<Runnable> caller, PartitionHandler handler) implements PartitionHandler {
+    private record OnCallerContext(Consumer<Runnable> caller, PartitionHandler handler) implements PartitionHandler {
         @Override
         public Future<Void> start(int partition, Lease lease) {
             return call(

@@ -29,7 +29,7 @@ final class PartitionShare {
     private final Map<Integer, Long> freeSinceNanos = new HashMap<>();
     private final Map<Integer, Long> failedNanos = new HashMap<>();
     /** Spaces out the offers of adopted partitions to the others, who may have recovered. */
-    private final Backoff offers = new Backoff(Duration.ofSeconds(30), Duration.ofMinutes(10));
+    private final Backoff offerBackoff = new Backoff(Duration.ofSeconds(30), Duration.ofMinutes(10));
 
     private int rank;
     private int participants = 1;
@@ -41,11 +41,11 @@ final class PartitionShare {
     }
 
     /** Records a new group, in which {@code older} participants are older than this one. */
-    void regrouped(int older, int all) {
+    void onGroupChanged(int older, int all) {
         rank = older;
         participants = all;
         adopted = 0;
-        offers.reset();
+        offerBackoff.reset();
         freeSinceNanos.clear();
     }
 
@@ -70,7 +70,7 @@ final class PartitionShare {
         adopted = Math.max(0, Math.min(adopted, running - quota()));
         if (adopted > 0 && nowNanos - offerNanos >= 0) {
             adopted = 0;
-            Duration unused = offers.next();
+            Duration unused = offerBackoff.next();
             return List.of();
         }
         // Each participant starts at a different offset, so that few request the same partition.
@@ -84,7 +84,7 @@ final class PartitionShare {
                 partition -> nowNanos - freeSinceNanos.getOrDefault(partition, nowNanos) < ADOPTION_DELAY.toNanos());
         List<Integer> chosen = first(candidates, (candidates.size() + participants - 1) / participants);
         if (adopted == 0) {
-            offerNanos = nowNanos + offers.peek().toNanos();
+            offerNanos = nowNanos + offerBackoff.peek().toNanos();
         }
         adopted += chosen.size();
         return chosen;

@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 /** Warns of work shards that run nowhere, because their owner on the ring does not take part. */
 public final class ShardAlarm {
     /** A shard must be missing at two ticks in a row, so a move or a start causes no warning. */
-    static final Duration INTERVAL = Duration.ofSeconds(10);
+    static final Duration TICK_INTERVAL = Duration.ofSeconds(10);
 
     private static final int SHOWN_LIMIT = 5;
     private static final System.Logger LOG = System.getLogger(ShardAlarm.class.getName());
@@ -26,7 +26,7 @@ public final class ShardAlarm {
 
     // Ticks never overlap: each is scheduled when the previous one has ended.
     private Set<Integer> missing = Set.of();
-    private List<Integer> told = List.of();
+    private List<Integer> lastReported = List.of();
 
     /** @param locks the names of the shards' locks, by shard number */
     public ShardAlarm(
@@ -38,9 +38,9 @@ public final class ShardAlarm {
     }
 
     public void begin() {
-        var unused = timers.after(INTERVAL, () -> {
+        var unused = timers.after(TICK_INTERVAL, () -> {
             if (!ended) {
-                heldNames.get().onSuccess(names -> look(new HashSet<>(names))).onComplete(read -> begin());
+                heldNames.get().onSuccess(names -> tick(new HashSet<>(names))).onComplete(read -> begin());
             }
         });
     }
@@ -49,13 +49,13 @@ public final class ShardAlarm {
         ended = true;
     }
 
-    private void look(Set<String> held) {
+    private void tick(Set<String> held) {
         List<Integer> free = IntStream.range(0, locks.size())
                 .filter(shard -> !held.contains(locks.get(shard)))
                 .boxed()
                 .toList();
         List<Integer> nowhere = free.stream().filter(missing::contains).toList();
-        if (!nowhere.isEmpty() && !nowhere.equals(told)) {
+        if (!nowhere.isEmpty() && !nowhere.equals(lastReported)) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "{0} of {1} shards run nowhere, such as {2}; their owners are {3} (expected: a call of shards() on each owner, or ring.keys: false there)",
@@ -69,6 +69,6 @@ public final class ShardAlarm {
                             .toList());
         }
         missing = new HashSet<>(free);
-        told = nowhere;
+        lastReported = nowhere;
     }
 }

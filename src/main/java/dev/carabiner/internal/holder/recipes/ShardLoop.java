@@ -59,9 +59,9 @@ public final class ShardLoop {
     }
 
     /** Checks whether the shard should run here, and takes the next step. */
-    void look() {
+    void reconcile() {
         if (busy) {
-            run.ifPresent(LeasedRun::look);
+            run.ifPresent(LeasedRun::stopIfUnwanted);
         } else if (ending) {
             ended.tryComplete();
         } else if (!pausing && isWanted()) {
@@ -72,7 +72,7 @@ public final class ShardLoop {
     /** Ends the loop. Completes when nothing runs here and no lease is held. */
     Future<Void> end() {
         ending = true;
-        look();
+        reconcile();
         return ended.future();
     }
 
@@ -84,33 +84,34 @@ public final class ShardLoop {
         busy = true;
         ports.acquire()
                 .apply(name, options)
-                .onSuccess(granted -> soon(() -> granted(granted)))
-                .onFailure(refused -> soon(() -> refused(refused)));
+                .onSuccess(granted -> runOnContext(() -> onGranted(granted)))
+                .onFailure(refused -> runOnContext(() -> onRefused(refused)));
     }
 
-    private void refused(Throwable reason) {
+    private void onRefused(Throwable reason) {
         busy = false;
-        if (reason instanceof LockException answer && answer.code().equals("timeout")) {
-            look(); // The previous owner is still stopping the shard.
+        if (reason instanceof LockException failure && failure.code().equals("timeout")) {
+            reconcile(); // The previous owner is still stopping the shard.
             return;
         }
         LOG.log(System.Logger.Level.INFO, "shard {0}: no lease yet: {1}", name, reason.getMessage());
         pausing = true;
-        later(backoff.next(), () -> {
+        runAfter(backoff.next(), () -> {
             pausing = false;
-            look();
+            reconcile();
         });
-        look();
+        reconcile();
     }
 
-    private void granted(Lease granted) {
+    private void onGranted(Lease granted) {
         backoff.reset();
-        LeasedRun.Ports work = new LeasedRun.Ports("shard", new Work(), Integer.MAX_VALUE, this::soon, ports.timers());
+        LeasedRun.Ports work =
+                new LeasedRun.Ports("shard", new Work(), Integer.MAX_VALUE, this::runOnContext, ports.timers());
         LeasedRun begun = new LeasedRun(work, shard, granted, this::isWanted);
         run = Optional.of(begun);
         begun.begin(granted.lost()).onComplete(ended -> {
             if (begun.isLost()) {
-                rest();
+                becomeIdle();
             } else {
                 release(granted);
             }
@@ -119,25 +120,25 @@ public final class ShardLoop {
 
     private void release(Lease held) {
         held.release()
-                .onComplete(outcome -> soon(() -> {
+                .onComplete(outcome -> runOnContext(() -> {
                     if (outcome.failed()) {
                         LOG.log(System.Logger.Level.DEBUG, "shard {0}: {1}; it ends by itself", name, outcome.cause());
                     }
-                    rest();
+                    becomeIdle();
                 }));
     }
 
-    private void rest() {
+    private void becomeIdle() {
         busy = false;
-        look();
+        reconcile();
     }
 
     /** Runs a task on the shard's context. Thread-safe, because responses arrive on any thread. */
-    private void soon(Runnable task) {
-        later(Duration.ZERO, task);
+    private void runOnContext(Runnable task) {
+        runAfter(Duration.ZERO, task);
     }
 
-    private void later(Duration delay, Runnable task) {
+    private void runAfter(Duration delay, Runnable task) {
         Timers.Timer unused = ports.timers().after(delay, task);
     }
 

@@ -39,8 +39,8 @@ public final class ShardLoops implements ShardWork, Closeable {
     }
 
     /** Starts and stops shards as the ring now requires. May be called from any thread. */
-    public void look() {
-        Contexts.run(context, () -> loops.forEach(ShardLoop::look), () -> {});
+    public void reconcile() {
+        Contexts.run(context, () -> loops.forEach(ShardLoop::reconcile), () -> {});
     }
 
     @Override

@@ -56,9 +56,9 @@ public final class SingletonVerticle implements SingletonDeployment {
     private volatile Optional<Leadership> running = Optional.empty();
 
     // Owned by the holder's context.
-    private Optional<Acquisition> standing = Optional.empty();
+    private Optional<Acquisition> pendingCampaign = Optional.empty();
     private Optional<Term> term = Optional.empty();
-    private Optional<Timers.Timer> pausing = Optional.empty();
+    private Optional<Timers.Timer> campaignTimer = Optional.empty();
     private final Backoff backoff = new Backoff(Duration.ofSeconds(1), MAX_DELAY);
     private boolean closing;
 
@@ -102,12 +102,12 @@ public final class SingletonVerticle implements SingletonDeployment {
         assert context.isCurrent() : "not on the holder's context";
         if (!closing) {
             closing = true;
-            pausing.ifPresent(Timers.Timer::cancel);
+            campaignTimer.ifPresent(Timers.Timer::cancel);
             if (term.isPresent()) {
                 term.get().stop("it is closed");
             } else {
                 // Cancel in a separate task, because the campaign may not have begun yet.
-                standing.ifPresentOrElse(
+                pendingCampaign.ifPresentOrElse(
                         campaign ->
                                 context.run(() -> campaign.giveUp(ServiceErrors.timeout("the campaign was withdrawn"))),
                         closed::tryComplete);
@@ -142,9 +142,9 @@ public final class SingletonVerticle implements SingletonDeployment {
         }
         LockOptions lock = LockOptions.defaults().withTtl(options.ttl()).waitingForEver();
         Acquisition campaign = locks.request(LinkedElection.lockOf(name), lock, CallerScope.Use.WORK, Optional.empty());
-        standing = Optional.of(campaign);
+        pendingCampaign = Optional.of(campaign);
         campaign.granted().onComplete(elected -> {
-            standing = Optional.empty();
+            pendingCampaign = Optional.empty();
             if (elected.succeeded()) {
                 Term begun = new Term(new Leadership(name, elected.result()));
                 term = Optional.of(begun);
@@ -163,7 +163,7 @@ public final class SingletonVerticle implements SingletonDeployment {
     }
 
     private void campaignLater() {
-        pausing = Optional.of(context.after(backoff.next(), this::campaign));
+        campaignTimer = Optional.of(context.after(backoff.next(), this::campaign));
     }
 
     /** One term, from winning the election to releasing the lease. */
@@ -173,7 +173,7 @@ public final class SingletonVerticle implements SingletonDeployment {
         private Optional<String> deployed = Optional.empty();
         private boolean starting = true;
         private boolean stopping;
-        private Optional<Timers.Timer> clock = Optional.empty();
+        private Optional<Timers.Timer> timer = Optional.empty();
 
         Term(Leadership leadership) {
             this.leadership = leadership;
@@ -187,7 +187,7 @@ public final class SingletonVerticle implements SingletonDeployment {
                 return;
             }
             leadership.lost().onSuccess(how -> context.run(() -> lost(how)));
-            watchTheClock();
+            stopBeforeExpiry();
             deployer.deploy(leadership)
                     .onComplete(started -> context.run(() -> {
                         starting = false;
@@ -229,13 +229,13 @@ public final class SingletonVerticle implements SingletonDeployment {
             }
         }
 
-        private void watchTheClock() {
+        private void stopBeforeExpiry() {
             Duration left = leadership.lease().remaining().minus(options.stopping());
             if (left.compareTo(Duration.ofMillis(1)) < 0) {
                 stop("its lease cannot be renewed, and ends in "
                         + leadership.lease().remaining().toMillis() + " ms");
             } else {
-                clock = Optional.of(context.after(left, this::watchTheClock));
+                timer = Optional.of(context.after(left, this::stopBeforeExpiry));
             }
         }
 
@@ -260,22 +260,22 @@ public final class SingletonVerticle implements SingletonDeployment {
             }
             stopping = true;
             running = Optional.empty();
-            clock.ifPresent(Timers.Timer::cancel);
+            timer.ifPresent(Timers.Timer::cancel);
             LOG.log(Level.INFO, "{0} is stopping here: {1}", name(), why);
-            clock = Optional.of(context.after(WARNING_INTERVAL, this::remind));
+            timer = Optional.of(context.after(WARNING_INTERVAL, this::warnStillStopping));
             if (!starting) {
                 undeploy();
             }
         }
 
-        private void remind() {
+        private void warnStillStopping() {
             LOG.log(
                     Level.WARNING,
                     "{0} is still stopping here; no other member starts it until it has stopped or its"
                             + " lease ends in {1} s",
                     name(),
                     leadership.lease().remaining().toSeconds());
-            clock = Optional.of(context.after(WARNING_INTERVAL, this::remind));
+            timer = Optional.of(context.after(WARNING_INTERVAL, this::warnStillStopping));
         }
 
         private void undeploy() {
@@ -295,7 +295,7 @@ public final class SingletonVerticle implements SingletonDeployment {
         }
 
         private void release() {
-            clock.ifPresent(Timers.Timer::cancel);
+            timer.ifPresent(Timers.Timer::cancel);
             term = Optional.empty();
             leadership
                     .resign()

@@ -11,7 +11,7 @@ final class PartitionShareTest {
 
     private static PartitionShare share(int count, int rank, int participants) {
         PartitionShare share = new PartitionShare(count);
-        share.regrouped(rank, participants);
+        share.onGroupChanged(rank, participants);
         return share;
     }
 

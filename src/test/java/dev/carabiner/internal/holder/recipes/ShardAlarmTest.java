@@ -20,7 +20,7 @@ final class ShardAlarmTest {
                 time.world());
         try (Warnings warnings = Warnings.open()) {
             alarm.begin();
-            time.runFor(ShardAlarm.INTERVAL.plusSeconds(1));
+            time.runFor(ShardAlarm.TICK_INTERVAL.plusSeconds(1));
             assertThat(warnings.with("alarm/")).isEmpty();
 
             time.runFor(Duration.ofMinutes(1));

@@ -46,7 +46,7 @@ final class ShardStage {
 
         void owns(boolean now) {
             owner = now;
-            loop.look();
+            loop.reconcile();
             settle();
         }
 
