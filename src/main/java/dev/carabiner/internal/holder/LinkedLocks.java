@@ -316,7 +316,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     /** Records that Vert.x has begun to close, and is about to stop all verticles. */
     public void onVertxClosing() {
         context.run(() -> {
-            scopes.beginToEnd();
+            scopes.beginShutdown();
             Future<Void> unused = groups.close(); // Vert.x now closes the clients and pools that partitions use.
         });
     }
@@ -354,7 +354,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     }
 
     private Future<Void> stopSingletons(Function<SingletonVerticle, Future<Void>> end) {
-        scopes.beginToEnd();
+        scopes.beginShutdown();
         List<SingletonVerticle> all = List.copyOf(singletons);
         all.forEach(SingletonVerticle::closeHere);
         return Future.join(all.stream().map(end).toList()).mapEmpty();
@@ -362,7 +362,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
 
     /** Whether this thread runs work under a lease. {@link #close} waits for such work. */
     public boolean isCalledByWork() {
-        return work.isCaller();
+        return work.isRunningOnThisThread();
     }
 
     /** Completes when the work that the caller's verticle runs under {@link #withLock} has ended. */

@@ -79,8 +79,8 @@ final class HolderMutants {
                     "The waits and campaigns of a verticle end with it.",
                     edit(
                             SCOPES,
-                            "withdrawn = scope.close(undeployed(name));",
-                            "withdrawn = Future.succeededFuture();")),
+                            "cancelled = scope.close(undeployed(name));",
+                            "cancelled = Future.succeededFuture();")),
             Mutant.of(
                     "holder renews dead work for ever",
                     "Work under withLock has 10 s to end after its verticle is gone.",

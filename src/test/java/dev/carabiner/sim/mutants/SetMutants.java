@@ -22,22 +22,22 @@ final class SetMutants {
             Mutant.of(
                     "set: gives nothing back",
                     "A set that fails releases what it has taken.",
-                    edit(SET, "taken.forEach(lease -> steps.add(lease.releaseHere()));", "")),
+                    edit(SET, "acquired.forEach(lease -> steps.add(lease.releaseHere()));", "")),
             Mutant.of(
                     "set: gives back with its minimum hold",
                     "The minimum hold begins when the set is whole.",
-                    edit(SET, "taken.add(lease);", "taken.add(lease); lease.holdAtLeast(options.atLeast());")),
+                    edit(SET, "acquired.add(lease);", "acquired.add(lease); lease.holdAtLeast(options.atLeast());")),
             Mutant.of(
                     "set: not renewed while it waits",
                     "The leases that a set has are renewed until it is whole.",
                     edit(
                             SET,
                             "wait, true, options.holder()",
-                            "wait, taken.size() + 1 == names.size(), options.holder()")),
+                            "wait, acquired.size() + 1 == names.size(), options.holder()")),
             Mutant.of(
                     "set: waits on after a loss",
                     "A set that loses a lease before it is whole fails at once.",
-                    edit(SET, "lease.ended().onComplete(ended -> lost(lease));", "")),
+                    edit(SET, "lease.ended().onComplete(ended -> onLost(lease));", "")),
             Mutant.of(
                     "set: a whole wait for each name",
                     "A set has one wait for all its names.",

@@ -164,7 +164,8 @@ abstract sealed class BlockingHolding {
         void downgradeWithTimeout() {
             boolean unused = BlockedThreads.join(shared.threads()
                     .begin(() -> shared.work()
-                            .briefly(lease.downgradeHere().onFailure(failure -> warnUnlessLost("downgrade", failure)))
+                            .withinReleaseTimeout(
+                                    lease.downgradeHere().onFailure(failure -> warnUnlessLost("downgrade", failure)))
                             .map(true))
                     .exceptionally(closed -> false));
         }

@@ -18,10 +18,10 @@ import java.util.Set;
  */
 public final class CallerScope {
     /** The pending acquires. The value is true if the verticle was stopping at the request. */
-    private final Map<Acquisition, Boolean> asking = new LinkedHashMap<>();
+    private final Map<Acquisition, Boolean> pendingAcquires = new LinkedHashMap<>();
 
     private final Map<LinkedLease, Use> leases = new LinkedHashMap<>();
-    private final Set<Runnable> endings = new LinkedHashSet<>();
+    private final Set<Runnable> closeTasks = new LinkedHashSet<>();
     private Optional<LockException> refusal = Optional.empty();
 
     /** How the caller uses a lease, as far as the holder knows. */
@@ -40,8 +40,8 @@ public final class CallerScope {
     }
 
     public void add(Acquisition acquisition, boolean whileStopping) {
-        asking.put(acquisition, whileStopping);
-        acquisition.settled().onComplete(settled -> asking.remove(acquisition));
+        pendingAcquires.put(acquisition, whileStopping);
+        acquisition.settled().onComplete(settled -> pendingAcquires.remove(acquisition));
     }
 
     public void add(LinkedLease lease, Use use) {
@@ -54,13 +54,13 @@ public final class CallerScope {
      *
      * @return cancels the task
      */
-    public Runnable onClose(Runnable ending) {
+    public Runnable onClose(Runnable task) {
         if (refusal.isPresent()) {
-            ending.run();
+            task.run();
         } else {
-            endings.add(ending);
+            closeTasks.add(task);
         }
-        return () -> endings.remove(ending);
+        return () -> closeTasks.remove(task);
     }
 
     /** Completes when the work that runs now has ended, or has lost its leases. */
@@ -76,13 +76,13 @@ public final class CallerScope {
     }
 
     /** Cancels all waits. */
-    void withdraw(LockException why) {
-        List.copyOf(asking.keySet()).forEach(acquisition -> acquisition.giveUp(why));
+    void cancelWaits(LockException why) {
+        List.copyOf(pendingAcquires.keySet()).forEach(acquisition -> acquisition.giveUp(why));
     }
 
     /** Cancels the waits that began before the verticle started to stop. */
-    void withdrawEarlier(LockException why) {
-        new LinkedHashMap<>(asking).forEach((acquisition, whileStopping) -> {
+    void cancelEarlierWaits(LockException why) {
+        new LinkedHashMap<>(pendingAcquires).forEach((acquisition, whileStopping) -> {
             if (!whileStopping) {
                 acquisition.giveUp(why);
             }
@@ -97,10 +97,12 @@ public final class CallerScope {
     Future<Void> close(LockException why) {
         if (refusal.isEmpty()) {
             refusal = Optional.of(why);
-            withdraw(why);
-            List.copyOf(endings).forEach(Runnable::run);
+            cancelWaits(why);
+            List.copyOf(closeTasks).forEach(Runnable::run);
         }
-        return Future.join(asking.keySet().stream().map(Acquisition::settled).toList())
+        return Future.join(pendingAcquires.keySet().stream()
+                        .map(Acquisition::settled)
+                        .toList())
                 .mapEmpty();
     }
 

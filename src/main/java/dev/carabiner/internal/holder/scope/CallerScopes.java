@@ -61,7 +61,8 @@ public final class CallerScopes {
         }
         CallerScope scope = new CallerScope();
         String name = verticle.name(); // Read now: Vert.x forgets the name at the undeployment.
-        Optional<Runnable> hook = closing ? Optional.empty() : verticle.whenGone(() -> gone(verticle, scope, name));
+        Optional<Runnable> hook =
+                closing ? Optional.empty() : verticle.whenGone(() -> onVerticleGone(verticle, scope, name));
         if (hook.isPresent()) {
             verticles.put(verticle, new Entry(scope, hook.get()));
         } else {
@@ -71,10 +72,10 @@ public final class CallerScopes {
     }
 
     /** Records that a shutdown has begun, so all leases are about to end. */
-    public void beginToEnd() {
+    public void beginShutdown() {
         if (!ending) {
             ending = true;
-            withdrawWaitsOfStoppingVerticles();
+            cancelWaitsOfStoppingVerticles();
         }
     }
 
@@ -82,14 +83,14 @@ public final class CallerScopes {
      * A {@code stop()} that waits for its {@code withLock} would never end while another holder has
      * the lock. This method polls, because Vert.x has no event for the start of an undeployment.
      */
-    private void withdrawWaitsOfStoppingVerticles() {
+    private void cancelWaitsOfStoppingVerticles() {
         if (!closing) {
             new LinkedHashMap<>(verticles).forEach((verticle, entry) -> {
                 if (verticle.isStopping()) {
-                    entry.scope().withdrawEarlier(ServiceErrors.unavailable("the verticle is stopping"));
+                    entry.scope().cancelEarlierWaits(ServiceErrors.unavailable("the verticle is stopping"));
                 }
             });
-            var unused = context.after(POLL_INTERVAL, this::withdrawWaitsOfStoppingVerticles);
+            var unused = context.after(POLL_INTERVAL, this::cancelWaitsOfStoppingVerticles);
         }
     }
 
@@ -103,33 +104,33 @@ public final class CallerScopes {
      * for it only if it would end the threads that the work needs to finish or to learn of a lost
      * lease.
      */
-    private Future<Void> gone(CallingVerticle verticle, CallerScope scope, String name) {
+    private Future<Void> onVerticleGone(CallingVerticle verticle, CallerScope scope, String name) {
         Promise<Void> done = Promise.promise();
         context.run(
                 () -> {
-                    Future<Void> withdrawn = scope.close(undeployed(name));
+                    Future<Void> cancelled = scope.close(undeployed(name));
                     Future<Void> worked = within(WORK_TIMEOUT, scope.workEnded());
                     Future<Void> released = worked.compose(over -> {
-                        warnOfLeasesThatStay(scope, name);
+                        warnOfSurvivingLeases(scope, name);
                         return scope.revoke(EnumSet.of(Use.VERTICLE, Use.WORK));
                     });
                     if (worked.isComplete() || verticle.endsItsThreads()) {
-                        worked.compose(over -> within(RELEASE_TIMEOUT, Future.join(withdrawn, released)))
+                        worked.compose(over -> within(RELEASE_TIMEOUT, Future.join(cancelled, released)))
                                 .onComplete(done);
                     } else {
-                        within(RELEASE_TIMEOUT, withdrawn).onComplete(done);
+                        within(RELEASE_TIMEOUT, cancelled).onComplete(done);
                     }
                     // Move the surviving leases to the outside scope, where close() finds them.
                     released.onComplete(
                                     over -> scope.held(Use.UNKNOWN).forEach(lease -> outside.add(lease, Use.UNKNOWN)))
-                            .compose(over -> withdrawn)
+                            .compose(over -> cancelled)
                             .onComplete(over -> verticles.remove(verticle));
                 },
                 done::complete);
         return done.future();
     }
 
-    private void warnOfLeasesThatStay(CallerScope scope, String verticle) {
+    private void warnOfSurvivingLeases(CallerScope scope, String verticle) {
         if (!isEnding()) {
             scope.held(Use.UNKNOWN)
                     .forEach(lease -> LOG.log(
@@ -151,7 +152,7 @@ public final class CallerScopes {
         ending = true;
         List<CallerScope> all = new ArrayList<>(List.of(outside));
         verticles.values().forEach(entry -> all.add(entry.scope()));
-        all.forEach(scope -> scope.withdraw(ServiceErrors.closed()));
+        all.forEach(scope -> scope.cancelWaits(ServiceErrors.closed()));
         List<Future<Void>> worked = all.stream()
                 .map(scope -> scope.workEnded().compose(earlierWork -> {
                     Future<Void> unused = scope.close(ServiceErrors.closed());

@@ -24,7 +24,7 @@ public final class LeasedWork {
     }
 
     /** Whether the current thread is running work under a lease. */
-    public boolean isCaller() {
+    public boolean isRunningOnThisThread() {
         return depth.get() > 0;
     }
 
@@ -80,11 +80,11 @@ public final class LeasedWork {
      */
     public Future<Boolean> release(Holding held) {
         Future<Void> released = held.releaseHere();
-        return briefly(released).map(over -> !ServiceErrors.is(ErrorCode.LOST, released.cause()));
+        return withinReleaseTimeout(released).map(over -> !ServiceErrors.is(ErrorCode.LOST, released.cause()));
     }
 
     /** Succeeds when the request has completed, or after {@link CallerScopes#RELEASE_TIMEOUT}. */
-    public Future<Void> briefly(Future<Void> request) {
+    public Future<Void> withinReleaseTimeout(Future<Void> request) {
         return scopes.within(CallerScopes.RELEASE_TIMEOUT, request);
     }
 

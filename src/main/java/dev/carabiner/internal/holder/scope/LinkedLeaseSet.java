@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 public final class LinkedLeaseSet implements LeaseSet, Holding {
     private final HolderContext context;
     private final List<LinkedLease> leases;
-    private final Map<HolderContext.Caller, Future<Lease.Loss>> lostThere = new ConcurrentHashMap<>();
+    private final Map<HolderContext.Caller, Future<Lease.Loss>> lostByCaller = new ConcurrentHashMap<>();
 
     LinkedLeaseSet(HolderContext context, List<LinkedLease> leases) {
         this.context = context;
@@ -59,7 +59,7 @@ public final class LinkedLeaseSet implements LeaseSet, Holding {
     @Override
     public Future<Lease.Loss> lost() {
         // Uses lost() of each lease, because a revoked lease is released only after its listeners.
-        return lostThere.computeIfAbsent(context.caller(), caller -> first(caller.promise(), Lease::lost));
+        return lostByCaller.computeIfAbsent(context.caller(), caller -> first(caller.promise(), Lease::lost));
     }
 
     @Override

@@ -36,10 +36,10 @@ public final class SetAcquisition {
     private final Promise<LinkedLeaseSet> outcome = Promise.promise();
 
     // Owned by the holder's context.
-    private final List<LinkedLease> taken = new ArrayList<>();
+    private final List<LinkedLease> acquired = new ArrayList<>();
     private List<String> names = List.of();
     private Optional<Acquisition> current = Optional.empty();
-    private boolean over;
+    private boolean finished;
 
     /**
      * Creates the acquisition. The time limit of its wait counts from now.
@@ -70,20 +70,20 @@ public final class SetAcquisition {
     }
 
     private void next() {
-        if (taken.size() < names.size()) {
+        if (acquired.size() < names.size()) {
             Duration left = Duration.ofNanos(deadlineNanos - context.nanoTime());
-            ask(left.compareTo(SHORTEST_WAIT) < 0 ? Duration.ZERO : left);
+            acquireNext(left.compareTo(SHORTEST_WAIT) < 0 ? Duration.ZERO : left);
             return;
         }
         // Check again: an expiry timer may be late, or a lease may have expired as it arrived.
-        taken.stream().filter(lease -> !lease.isHeld()).findFirst().ifPresentOrElse(this::lost, this::deliver);
+        acquired.stream().filter(lease -> !lease.isHeld()).findFirst().ifPresentOrElse(this::onLost, this::deliver);
     }
 
-    private void ask(Duration wait) {
-        String name = names.get(taken.size());
+    private void acquireNext(Duration wait) {
+        String name = names.get(acquired.size());
         // If a later lock fails, this lock must be free at once, so the minimum hold begins only
         // with the delivery. Renewal is always on until then, because the caller cannot renew yet.
-        LockOptions one = new LockOptions(
+        LockOptions singleOptions = new LockOptions(
                 options.mode(),
                 options.permits(),
                 options.limit(),
@@ -94,29 +94,29 @@ public final class SetAcquisition {
                 false,
                 Duration.ZERO,
                 Duration.ZERO,
-                holding(options, taken),
+                holding(options, acquired),
                 options.otherLimits());
-        Acquisition asking = begin.apply(name, one);
-        current = Optional.of(asking);
+        Acquisition acquisition = begin.apply(name, singleOptions);
+        current = Optional.of(acquisition);
         // Release the earlier locks at once: others wait for them, and a cancel can take seconds.
-        asking.onCancel(why -> {
-            if (!over && !ServiceErrors.is(ErrorCode.TIMEOUT, why)) {
-                refused(name, wait, why);
+        acquisition.onCancel(why -> {
+            if (!finished && !ServiceErrors.is(ErrorCode.TIMEOUT, why)) {
+                onRefused(name, wait, why);
             }
         });
-        asking.outcome().onComplete(answer -> {
-            if (over) {
+        acquisition.outcome().onComplete(result -> {
+            if (finished) {
                 return;
             }
-            if (answer.succeeded()) {
-                LinkedLease lease = answer.result();
-                taken.add(lease);
-                lease.ended().onComplete(ended -> lost(lease));
-                if (!over) {
+            if (result.succeeded()) {
+                LinkedLease lease = result.result();
+                acquired.add(lease);
+                lease.ended().onComplete(ended -> onLost(lease));
+                if (!finished) {
                     next();
                 }
             } else {
-                refused(name, wait, ServiceErrors.forCaller(answer.cause()));
+                onRefused(name, wait, ServiceErrors.forCaller(result.cause()));
             }
         });
     }
@@ -133,11 +133,11 @@ public final class SetAcquisition {
                         .toList();
     }
 
-    private void refused(String name, Duration wait, LockException why) {
+    private void onRefused(String name, Duration wait, LockException why) {
         if (ServiceErrors.is(ErrorCode.TIMEOUT, why)
                 && !wait.isZero()
                 && current.flatMap(Acquisition::outageLeft).isEmpty()) {
-            ask(Duration.ZERO); // The wait may have been shorter than a round trip, with the lock free.
+            acquireNext(Duration.ZERO); // The wait may have been shorter than a round trip, with the lock free.
         } else if (ServiceErrors.is(ErrorCode.HELD, why) && !options.waiting().isZero()) {
             giveUp(ServiceErrors.timeout(name + ": the lock was not granted in time"));
         } else {
@@ -145,18 +145,18 @@ public final class SetAcquisition {
         }
     }
 
-    private void lost(LinkedLease lease) {
+    private void onLost(LinkedLease lease) {
         refuse(ServiceErrors.lost("the lease of " + lease.lock() + " ended before all locks were granted"));
     }
 
     private void deliver() {
-        over = true;
+        finished = true;
         if (!options.renewing()) {
-            taken.forEach(LinkedLease::stopRenewing);
+            acquired.forEach(LinkedLease::stopRenewing);
         }
-        LinkedLeaseSet set = new LinkedLeaseSet(context, taken);
+        LinkedLeaseSet set = new LinkedLeaseSet(context, acquired);
         set.holdAtLeast(options.atLeast());
-        taken.forEach(lease -> lease.holdAtMost(options.atMost()));
+        acquired.forEach(lease -> lease.holdAtMost(options.atMost()));
         outcome.complete(set);
     }
 
@@ -168,7 +168,7 @@ public final class SetAcquisition {
     public Future<Void> cancel() {
         if (outcome.future().succeeded()) {
             outcome.future().result().holdAtLeast(Duration.ZERO);
-            return giveBack(List.of());
+            return releaseAll(List.of());
         }
         refuse(ServiceErrors.timeout("the request was cancelled"));
         return outcome.future().otherwiseEmpty().mapEmpty();
@@ -176,20 +176,20 @@ public final class SetAcquisition {
 
     /** Fails the acquire, unless it has already ended. */
     public void refuse(LockException why) {
-        if (!over) {
+        if (!finished) {
             giveUp(why);
         }
     }
 
     private void giveUp(LockException why) {
-        over = true;
-        current.ifPresent(asking -> asking.giveUp(why));
-        giveBack(current.map(Acquisition::outcome).stream().toList()).onComplete(given -> outcome.fail(why));
+        finished = true;
+        current.ifPresent(acquisition -> acquisition.giveUp(why));
+        releaseAll(current.map(Acquisition::outcome).stream().toList()).onComplete(released -> outcome.fail(why));
     }
 
-    private Future<Void> giveBack(List<? extends Future<?>> withdrawals) {
-        List<Future<?>> steps = new ArrayList<>(withdrawals);
-        taken.forEach(lease -> steps.add(lease.releaseHere()));
+    private Future<Void> releaseAll(List<? extends Future<?>> cancels) {
+        List<Future<?>> steps = new ArrayList<>(cancels);
+        acquired.forEach(lease -> steps.add(lease.releaseHere()));
         Duration limit = current.flatMap(Acquisition::outageLeft)
                 .filter(left -> left.compareTo(CallerScopes.RELEASE_TIMEOUT) < 0)
                 .orElse(CallerScopes.RELEASE_TIMEOUT);
