@@ -38,7 +38,7 @@ final class LockEventsOnBus implements Watches.Watcher {
     }
 
     @Override
-    public void tell(String event, JsonObject data) {
+    public void onEvent(String event, JsonObject data) {
         vertx.eventBus()
                 .publish(address, data, new DeliveryOptions().setLocalOnly(true).addHeader("event", event));
     }

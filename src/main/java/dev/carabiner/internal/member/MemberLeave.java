@@ -110,7 +110,7 @@ final class MemberLeave {
         if (isLast() || member.isIdle()) {
             // Owners keep a wait for some seconds after its last reclaim. Reclaim all waits once
             // more, so that these seconds count from now.
-            member.coordinator().reclaims().all();
+            member.coordinator().reclaimer().reclaimAll();
             done.succeed();
         } else if (System.nanoTime() - deadlineNanos >= 0) {
             done.fail(LockFailures.unavailable("shards not taken over within " + HANDOVER_TIMEOUT.toSeconds() + " s: "

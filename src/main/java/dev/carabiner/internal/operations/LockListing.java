@@ -49,7 +49,7 @@ final class LockListing {
 
     /** Reads a page of at most {@code entries} holders and waiters, or one larger document. */
     Future<LockPage> page(ListArgs args, int entries, Principal reader) {
-        long deadlineNanos = ticker.nanoTime() + LockCoordinator.ANSWER_TIMEOUT.toNanos();
+        long deadlineNanos = ticker.nanoTime() + LockCoordinator.REPLY_TIMEOUT.toNanos();
         return select(args).compose(names -> new Reading(names, entries, deadlineNanos, reader).readFrom(0));
     }
 
@@ -66,7 +66,7 @@ final class LockListing {
         for (int shard = 0; shard < shards.count(); shard++) {
             asked.add(operations.ask(
                     shard,
-                    LockCoordinator.ANSWER_TIMEOUT,
+                    LockCoordinator.REPLY_TIMEOUT,
                     origin -> new LockCommand.Names(
                             origin, args.prefix(), args.after().orElse(""), count),
                     LockReply.Names.class,

@@ -102,7 +102,7 @@ public final class LockOperations {
                 call(
                         CallTarget.renewal(
                                 shard, grants.stream().map(GrantId::key).toList()),
-                        LockCoordinator.ANSWER_TIMEOUT,
+                        LockCoordinator.REPLY_TIMEOUT,
                         origin -> new LockCommand.RenewAll(origin, grants, principal),
                         isOpen),
                 LockReply.Each.class,
@@ -124,7 +124,7 @@ public final class LockOperations {
                 LockReply.Released.class,
                 reply -> new Released(args.lock(), args.leaseId(), reply.token().value()));
         if (afterMillis == 0 && !released.failed()) {
-            locks.coordinator().releases(args.lock());
+            locks.coordinator().onReleaseSent(args.lock());
         }
         return released;
     }
@@ -161,7 +161,7 @@ public final class LockOperations {
         return ask(
                 call(
                         CallTarget.release(locks.shardOf(key), key),
-                        LockCoordinator.ANSWER_TIMEOUT,
+                        LockCoordinator.REPLY_TIMEOUT,
                         origin -> new LockCommand.Close(origin, key, token, lastAttempt),
                         () -> true),
                 LockReply.Released.class,
@@ -173,7 +173,7 @@ public final class LockOperations {
         // The cancel goes to the owner even if the acquire is removed from the backlog here: an
         // earlier attempt of the acquire may have reached the owner by another route.
         Optional<Runnable> removed =
-                args.token().isEmpty() ? locks.coordinator().cancelling(key, principal) : Optional.empty();
+                args.token().isEmpty() ? locks.coordinator().cancelInBacklog(key, principal) : Optional.empty();
         return ask(
                         about(args, principal, origin -> new LockCommand.Cancel(origin, key, args.token(), principal)),
                         LockReply.Cancelled.class,
@@ -185,13 +185,13 @@ public final class LockOperations {
                 .onFailure(unknown -> removed.ifPresent(Runnable::run))
                 .onSuccess(cancelled -> {
                     if (args.token().isEmpty()) { // A cancel with a token ends one grant, and no wait.
-                        locks.coordinator().cancelled(key, principal);
+                        locks.coordinator().onCancelled(key, principal);
                     }
                 });
     }
 
     public Future<LockDocument> get(LockName lock, Principal reader) {
-        return get(lock, LockCoordinator.ANSWER_TIMEOUT, reader);
+        return get(lock, LockCoordinator.REPLY_TIMEOUT, reader);
     }
 
     Future<LockDocument> get(LockName lock, Duration limit, Principal reader) {
@@ -232,9 +232,9 @@ public final class LockOperations {
      */
     public Future<Broken> breakLeases(BreakArgs args) {
         if (!args.tokens().isEmpty()) {
-            return breakLeases(args, args.tokens(), LockCoordinator.ANSWER_TIMEOUT);
+            return breakLeases(args, args.tokens(), LockCoordinator.REPLY_TIMEOUT);
         }
-        long deadlineNanos = locks.ticker().nanoTime() + LockCoordinator.ANSWER_TIMEOUT.toNanos();
+        long deadlineNanos = locks.ticker().nanoTime() + LockCoordinator.REPLY_TIMEOUT.toNanos();
         return ask(
                         args.lock(),
                         origin -> new LockCommand.Get(origin, args.lock()),
@@ -272,7 +272,7 @@ public final class LockOperations {
 
     private <T extends LockReply, R> Future<R> ask(
             LockName lock, Function<AttemptId, LockCommand> command, Class<T> expected, Function<T, R> result) {
-        return ask(locks.shards().of(lock), LockCoordinator.ANSWER_TIMEOUT, command, expected, result);
+        return ask(locks.shards().of(lock), LockCoordinator.REPLY_TIMEOUT, command, expected, result);
     }
 
     /**
@@ -315,14 +315,14 @@ public final class LockOperations {
     private <T> Future<T> inOrder(LeaseArgs lease, Principal principal, Function<Duration, Future<T>> call) {
         Optional<Future<Void>> turn = lease.token().isPresent()
                 ? Optional.empty()
-                : locks.coordinator().turnOf(new LeaseKey(lease.lock(), lease.leaseId()), principal);
+                : locks.coordinator().whenOutOfBacklog(new LeaseKey(lease.lock(), lease.leaseId()), principal);
         if (turn.isEmpty()) {
-            return call.apply(LockCoordinator.ANSWER_TIMEOUT);
+            return call.apply(LockCoordinator.REPLY_TIMEOUT);
         }
         long sinceNanos = locks.ticker().nanoTime();
         return turn.get()
                 .compose(sent -> call.apply(
-                        LockCoordinator.ANSWER_TIMEOUT.minusNanos(locks.ticker().nanoTime() - sinceNanos)));
+                        LockCoordinator.REPLY_TIMEOUT.minusNanos(locks.ticker().nanoTime() - sinceNanos)));
     }
 
     private Future<Call.Result> call(

@@ -113,7 +113,7 @@ final class MemberSession implements Session {
                 if (nameless.contains(waiting.getKey())) {
                     coordinator.callerGone(waiting.getValue(), waiting.getKey());
                 } else {
-                    coordinator.letGo(waiting.getValue(), waiting.getKey());
+                    coordinator.redirect(waiting.getValue(), waiting.getKey());
                 }
             });
             noteIdle();

@@ -74,18 +74,18 @@ public final class SessionLeases {
                     LockFailures.needsFormat("otherLimits", OTHER_LIMITS_FORMAT, operations.format()));
         }
         LeaseKey key = request.key();
-        long asked = held.asks(key);
+        long asked = held.onRequest(key);
         // An acquire of a live lease renews it, and so does not wait for admission.
         Future<Grant> grant = held.isLive(key)
-                ? locks.coordinator().acquireAgain(request, waitMillis)
-                : locks.coordinator().acquireInTurn(request, waitMillis, this);
+                ? locks.coordinator().reacquireLive(request, waitMillis)
+                : locks.coordinator().acquireFor(request, waitMillis, this);
         return grant.onSuccess(granted -> held.granted(key, asked, granted.token(), granted.ttlMillis(), closes))
                 .onFailure(failure -> refused(key, asked, failure));
     }
 
     public Future<Renewed> renew(RenewArgs args, Principal principal) {
         LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
-        long asked = held.asks(key);
+        long asked = held.onRequest(key);
         return operations
                 .renew(args, principal, () -> !closed)
                 .onSuccess(renewed -> held.renewed(
@@ -116,7 +116,7 @@ public final class SessionLeases {
                 outcomes[i] = new RenewedAll.Failed(forbidden.get());
             } else if (inBulk && lease.token().isPresent()) {
                 byShard.computeIfAbsent(locks.shardOf(key), shard -> new ArrayList<>())
-                        .add(new Renewal(i, new GrantId(key, lease.token().get()), held.asks(key)));
+                        .add(new Renewal(i, new GrantId(key, lease.token().get()), held.onRequest(key)));
             } else {
                 calls.add(
                         renew(new RenewArgs(lease.lock(), lease.leaseId(), lease.token(), Optional.empty()), principal)

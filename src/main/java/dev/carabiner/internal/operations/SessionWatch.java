@@ -137,7 +137,7 @@ final class SessionWatch implements Watches.Watcher {
     }
 
     @Override
-    public void tell(String event, JsonObject data) {
+    public void onEvent(String event, JsonObject data) {
         if (ended) {
             return;
         }

@@ -196,7 +196,7 @@ final class SessionWatchTest {
         cluster.lose((to, message) -> message instanceof MemberMessage.Answer);
         Future<JsonObject> reading = start(LOCK);
         for (int i = 0; i < SessionWatch.KEPT_BACK_LIMIT + 10; i++) {
-            session.tell(
+            session.onEvent(
                     "lock.changed", new JsonObject().put("cause", "granted").put("leaseId", "" + i));
         }
         cluster.time.passMillis(2_000);

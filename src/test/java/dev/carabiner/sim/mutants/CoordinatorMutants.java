@@ -106,7 +106,7 @@ final class CoordinatorMutants {
             Mutant.of(
                     "waits are never reclaimed",
                     "A coordinator reclaims all its waits every 2 s.",
-                    edit("WaitReclaimer", "all(); start();", "start();")),
+                    edit("WaitReclaimer", "reclaimAll(); start();", "start();")),
             Mutant.of(
                     "attempts are not repeated",
                     "A lost message costs a moment: each request is sent again until its deadline.",

@@ -105,8 +105,8 @@ final class EndingMutants {
                     failing("LossSubscriptionsTest#leave_afterALateAcquireOverAReplacedConnection_sparesTheLease"),
                     edit(
                             "LossSubscriptions",
-                            "return closes && !contested && others.isEmpty();",
-                            "return closes && !contested;")),
+                            "return releaseOnClose && !contested && others.isEmpty();",
+                            "return releaseOnClose && !contested;")),
             Mutant.of(
                     "the newest tombstones are dropped first",
                     "The memory of ended leases is bounded, and what ended last is remembered longest.",

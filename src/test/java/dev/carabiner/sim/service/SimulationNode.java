@@ -148,11 +148,11 @@ final class SimulationNode {
      */
     void retire() {
         retired = true;
-        locks.coordinator().reclaims().all();
+        locks.coordinator().reclaimer().reclaimAll();
         // Do not use Map.copyOf: its order differs between processes, and the same seed must give
         // the same run.
         new LinkedHashMap<>(acquires)
-                .forEach((granted, key) -> locks.coordinator().letGo(key, granted));
+                .forEach((granted, key) -> locks.coordinator().redirect(key, granted));
     }
 
     Future<Outcome> renew(SessionLeases socket, Call call, Optional<Duration> ttl) {

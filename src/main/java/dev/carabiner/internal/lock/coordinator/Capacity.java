@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 /** Decides whether a member accepts another acquire, and tracks whether it is saturated. */
 public final class Capacity {
     /** A member is saturated if an acquire waits longer than this in the backlog. */
-    private static final Duration SLOW_TURN = Duration.ofSeconds(1);
+    private static final Duration SLOW_ADMISSION = Duration.ofSeconds(1);
 
     /** How long a member counts as saturated after the last sign of it. */
     private static final Duration SATURATION_TIMEOUT = Duration.ofSeconds(10);
@@ -44,9 +44,9 @@ public final class Capacity {
     }
 
     /** Records the admission of an acquire from the backlog. */
-    void admitted(long arrivedNanos) {
+    void onAdmitted(long arrivedNanos) {
         long now = ticker.nanoTime();
-        if (now - arrivedNanos > SLOW_TURN.toNanos()) {
+        if (now - arrivedNanos > SLOW_ADMISSION.toNanos()) {
             saturatedNanos = OptionalLong.of(now);
         }
     }

@@ -15,42 +15,42 @@ public final class ClosedConnections {
     /**
      * The pause before waits and watches are resent, in which the mesh can reconnect.
      */
-    private static final Duration REPEAT_DELAY = Duration.ofMillis(100);
+    private static final Duration RESEND_DELAY = Duration.ofMillis(100);
 
     private final Ticker ticker;
     private final Timers timers;
     private final LockRouter router;
-    private final WaitReclaimer reclaims;
+    private final WaitReclaimer reclaimer;
     private final Watches watches;
 
     // Owned by the coordination context.
-    private final Map<String, Long> repeatedNanos = new HashMap<>();
+    private final Map<String, Long> resentNanos = new HashMap<>();
 
-    public ClosedConnections(LockPorts ports, LockRouter router, WaitReclaimer reclaims, Watches watches) {
+    public ClosedConnections(LockPorts ports, LockRouter router, WaitReclaimer reclaimer, Watches watches) {
         this.ticker = ports.ticker();
         this.timers = ports.timers();
         this.router = router;
-        this.reclaims = reclaims;
+        this.reclaimer = reclaimer;
         this.watches = watches;
     }
 
     /** Handles that the connection to a member has ended, or could not be made. */
-    public void closed(String member) {
+    public void onClosed(String member) {
         router.connectionClosed(member);
-        repeatSoftState(member);
+        resendSoftState(member);
     }
 
     /**
      * Sends that member the waits and watches of this one again. There may be 100,000 waits, so
      * this happens at most once in each interval of the regular reclaims.
      */
-    private void repeatSoftState(String member) {
+    private void resendSoftState(String member) {
         long now = ticker.nanoTime();
-        repeatedNanos.values().removeIf(last -> now - last >= WaitReclaimer.RECLAIM_INTERVAL.toNanos());
-        if (repeatedNanos.putIfAbsent(member, now) == null) {
-            Timers.Timer unused = timers.after(REPEAT_DELAY, () -> {
-                reclaims.from(member);
-                watches.tellOwner(member);
+        resentNanos.values().removeIf(last -> now - last >= WaitReclaimer.RECLAIM_INTERVAL.toNanos());
+        if (resentNanos.putIfAbsent(member, now) == null) {
+            Timers.Timer unused = timers.after(RESEND_DELAY, () -> {
+                reclaimer.reclaimFrom(member);
+                watches.sendInterestTo(member);
             });
         }
     }

@@ -47,7 +47,7 @@ import java.util.function.Predicate;
  */
 public final class LockCoordinator {
     /** The longest time, beyond its {@code wait}, that a caller waits for the owner's reply. */
-    public static final Duration ANSWER_TIMEOUT = Duration.ofMillis(1_800);
+    public static final Duration REPLY_TIMEOUT = Duration.ofMillis(1_800);
 
     /**
      * How long a try or a short wait may stay in the backlog. This leaves the owner time to reply.
@@ -68,7 +68,7 @@ public final class LockCoordinator {
     private final AcquireBacklog backlog;
     private final WaitMemory memory;
     private final LockObserver observer;
-    private final WaitReclaimer reclaims;
+    private final WaitReclaimer reclaimer;
 
     // Owned by the coordination context.
     private final Map<LeaseKey, PendingAcquire> entries = new LinkedHashMap<>();
@@ -86,12 +86,12 @@ public final class LockCoordinator {
         this.capacity = new Capacity(ticker, settings.waitersPerMember(), memory);
         this.backlog = new AcquireBacklog(ticker, timers, settings, this::onAdmitted);
         this.observer = ports.observer();
-        this.reclaims = new WaitReclaimer(
+        this.reclaimer = new WaitReclaimer(
                 ports, router, entries.values(), settings.limits().bulk());
     }
 
     public void start() {
-        reclaims.start();
+        reclaimer.start();
     }
 
     public int waiting() {
@@ -117,8 +117,8 @@ public final class LockCoordinator {
         return capacity;
     }
 
-    public WaitReclaimer reclaims() {
-        return reclaims;
+    public WaitReclaimer reclaimer() {
+        return reclaimer;
     }
 
     // ---- An acquire arrives
@@ -130,7 +130,7 @@ public final class LockCoordinator {
      * @return the grant, or a failure that is always an {@link OperationFailure}; completes at the
      *     latest 2 s after the end of the wait
      */
-    public Future<Grant> acquireInTurn(LeaseRequest request, long waitMillis, Object connection) {
+    public Future<Grant> acquireFor(LeaseRequest request, long waitMillis, Object connection) {
         return onAcquire(request, waitMillis, Optional.of(connection));
     }
 
@@ -140,7 +140,7 @@ public final class LockCoordinator {
     }
 
     /** Retries the acquire of a lease that is live. That renews it, so it skips the backlog. */
-    public Future<Grant> acquireAgain(LeaseRequest request, long waitMillis) {
+    public Future<Grant> reacquireLive(LeaseRequest request, long waitMillis) {
         return onAcquire(request, waitMillis, Optional.empty());
     }
 
@@ -204,7 +204,7 @@ public final class LockCoordinator {
         }
         failNext(entry, superseded());
         Timers.Timer timer = timers.after(
-                ANSWER_TIMEOUT.plusMillis(arrival.waitMillis()),
+                REPLY_TIMEOUT.plusMillis(arrival.waitMillis()),
                 () -> failNext(
                         entry,
                         LockFailures.unavailable("an earlier request under this leaseId is still being undone")));
@@ -258,7 +258,7 @@ public final class LockCoordinator {
 
     private void onAdmitted(PendingAcquire entry) {
         entry.apply(Transition.ADMIT);
-        capacity.admitted(entry.sinceNanos);
+        capacity.onAdmitted(entry.sinceNanos);
         entry.wasDeferred = true;
         startTimer(entry);
         sendAcquire(entry, replyDeadline(entry));
@@ -271,7 +271,7 @@ public final class LockCoordinator {
      * delay is short, because the acquire now fails unless it is admitted within
      * {@link #ADMISSION_TIMEOUT}.
      */
-    public Optional<Future<Void>> turnOf(LeaseKey key, Principal principal) {
+    public Optional<Future<Void>> whenOutOfBacklog(LeaseKey key, Principal principal) {
         return inBacklog(key, principal).map(entry -> {
             if (entry.leftBacklog.isEmpty()) {
                 entry.leftBacklog = Optional.of(Promise.promise());
@@ -284,11 +284,11 @@ public final class LockCoordinator {
 
     /**
      * Takes an acquire out of the backlog because its caller cancels it. The acquire fails only in
-     * {@link #cancelled}, because an earlier attempt may have reached the owner by another member.
+     * {@link #onCancelled}, because an earlier attempt may have reached the owner by another member.
      *
      * @return what to run if the cancel fails; empty if the backlog has no such acquire
      */
-    public Optional<Runnable> cancelling(LeaseKey key, Principal principal) {
+    public Optional<Runnable> cancelInBacklog(LeaseKey key, Principal principal) {
         return inBacklog(key, principal).map(entry -> {
             backlog.leave(entry);
             entry.apply(Transition.CANCEL_UNSENT);
@@ -430,7 +430,7 @@ public final class LockCoordinator {
      * Confirms a grant that the owner made from its wait queue. If the invocation has ended, the
      * coordinator does nothing, and the grant lapses.
      */
-    public void grantedFromQueue(Push.GrantedFromQueue push) {
+    public void onGrantedFromQueue(Push.GrantedFromQueue push) {
         PendingAcquire entry = entries.get(push.key());
         if (entry == null
                 || entry.invocation != push.invocation().number()
@@ -452,7 +452,7 @@ public final class LockCoordinator {
     private void confirm(PendingAcquire entry, FencingToken token) {
         entry.apply(Transition.CONFIRM);
         entry.granted = Optional.of(token);
-        send(entry, ticker.nanoTime() + ANSWER_TIMEOUT.toNanos(), entry.confirmation(token));
+        send(entry, ticker.nanoTime() + REPLY_TIMEOUT.toNanos(), entry.confirmation(token));
     }
 
     /**
@@ -460,7 +460,7 @@ public final class LockCoordinator {
      * the next in the owner's queue, so its confirmation travels with the release. One commit then
      * hands the lock over, where a push and a confirmation would take two rounds to the quorum.
      */
-    public void releases(LockName lock) {
+    public void onReleaseSent(LockName lock) {
         queued.first(lock)
                 .filter(next -> !closed && next.isIdleInQueue() && !isOver(next))
                 .ifPresent(this::confirmEarly);
@@ -474,7 +474,7 @@ public final class LockCoordinator {
             entry.earlyConfirmations++;
             return entry.confirmation(FencingToken.NONE).apply(origin);
         };
-        replaceCall(entry, ticker.nanoTime() + ANSWER_TIMEOUT.toNanos(), confirmation)
+        replaceCall(entry, ticker.nanoTime() + REPLY_TIMEOUT.toNanos(), confirmation)
                 .onComplete(result -> {
                     entry.call = Optional.empty();
                     if (result.succeeded() && result.result().reply() instanceof LockReply.Renewed) {
@@ -491,7 +491,7 @@ public final class LockCoordinator {
     }
 
     /** Fails a wait that the owner has ended, as when it refuses to take it back in a reclaim. */
-    public void waitEnded(Push.WaitEnded push) {
+    public void onWaitEnded(Push.WaitEnded push) {
         PendingAcquire entry = entries.get(push.key());
         if (entry == null
                 // While an acquire is in flight, its reply decides, because that may be a grant.
@@ -566,7 +566,7 @@ public final class LockCoordinator {
     }
 
     /** Fails a pending acquire after the owner has acknowledged its caller's cancel. */
-    public void cancelled(LeaseKey key, Principal principal) {
+    public void onCancelled(LeaseKey key, Principal principal) {
         PendingAcquire entry = entries.get(key);
         if (entry != null && !entry.isIn(AcquirePhase.WITHDRAWING) && principal.speaksFor(entry.request.subject())) {
             end(entry, new OperationFailure(ErrorCode.LOST, "leaseId: " + key.leaseId() + " has ended: cancelled"));
@@ -601,7 +601,7 @@ public final class LockCoordinator {
      * an owner expects a reclaim. If a command is in flight, its reply comes first: it may be a
      * grant.
      */
-    public void letGo(LeaseKey key, Future<Grant> caller) {
+    public void redirect(LeaseKey key, Future<Grant> caller) {
         assert timers.isCurrent() : "not on the coordination context";
         PendingAcquire entry = entries.get(key);
         if (entry != null && isNext(entry, caller)) {
@@ -619,7 +619,7 @@ public final class LockCoordinator {
             // A confirmed grant would not lapse, so a new acquire must find out if there is one.
             entry.earlyConfirmations = 0;
             entry.apply(Transition.RESEND);
-            sendAcquire(entry, ticker.nanoTime() + ANSWER_TIMEOUT.toNanos());
+            sendAcquire(entry, ticker.nanoTime() + REPLY_TIMEOUT.toNanos());
         } else {
             end(entry, tryAnotherMember());
         }
@@ -643,7 +643,7 @@ public final class LockCoordinator {
 
     public void close() {
         closed = true;
-        reclaims.close();
+        reclaimer.close();
         List<PendingAcquire> left = new ArrayList<>(entries.values());
         entries.clear();
         for (PendingAcquire entry : left) {
@@ -697,7 +697,7 @@ public final class LockCoordinator {
      * Counts from the end of the wait, even a past one, so the caller has its response 2 s later.
      */
     private static long replyDeadline(PendingAcquire entry) {
-        return entry.deadlineNanos + ANSWER_TIMEOUT.toNanos();
+        return entry.deadlineNanos + REPLY_TIMEOUT.toNanos();
     }
 
     private static boolean isCaller(PendingAcquire entry, Future<Grant> caller) {

@@ -27,7 +27,7 @@ public final class LossSubscriptions {
     private static final Duration MARGIN = Duration.ofSeconds(10);
 
     /** How many other callers one lease remembers. With more, no closing caller releases it. */
-    private static final int MAX_OTHERS = 16;
+    private static final int OTHER_CALLER_LIMIT = 16;
 
     private final String memberId;
     private final Ticker ticker;
@@ -53,7 +53,7 @@ public final class LossSubscriptions {
     /**
      * A caller's last request for a lease: its number, and until when the caller may rely on it.
      */
-    private record Word(long asked, long untilNanos) {}
+    private record LastRequest(long requestNumber, long untilNanos) {}
 
     /** Who holds a lease here, and who else may. */
     private static final class Subscription {
@@ -63,47 +63,53 @@ public final class LossSubscriptions {
         /** Until when the holder may count on the lease, after its last response. */
         long countsUntilNanos;
         /** Whether the lease is to end when its holder closes. */
-        final boolean closes;
+        final boolean releaseOnClose;
         /** The number of the holder's request. */
-        long asked;
+        long requestNumber;
         /**
          * The other callers here that have requested the lease. The order of requests does not show
          * which caller is at work: the last one can come late, over a connection that its client
          * has replaced.
          */
-        private final Map<Holder, Word> others = new HashMap<>();
+        private final Map<Holder, LastRequest> others = new HashMap<>();
 
         private boolean contested;
 
-        Subscription(Holder holder, FencingToken token, long nowNanos, long ttlMillis, boolean closes, long asked) {
+        Subscription(
+                Holder holder,
+                FencingToken token,
+                long nowNanos,
+                long ttlMillis,
+                boolean releaseOnClose,
+                long requestNumber) {
             this.holder = holder;
             this.token = token;
-            this.closes = closes;
-            answered(asked, nowNanos, ttlMillis);
+            this.releaseOnClose = releaseOnClose;
+            extend(requestNumber, nowNanos, ttlMillis);
         }
 
-        void answered(long request, long nowNanos, long ttlMillis) {
-            asked = request;
+        void extend(long request, long nowNanos, long ttlMillis) {
+            requestNumber = request;
             ttlNanos = ttlMillis * 1_000_000;
             countsUntilNanos = nowNanos + ttlNanos;
         }
 
-        void follows(Subscription before) {
+        void inheritFrom(Subscription before) {
             boolean sameGrant = before.token.equals(token);
-            before.others.forEach((caller, word) -> {
-                if (caller != holder && (sameGrant || word.asked() > asked)) {
-                    others.put(caller, word);
+            before.others.forEach((caller, lastRequest) -> {
+                if (caller != holder && (sameGrant || lastRequest.requestNumber() > requestNumber)) {
+                    others.put(caller, lastRequest);
                 }
             });
             if (sameGrant && before.holder != holder) {
-                others.put(before.holder, new Word(before.asked, before.countsUntilNanos));
+                others.put(before.holder, new LastRequest(before.requestNumber, before.countsUntilNanos));
             }
             contested = sameGrant && before.contested;
         }
 
-        void askedBy(Holder caller, Word word) {
-            if (others.size() < MAX_OTHERS) {
-                others.put(caller, word);
+        void addOtherCaller(Holder caller, LastRequest lastRequest) {
+            if (others.size() < OTHER_CALLER_LIMIT) {
+                others.put(caller, lastRequest);
             } else {
                 contested = true;
             }
@@ -113,7 +119,7 @@ public final class LossSubscriptions {
             others.entrySet()
                     .removeIf(other ->
                             other.getKey().left || nowNanos - other.getValue().untilNanos() >= 0);
-            return closes && !contested && others.isEmpty();
+            return releaseOnClose && !contested && others.isEmpty();
         }
 
         boolean isOver(long nowNanos) {
@@ -147,11 +153,11 @@ public final class LossSubscriptions {
          *
          * @return the number of the request, for the methods that record its response
          */
-        public long asks(LeaseKey key) {
+        public long onRequest(LeaseKey key) {
             long number = ++lastNumber;
             Subscription subscription = subscriptions.get(key);
             if (subscription != null && subscription.holder != this) {
-                subscription.askedBy(this, new Word(number, ticker.nanoTime() + subscription.ttlNanos));
+                subscription.addOtherCaller(this, new LastRequest(number, ticker.nanoTime() + subscription.ttlNanos));
             }
             return number;
         }
@@ -163,10 +169,11 @@ public final class LossSubscriptions {
         }
 
         /** Records that a request was refused because the lease belongs to another principal. */
-        public void refused(LeaseKey key, long asked) {
+        public void refused(LeaseKey key, long requestNumber) {
             Subscription subscription = subscriptions.get(key);
             if (subscription != null) {
-                subscription.others.computeIfPresent(this, (same, word) -> word.asked() == asked ? null : word);
+                subscription.others.computeIfPresent(
+                        this, (same, lastRequest) -> lastRequest.requestNumber() == requestNumber ? null : lastRequest);
             }
         }
 
@@ -174,40 +181,42 @@ public final class LossSubscriptions {
          * Records that this caller has just been granted the lease. {@code closes} says whether
          * the lease is to end with the caller. It does not while another caller may count on it.
          */
-        public void granted(LeaseKey key, long asked, FencingToken token, long ttlMillis, boolean closes) {
-            holds(key, asked, token, ttlMillis, closes);
+        public void granted(
+                LeaseKey key, long requestNumber, FencingToken token, long ttlMillis, boolean releaseOnClose) {
+            holds(key, requestNumber, token, ttlMillis, releaseOnClose);
         }
 
         /** Records that this caller has just renewed the lease. */
-        public void renewed(LeaseKey key, long asked, FencingToken token, long ttlMillis) {
+        public void renewed(LeaseKey key, long requestNumber, FencingToken token, long ttlMillis) {
             Subscription before = subscriptions.get(key);
             if (before == null || before.holder != this) {
-                holds(key, asked, token, ttlMillis, false);
+                holds(key, requestNumber, token, ttlMillis, false);
             } else if (before.token.equals(token)) {
                 // In place: a new entry would live for seconds, and each collection would copy it.
-                before.answered(asked, ticker.nanoTime(), ttlMillis);
+                before.extend(requestNumber, ticker.nanoTime(), ttlMillis);
                 sweepNowAndThen();
             } else {
-                holds(key, asked, token, ttlMillis, before.closes);
+                holds(key, requestNumber, token, ttlMillis, before.releaseOnClose);
             }
         }
 
-        private void holds(LeaseKey key, long asked, FencingToken token, long ttlMillis, boolean closes) {
+        private void holds(
+                LeaseKey key, long requestNumber, FencingToken token, long ttlMillis, boolean releaseOnClose) {
             Subscription before = subscriptions.get(key);
             if (closed) {
                 return;
             }
             long now = ticker.nanoTime();
-            if (before != null && isLater(before, asked, token)) {
+            if (before != null && isLater(before, requestNumber, token)) {
                 if (before.token.equals(token)) {
-                    before.askedBy(this, new Word(asked, now + ttlMillis * 1_000_000));
+                    before.addOtherCaller(this, new LastRequest(requestNumber, now + ttlMillis * 1_000_000));
                 }
                 return;
             }
             sweepNowAndThen();
-            Subscription next = new Subscription(this, token, now, ttlMillis, closes, asked);
+            Subscription next = new Subscription(this, token, now, ttlMillis, releaseOnClose, requestNumber);
             if (before != null) {
-                next.follows(before);
+                next.inheritFrom(before);
                 before.holder.keys.remove(key);
             }
             subscriptions.put(key, next);
@@ -217,9 +226,9 @@ public final class LossSubscriptions {
         /**
          * Replies can overtake each other, so the lease belongs to the caller of the last request.
          */
-        private boolean isLater(Subscription before, long asked, FencingToken token) {
+        private boolean isLater(Subscription before, long requestNumber, FencingToken token) {
             int order = before.token.compareTo(token);
-            return order > 0 || (order == 0 && before.holder != this && before.asked > asked);
+            return order > 0 || (order == 0 && before.holder != this && before.requestNumber > requestNumber);
         }
 
         /**

@@ -50,7 +50,7 @@ public final class WaitReclaimer {
 
     void start() {
         next = Optional.of(timers.after(RECLAIM_INTERVAL, () -> {
-            all();
+            reclaimAll();
             start();
         }));
     }
@@ -61,7 +61,7 @@ public final class WaitReclaimer {
     }
 
     /** Reclaims every queued wait from the current owner of its shard. */
-    public void all() {
+    public void reclaimAll() {
         latest.ifPresent(Round::stop); // Owners may have changed, and the new round sends every wait.
         Round round = new Round();
         latest = Optional.of(round);
@@ -73,7 +73,7 @@ public final class WaitReclaimer {
      * Reclaims the queued waits from one owner. The owner then pushes its grants for them again, in
      * case the first push was lost.
      */
-    public void from(String owner) {
+    public void reclaimFrom(String owner) {
         Round round = new Round();
         waiting().forEach((shard, waits) -> {
             if (router.ownerOf(shard).filter(owner::equals).isPresent()) {
@@ -97,7 +97,7 @@ public final class WaitReclaimer {
      * Reclaims the waits of one shard from the member that has just claimed it. Sends a message
      * even if there are none, because the new owner waits for one from each member.
      */
-    public void to(String owner, int shard) {
+    public void reclaimShard(String owner, int shard) {
         Round round = new Round();
         round.add(
                 shard,

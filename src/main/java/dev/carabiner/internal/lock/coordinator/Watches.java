@@ -51,7 +51,7 @@ public final class Watches {
     private final Map<Topic, Set<Watcher>> watchers = new HashMap<>();
     private final Set<LockName> names = new LinkedHashSet<>();
     private final Set<String> prefixes = new LinkedHashSet<>();
-    private Interest told = Interest.NONE;
+    private Interest sentInterest = Interest.NONE;
     private Optional<Timers.Timer> next = Optional.empty();
     private RingView view;
     private boolean closed;
@@ -65,7 +65,7 @@ public final class Watches {
 
     /** Receives events, each with its name and its data. Called on the coordination context. */
     public interface Watcher {
-        void tell(String event, JsonObject data);
+        void onEvent(String event, JsonObject data);
 
         /**
          * Returns the principal that reads the events. By default the reader is unknown: where
@@ -81,20 +81,20 @@ public final class Watches {
      * before this returns. Safe to repeat.
      */
     public void start(Watcher watcher, Topic topic) {
-        Set<Watcher> those = watchers.computeIfAbsent(topic, watched -> new LinkedHashSet<>());
-        those.add(watcher);
-        boolean unused = topic.match(new Noting(true));
-        if (!told.covers(interest())) {
-            tellAll();
+        Set<Watcher> ofTopic = watchers.computeIfAbsent(topic, watched -> new LinkedHashSet<>());
+        ofTopic.add(watcher);
+        boolean unused = topic.match(new IndexUpdate(true));
+        if (!sentInterest.covers(interest())) {
+            sendInterestToAll();
         }
     }
 
     /** Stops sending the events of the topic to the watcher. Safe to repeat. */
     public void stop(Watcher watcher, Topic topic) {
-        Set<Watcher> those = watchers.get(topic);
-        if (those != null && those.remove(watcher) && those.isEmpty()) {
+        Set<Watcher> ofTopic = watchers.get(topic);
+        if (ofTopic != null && ofTopic.remove(watcher) && ofTopic.isEmpty()) {
             watchers.remove(topic);
-            boolean unused = topic.match(new Noting(false));
+            boolean unused = topic.match(new IndexUpdate(false));
         }
     }
 
@@ -120,16 +120,17 @@ public final class Watches {
             return;
         }
         String name = change.key().lock().value();
-        Set<Watcher> hearing =
+        Set<Watcher> receivers =
                 new LinkedHashSet<>(of(new Topic.Lock(change.key().lock())));
         for (int length = 0; length <= name.length() && !prefixes.isEmpty(); length++) {
             String prefix = name.substring(0, length);
             if (prefixes.contains(prefix)) {
-                hearing.addAll(of(new Topic.Locks(prefix)));
+                receivers.addAll(of(new Topic.Locks(prefix)));
             }
         }
         // Each watcher gets its own copy of the event, since it may change it.
-        hearing.forEach(watcher -> tell(watcher, LockEvents.CHANGED, EventDocuments.changed(change, watcher.reader())));
+        receivers.forEach(
+                watcher -> deliver(watcher, LockEvents.CHANGED, EventDocuments.changed(change, watcher.reader())));
     }
 
     /** Notifies watchers of a new ring, and sends the interest to the members of that ring. */
@@ -141,14 +142,14 @@ public final class Watches {
         view = now;
         MembershipChange change = MembershipChange.between(before, now);
         Set.copyOf(of(new Topic.Members()))
-                .forEach(watcher -> tell(watcher, MembershipChange.MEMBERS_CHANGED, change.membersEvent()));
+                .forEach(watcher -> deliver(watcher, MembershipChange.MEMBERS_CHANGED, change.membersEvent()));
         Set<Watcher> ofRing = Set.copyOf(of(new Topic.Ring()));
         if (!ofRing.isEmpty()) {
             JsonObject event = change.ringEvent(); // Made once: finding out what has moved takes a while.
-            ofRing.forEach(watcher -> tell(watcher, MembershipChange.RING_CHANGED, event.copy()));
+            ofRing.forEach(watcher -> deliver(watcher, MembershipChange.RING_CHANGED, event.copy()));
         }
-        if (!told.isEmpty()) {
-            tellAll();
+        if (!sentInterest.isEmpty()) {
+            sendInterestToAll();
         }
     }
 
@@ -156,8 +157,8 @@ public final class Watches {
      * Sends the interest to one owner. The owner may lack it, because it has just begun to serve a
      * shard, or because the last message to it was lost.
      */
-    public void tellOwner(String owner) {
-        if (!told.isEmpty() && !closed) {
+    public void sendInterestTo(String owner) {
+        if (!sentInterest.isEmpty() && !closed) {
             send.accept(owner, watching());
         }
     }
@@ -166,9 +167,9 @@ public final class Watches {
         return watchers.getOrDefault(topic, Set.of());
     }
 
-    private static void tell(Watcher watcher, String event, JsonObject data) {
+    private static void deliver(Watcher watcher, String event, JsonObject data) {
         try {
-            watcher.tell(event, data);
+            watcher.onEvent(event, data);
         } catch (RuntimeException bug) {
             LOG.log(Level.ERROR, "a watcher failed at " + event, bug); // The other watchers must not suffer from it.
         }
@@ -178,30 +179,32 @@ public final class Watches {
         return Interest.of(names, prefixes);
     }
 
-    private void tellAll() {
+    private void sendInterestToAll() {
         if (closed) {
             return;
         }
-        told = interest();
+        sentInterest = interest();
         view.members().forEach(member -> send.accept(member.id(), watching()));
         next.ifPresent(Timers.Timer::cancel);
         // If there is no watcher left, the owners have just received an empty interest, and the
         // timer stops.
-        next = told.isEmpty() ? Optional.empty() : Optional.of(timers.after(REFRESH_INTERVAL, this::tellAll));
+        next = sentInterest.isEmpty()
+                ? Optional.empty()
+                : Optional.of(timers.after(REFRESH_INTERVAL, this::sendInterestToAll));
     }
 
     private MemberMessage watching() {
-        return new MemberMessage.Watching(view.version(), memberId, told);
+        return new MemberMessage.Watching(view.version(), memberId, sentInterest);
     }
 
     /**
      * Keeps the watched names and prefixes beside the topics, because there may be far too many
      * topics to search.
      */
-    private final class Noting implements Topic.Cases<Boolean> {
+    private final class IndexUpdate implements Topic.Cases<Boolean> {
         private final boolean watched;
 
-        private Noting(boolean watched) {
+        private IndexUpdate(boolean watched) {
             this.watched = watched;
         }
 

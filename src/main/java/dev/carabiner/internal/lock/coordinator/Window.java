@@ -6,35 +6,35 @@ package dev.carabiner.internal.lock.coordinator;
  * flight, so the end of that call admits the next one.
  */
 final class Window {
-    private final int most;
+    private final int initialPool;
 
     // Owned by the coordination context.
     private final int[] byShard;
     private int pool;
-    private int all;
+    private int total;
 
     Window(int pool, int shards) {
         this.pool = pool;
-        this.most = pool;
+        this.initialPool = pool;
         this.byShard = new int[shards];
     }
 
     boolean hasRoom(int shard) {
-        return all < pool || byShard[shard] < Math.max(1, pool / byShard.length);
+        return total < pool || byShard[shard] < Math.max(1, pool / byShard.length);
     }
 
     /** Changes the size of the pool, between a quarter of its initial size and all of it. */
-    void resizeBy(int places) {
-        pool = Math.max(most / 4, Math.min(most, pool + places));
+    void resizeBy(int weight) {
+        pool = Math.max(initialPool / 4, Math.min(initialPool, pool + weight));
     }
 
-    void enter(int shard, int places) {
-        byShard[shard] += places;
-        all += places;
+    void enter(int shard, int weight) {
+        byShard[shard] += weight;
+        total += weight;
     }
 
-    void leave(int shard, int places) {
-        byShard[shard] -= places;
-        all -= places;
+    void leave(int shard, int weight) {
+        byShard[shard] -= weight;
+        total -= weight;
     }
 }

@@ -109,7 +109,7 @@ public final class LockMember {
         this.router = new LockRouter(
                 ports, ring, settings, this::send, () -> coordinator().backlog());
         this.coordinator = new LockCoordinator(ports, router, shards, settings, context.waits());
-        this.closedConnections = new ClosedConnections(ports, router, coordinator.reclaims(), watches);
+        this.closedConnections = new ClosedConnections(ports, router, coordinator.reclaimer(), watches);
         this.diagnosis = Diagnosis.of(ports, new Surveys(ports, ring, this::send), settings.historyBytes(), this::read);
         outbox.tellEndsTo(diagnosis.history());
     }
@@ -210,7 +210,7 @@ public final class LockMember {
     }
 
     private Future<LockView> read(LockName lock) {
-        return call(shards.of(lock), LockCoordinator.ANSWER_TIMEOUT, origin -> new LockCommand.Get(origin, lock))
+        return call(shards.of(lock), LockCoordinator.REPLY_TIMEOUT, origin -> new LockCommand.Get(origin, lock))
                 .future()
                 .compose(answered -> answered.reply() instanceof LockReply.Document document
                         ? Future.succeededFuture(document.view())
@@ -271,7 +271,7 @@ public final class LockMember {
     /** Handles the end of the connection to a member, or that it could not be made. */
     private void connectionClosed(String member) {
         assert ports.timers().isCurrent() : "not on the coordination context";
-        closedConnections.closed(member);
+        closedConnections.onClosed(member);
         lanes.forEach(lane -> lane.connectionClosed(member));
     }
 
@@ -299,7 +299,7 @@ public final class LockMember {
         members = now;
         lanes.forEach(ShardLane::ringChanged);
         // Reclaims go first, so that older waits reach a new owner before the retried acquires.
-        coordinator.reclaims().all();
+        coordinator.reclaimer().reclaimAll();
         router.ringChanged(view);
         watches.ringChanged(view);
     }
@@ -372,8 +372,8 @@ public final class LockMember {
             if (!message.owner().equals(ports.memberId())) {
                 lane(message.shard()).ifPresent(lane -> lane.claimedByOther(message.epoch()));
             }
-            coordinator.reclaims().to(message.owner(), message.shard());
-            watches.tellOwner(message.owner());
+            coordinator.reclaimer().reclaimShard(message.owner(), message.shard());
+            watches.sendInterestTo(message.owner());
             return true;
         }
 
@@ -416,13 +416,13 @@ public final class LockMember {
     private final class OnPush implements Push.Cases<Boolean> {
         @Override
         public Boolean grantedFromQueue(Push.GrantedFromQueue push) {
-            coordinator.grantedFromQueue(push);
+            coordinator.onGrantedFromQueue(push);
             return true;
         }
 
         @Override
         public Boolean waitEnded(Push.WaitEnded push) {
-            coordinator.waitEnded(push);
+            coordinator.onWaitEnded(push);
             return true;
         }
 

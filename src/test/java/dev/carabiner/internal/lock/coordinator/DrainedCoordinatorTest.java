@@ -41,9 +41,9 @@ final class DrainedCoordinatorTest {
     }
 
     private void m2LetsGo() {
-        cluster.member("m2").coordinator().reclaims().all();
+        cluster.member("m2").coordinator().reclaimer().reclaimAll();
         cluster.time.passMillis(10);
-        cluster.member("m2").coordinator().letGo(key("b"), b);
+        cluster.member("m2").coordinator().redirect(key("b"), b);
     }
 
     private void m2IsGone() {
@@ -149,7 +149,7 @@ final class DrainedCoordinatorTest {
     void letGo_whileItIsBeingAskedFor_isLetGoOnceItIsQueued() {
         cluster.hold("m1", "a");
         b = cluster.acquire("m2", "b", 60_000);
-        cluster.member("m2").coordinator().letGo(key("b"), b);
+        cluster.member("m2").coordinator().redirect(key("b"), b);
         assertThat(b.isComplete()).isFalse();
         cluster.time.passMillis(50);
         assertThat(code(b)).isEqualTo(ErrorCode.UNAVAILABLE);
@@ -168,7 +168,7 @@ final class DrainedCoordinatorTest {
         queue();
         cluster.lose((to, message) -> to.equals("m2") && message instanceof MemberMessage.Answer);
         cluster.now(cluster.release("m1", "a"));
-        cluster.member("m2").coordinator().letGo(key("b"), b);
+        cluster.member("m2").coordinator().redirect(key("b"), b);
         cluster.loseNothing();
         cluster.time.passMillis(1_100);
         assertThat(b.succeeded()).isTrue();
@@ -178,7 +178,7 @@ final class DrainedCoordinatorTest {
     void letGo_ofAnotherCallersFuture_changesNothing() {
         queue();
         Future<Grant> again = cluster.acquire("m2", "b", 60_000);
-        cluster.member("m2").coordinator().letGo(key("b"), b);
+        cluster.member("m2").coordinator().redirect(key("b"), b);
         cluster.now(cluster.release("m1", "a"));
         assertThat(again.succeeded()).isTrue();
     }

@@ -38,7 +38,7 @@ final class EarlyConfirmationTest {
 
     private Future<LockReply> release() {
         Future<LockReply> released = cluster.release("m2", "a");
-        coordinator.releases(LOCK);
+        coordinator.onReleaseSent(LOCK);
         return released;
     }
 
@@ -87,7 +87,7 @@ final class EarlyConfirmationTest {
         Future<Grant> b = queued("m2", "b");
         Future<LockReply> released = release();
 
-        coordinator.letGo(key("b"), b);
+        coordinator.redirect(key("b"), b);
         cluster.now(released);
 
         assertThat(b.succeeded()).isTrue();
@@ -101,7 +101,7 @@ final class EarlyConfirmationTest {
         Future<LockReply> unused = release();
         cluster.time.passMillis(1_900);
 
-        coordinator.letGo(key("b"), b);
+        coordinator.redirect(key("b"), b);
         cluster.time.passMillis(1_900);
 
         assertThat(code(b)).isEqualTo(ErrorCode.UNAVAILABLE);
@@ -134,7 +134,7 @@ final class EarlyConfirmationTest {
         cluster.time.passMillis(1_900);
         cluster.loseNothing();
 
-        coordinator.letGo(key("b"), b);
+        coordinator.redirect(key("b"), b);
 
         assertThat(cluster.now(b).token()).isEqualTo(cluster.held("b").token());
     }
@@ -146,7 +146,7 @@ final class EarlyConfirmationTest {
         Future<Grant> d = queued("m3", "d");
         cluster.now(release());
 
-        coordinator.letGo(key("c"), c);
+        coordinator.redirect(key("c"), c);
         assertThat(code(c)).as("needs no answer of the owner").isEqualTo(ErrorCode.UNAVAILABLE);
         Future<Grant> again = queued("m3", "c");
         cluster.now(cluster.release("m3", "b"));
@@ -166,8 +166,8 @@ final class EarlyConfirmationTest {
         cluster.delay(Duration.ofMillis(10));
         assertThat(b.isComplete()).isFalse();
 
-        coordinator.releases(LOCK);
-        coordinator.waitEnded(new Push.WaitEnded(new InvocationId("m2", 2), key("b"), Refusal.LOST, "cancelled"));
+        coordinator.onReleaseSent(LOCK);
+        coordinator.onWaitEnded(new Push.WaitEnded(new InvocationId("m2", 2), key("b"), Refusal.LOST, "cancelled"));
         cluster.time.passMillis(100);
 
         assertThat(code(b)).isEqualTo(ErrorCode.LOST);

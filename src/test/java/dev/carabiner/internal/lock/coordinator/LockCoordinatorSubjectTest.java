@@ -71,9 +71,9 @@ final class LockCoordinatorSubjectTest {
         cluster.hold("m1", "a");
         Future<Grant> alices = acquire("alice", "b", 30_000);
         cluster.time.passMillis(50);
-        cluster.member("m2").coordinator().cancelled(LockTestCluster.key("b"), new Principal("bob", false));
+        cluster.member("m2").coordinator().onCancelled(LockTestCluster.key("b"), new Principal("bob", false));
         assertThat(alices.isComplete()).isFalse();
-        cluster.member("m2").coordinator().cancelled(LockTestCluster.key("b"), new Principal("ops", true));
+        cluster.member("m2").coordinator().onCancelled(LockTestCluster.key("b"), new Principal("ops", true));
         assertThat(LockTestCluster.code(alices)).isEqualTo(ErrorCode.LOST);
     }
 

@@ -435,11 +435,11 @@ final class LockCoordinatorTest {
         Future<Grant> second = queued("b", 30_000);
         cluster.member("m2")
                 .coordinator()
-                .waitEnded(new Push.WaitEnded(new InvocationId("m2", 1), key("b"), Refusal.LOST, "late"));
+                .onWaitEnded(new Push.WaitEnded(new InvocationId("m2", 1), key("b"), Refusal.LOST, "late"));
         assertThat(second.isComplete()).isFalse();
         cluster.member("m2")
                 .coordinator()
-                .waitEnded(new Push.WaitEnded(new InvocationId("m2", 2), key("b"), Refusal.LOST, "true"));
+                .onWaitEnded(new Push.WaitEnded(new InvocationId("m2", 2), key("b"), Refusal.LOST, "true"));
         assertThat(code(second)).isEqualTo(ErrorCode.LOST);
     }
 
@@ -452,7 +452,7 @@ final class LockCoordinatorTest {
         // This answers an earlier reclaim; the current request may still be granted.
         cluster.member("m2")
                 .coordinator()
-                .waitEnded(new Push.WaitEnded(new InvocationId("m2", 1), key("b"), Refusal.TOO_MANY, "old"));
+                .onWaitEnded(new Push.WaitEnded(new InvocationId("m2", 1), key("b"), Refusal.TOO_MANY, "old"));
         assertThat(asking.isComplete()).isFalse();
         cluster.loseNothing();
         cluster.time.passMillis(1_500);

@@ -31,19 +31,19 @@ final class LossSubscriptionsTest {
     }
 
     private static void renew(LossSubscriptions.Holder caller, LeaseKey key) {
-        caller.renewed(key, caller.asks(key), SEVEN, 10_000);
+        caller.renewed(key, caller.onRequest(key), SEVEN, 10_000);
     }
 
     private static void acquireToClose(LossSubscriptions.Holder caller, LeaseKey key) {
-        caller.granted(key, caller.asks(key), SEVEN, 10_000, true);
+        caller.granted(key, caller.onRequest(key), SEVEN, 10_000, true);
     }
 
     @Test
     void leave_whileAGrantWasOnItsWayAnotherCallerAsked_sparesTheLease() {
         LossSubscriptions.Holder other = holder("other");
         acquireToClose(holder, A);
-        long repeat = holder.asks(A);
-        long unused = other.asks(A);
+        long repeat = holder.onRequest(A);
+        long unused = other.onRequest(A);
         holder.granted(A, repeat, SEVEN, 10_000, true);
         assertThat(holder.leave()).isEmpty();
     }
@@ -84,7 +84,7 @@ final class LossSubscriptionsTest {
     void leave_afterManyOthersHaveAsked_sparesTheLease() {
         acquireToClose(holder, A);
         for (int i = 0; i < 100; i++) {
-            long unused = holder("other").asks(A);
+            long unused = holder("other").onRequest(A);
         }
         time.passMillis(10_000);
         assertThat(holder.leave()).isEmpty();
@@ -94,7 +94,7 @@ final class LossSubscriptionsTest {
     void granted_afterAnotherCallerHasRenewed_leavesTheLeaseToThatCaller() {
         LossSubscriptions.Holder other = holder("other");
         acquireToClose(holder, A);
-        long repeat = holder.asks(A);
+        long repeat = holder.onRequest(A);
         renew(other, A);
         holder.granted(A, repeat, SEVEN, 10_000, true); // Repeated on the way, and answered late.
         assertThat(holder.leave()).isEmpty();
@@ -106,7 +106,7 @@ final class LossSubscriptionsTest {
     void leave_afterAnotherCallerWasRefused_hasTheLease() {
         LossSubscriptions.Holder stranger = holder("stranger");
         acquireToClose(holder, A);
-        long asked = stranger.asks(A);
+        long asked = stranger.onRequest(A);
         assertThat(holder.leave()).isEmpty();
         stranger.refused(A, asked);
         assertThat(holder.leave()).containsOnlyKeys(A);
@@ -169,10 +169,10 @@ final class LossSubscriptionsTest {
     void leave_hasWhatNoOtherCallerHasAskedForSince() {
         LossSubscriptions.Holder other = holder("other");
         acquireToClose(holder, A);
-        holder.granted(B, holder.asks(B), SEVEN, 10_000, false);
+        holder.granted(B, holder.onRequest(B), SEVEN, 10_000, false);
         renew(holder, A);
         assertThat(holder.leave()).containsOnlyKeys(A);
-        long asked = other.asks(A); // The answer to this caller may come after the holder has closed.
+        long asked = other.onRequest(A); // The answer to this caller may come after the holder has closed.
         assertThat(holder.leave()).isEmpty();
         other.renewed(A, asked, SEVEN, 10_000);
         assertThat(other.leave()).isEmpty();
