@@ -64,7 +64,7 @@ public final class SessionLeases {
             LeaseRequest request, long waitMillis, boolean closes, List<LockOptions.Held> holding) {
         return holding.isEmpty() || waitMillis == 0
                 ? acquire(request, waitMillis, closes)
-                : locks.diagnosis().waits().during(request, holding, () -> acquire(request, waitMillis, closes));
+                : locks.diagnosis().waits().track(request, holding, () -> acquire(request, waitMillis, closes));
     }
 
     /** Acquires a lease for a caller that declares no other leases. */

@@ -38,11 +38,11 @@ record Deadlock(List<WaitGraph.Blocked> waits, List<HeldLease> toBreak) {
         Map<GrantId, HeldLease> chosen = new LinkedHashMap<>();
         List<WaitGraph.Blocked> left = cycle;
         while (!left.isEmpty()) {
-            List<HeldLease> inTheWay =
+            List<HeldLease> blocking =
                     left.stream().flatMap(wait -> wait.by().stream()).toList();
             Map<GrantId, Long> waiting =
-                    inTheWay.stream().collect(Collectors.groupingBy(HeldLease::id, Collectors.counting()));
-            inTheWay.stream()
+                    blocking.stream().collect(Collectors.groupingBy(HeldLease::id, Collectors.counting()));
+            blocking.stream()
                     .distinct()
                     .sorted(Comparator.comparingLong((HeldLease lease) -> waiting.getOrDefault(lease.id(), 0L))
                             .thenComparingLong(HeldLease::acquiredMillis)

@@ -49,9 +49,9 @@ public final class Deadlocks {
         this.waits = waits;
         this.read = read;
         waits.onWait(this::searchLater);
-        surveys.answer(
+        surveys.register(
                 Op.LOCK_DEADLOCKS.label(),
-                question -> JsonObject.of(
+                query -> JsonObject.of(
                         FIELD,
                         new JsonArray(found.stream().map(Deadlock::toJson).toList())));
     }
@@ -63,9 +63,12 @@ public final class Deadlocks {
 
     /** Returns the result of {@code lock.deadlocks}. */
     public Future<JsonObject> all() {
-        return surveys.askAll(Op.LOCK_DEADLOCKS.label(), new JsonObject())
-                .map(answers -> JsonObject.of(
-                        FIELD, new JsonArray(answers.each(FIELD).toList()), "silent", new JsonArray(answers.silent())));
+        return surveys.queryAll(Op.LOCK_DEADLOCKS.label(), new JsonObject())
+                .map(responses -> JsonObject.of(
+                        FIELD,
+                        new JsonArray(responses.each(FIELD).toList()),
+                        "silent",
+                        new JsonArray(responses.silent())));
     }
 
     private void searchLater() {
@@ -77,7 +80,7 @@ public final class Deadlocks {
 
     private void search() {
         Future<List<Deadlock>> search = waits.hasOld()
-                ? waits.askAll().map(Deadlocks::suspects).compose(this::confirm)
+                ? waits.queryAll().map(Deadlocks::suspects).compose(this::confirm)
                 : Future.succeededFuture(List.of());
         search.otherwise(List.of()).onSuccess(deadlocks -> {
             found = deadlocks;
@@ -110,7 +113,7 @@ public final class Deadlocks {
         }
         List<Future<LockView>> reads =
                 suspects.stream().map(NestedWait::lock).distinct().map(read).toList();
-        return Future.join(reads).transform(all -> waits.askAll()).map(again -> {
+        return Future.join(reads).transform(all -> waits.queryAll()).map(again -> {
             Set<String> still = again.stream().map(NestedWait::id).collect(Collectors.toSet());
             Map<LockName, LockView> locks = reads.stream()
                     .filter(Future::succeeded)
@@ -121,14 +124,14 @@ public final class Deadlocks {
                     .toList();
             return new WaitGraph(lasting, locks, Set.of())
                     .cycles().stream()
-                            .filter(cycle -> reports(cycle, lasting))
+                            .filter(cycle -> isReportedHere(cycle, lasting))
                             .limit(REPORT_LIMIT)
                             .map(cycle -> Deadlock.of(cycle, broken -> new WaitGraph(lasting, locks, broken)))
                             .toList();
         });
     }
 
-    private boolean reports(List<WaitGraph.Blocked> cycle, List<NestedWait> known) {
+    private boolean isReportedHere(List<WaitGraph.Blocked> cycle, List<NestedWait> known) {
         return cycle.stream()
                 .flatMap(stuck -> known.stream()
                         .filter(wait ->

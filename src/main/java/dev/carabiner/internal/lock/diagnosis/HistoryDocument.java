@@ -16,28 +16,28 @@ final class HistoryDocument {
     private static final Comparator<PastLease> NEWEST_FIRST =
             Comparator.comparingLong(PastLease::token).reversed();
 
-    private final Surveys.Answers answers;
+    private final Surveys.Responses responses;
     private final JsonArray gaps = new JsonArray();
 
-    private HistoryDocument(Surveys.Answers answers) {
-        this.answers = answers;
+    private HistoryDocument(Surveys.Responses responses) {
+        this.responses = responses;
     }
 
-    static JsonObject of(HistoryArgs args, Surveys.Answers answers) {
-        HistoryDocument document = new HistoryDocument(answers);
+    static JsonObject of(HistoryArgs args, Surveys.Responses responses) {
+        HistoryDocument document = new HistoryDocument(responses);
         List<JsonObject> leases = Stream.concat(
                         document.newest(args.count(), PastLease::isReleased, "released"),
                         document.newest(args.count(), lease -> !lease.isReleased(), "expired or broken"))
                 .sorted(NEWEST_FIRST)
                 .map(PastLease::toJson)
                 .toList();
-        document.noteGaps();
+        document.addGaps();
         return JsonObject.of("lock", args.lock().value(), "leases", new JsonArray(leases), "incomplete", document.gaps);
     }
 
-    private Stream<PastLease> newest(int count, Predicate<PastLease> kind, String called) {
-        List<PastLease> all = answers.byMember().values().stream()
-                .flatMap(answer -> answer.getJsonArray("leases").stream())
+    private Stream<PastLease> newest(int count, Predicate<PastLease> kind, String label) {
+        List<PastLease> all = responses.byMember().values().stream()
+                .flatMap(response -> response.getJsonArray("leases").stream())
                 .map(row -> PastLease.from((JsonArray) row))
                 .filter(kind)
                 .distinct()
@@ -48,14 +48,14 @@ final class HistoryDocument {
         gapUntil(
                 all.stream().skip(count).mapToLong(PastLease::endedMillis).max(),
                 "count",
-                "only the last " + count + " " + called + " leases are shown");
+                "only the last " + count + " " + label + " leases are shown");
         return all.stream().limit(count);
     }
 
-    private void noteGaps() {
-        answers.silent().forEach(name -> gaps.add(gap("silent", "the member " + name + " did not respond")));
-        answers.byMember().forEach((member, answer) -> {
-            if (!answer.getBoolean("on")) {
+    private void addGaps() {
+        responses.silent().forEach(name -> gaps.add(gap("silent", "the member " + name + " did not respond")));
+        responses.byMember().forEach((member, response) -> {
+            if (!response.getBoolean("on")) {
                 gaps.add(gap("off", "the member " + member.name() + " keeps no history"));
             }
         });
@@ -68,8 +68,8 @@ final class HistoryDocument {
     }
 
     private LongStream times(String field) {
-        return answers.byMember().values().stream()
-                .mapToLong(answer -> answer.getLong(field))
+        return responses.byMember().values().stream()
+                .mapToLong(response -> response.getLong(field))
                 .filter(millis -> millis > 0);
     }
 

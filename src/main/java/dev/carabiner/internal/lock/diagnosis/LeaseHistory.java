@@ -33,7 +33,7 @@ public final class LeaseHistory implements EndedLeases {
      * Above {@link #COPY_LIMIT}, this many locks still get one lease each copied, so that a busy
      * lock does not crowd out the quiet ones.
      */
-    private static final int LATE_LOCK_LIMIT = 200;
+    private static final int OVERFLOW_LOCK_LIMIT = 200;
 
     private final LockPorts ports;
     private final Surveys surveys;
@@ -45,7 +45,7 @@ public final class LeaseHistory implements EndedLeases {
     private long missedMillis;
 
     /** Released and lost leases have separate budgets, or releases would evict all losses. */
-    private record Kind(PastLeases kept, List<JsonObject> copies, Set<LockName> late) {
+    private record Kind(PastLeases stored, List<JsonObject> copies, Set<LockName> overflowLocks) {
         Kind(long bytes) {
             this(new PastLeases(bytes), new ArrayList<>(), new HashSet<>());
         }
@@ -58,8 +58,8 @@ public final class LeaseHistory implements EndedLeases {
         this.released = new Kind(bytes / 2);
         this.lost = new Kind(bytes / 2);
         this.startedMillis = ports.ticker().wallMillis();
-        surveys.answer(Op.LOCK_HISTORY.label(), question -> known(HistoryArgs.parse(question)));
-        surveys.answer(COPIES, this::takeCopies);
+        surveys.register(Op.LOCK_HISTORY.label(), query -> localHistory(HistoryArgs.parse(query)));
+        surveys.register(COPIES, this::onCopies);
     }
 
     @Override
@@ -72,7 +72,7 @@ public final class LeaseHistory implements EndedLeases {
                 logs.computeIfAbsent(lease.end(), first -> new LossLog(ports)).add(lock, lease);
             }
             if (isOn) {
-                keep(lock, lease, kindOf(lease));
+                store(lock, lease, kindOf(lease));
             }
         }
     }
@@ -85,52 +85,53 @@ public final class LeaseHistory implements EndedLeases {
 
     /** Returns the result of {@code lock.history}. */
     public Future<JsonObject> of(HistoryArgs args) {
-        return surveys.askAll(
+        return surveys.queryAll(
                         Op.LOCK_HISTORY.label(),
                         JsonObject.of("lock", args.lock().value(), "count", args.count()))
-                .map(answers -> HistoryDocument.of(args, answers));
+                .map(responses -> HistoryDocument.of(args, responses));
     }
 
     private Kind kindOf(PastLease lease) {
         return lease.isReleased() ? released : lost;
     }
 
-    private void keep(LockName lock, PastLease lease, Kind kind) {
-        kind.kept().add(lock, lease);
+    private void store(LockName lock, PastLease lease, Kind kind) {
+        kind.stored().add(lock, lease);
         if (kind.copies().isEmpty()) {
             var unused = ports.timers().after(COPY_INTERVAL, () -> sendCopies(kind));
         }
         if (kind.copies().size() < COPY_LIMIT
-                || (kind.late().size() < LATE_LOCK_LIMIT && kind.late().add(lock))) {
+                || (kind.overflowLocks().size() < OVERFLOW_LOCK_LIMIT
+                        && kind.overflowLocks().add(lock))) {
             kind.copies().add(JsonObject.of("lock", lock.value(), "lease", lease.toRow()));
         }
     }
 
     private void sendCopies(Kind kind) {
-        var unused =
-                surveys.askAll(COPIES, JsonObject.of("owner", ports.memberId(), COPIES, new JsonArray(kind.copies())));
+        var unused = surveys.queryAll(
+                COPIES, JsonObject.of("owner", ports.memberId(), COPIES, new JsonArray(kind.copies())));
         kind.copies().clear();
-        kind.late().clear();
+        kind.overflowLocks().clear();
     }
 
-    private JsonObject takeCopies(JsonObject message) {
+    private JsonObject onCopies(JsonObject message) {
         if (isOn && !message.getString("owner").equals(ports.memberId())) {
             Surveys.objects(message, COPIES).forEach(copy -> {
                 PastLease lease = PastLease.from(copy.getJsonArray("lease"));
-                kindOf(lease).kept().add(new LockName(copy.getString("lock")), lease);
+                kindOf(lease).stored().add(new LockName(copy.getString("lock")), lease);
             });
         }
         return new JsonObject();
     }
 
     /** This member's history of a lock. One extra lease of each kind shows that more exist. */
-    private JsonObject known(HistoryArgs args) {
+    private JsonObject localHistory(HistoryArgs args) {
         List<JsonArray> rows = Stream.of(released, lost)
-                .flatMap(kind -> kind.kept().newestFirst(args.lock()).limit(args.count() + 1L))
+                .flatMap(kind -> kind.stored().newestFirst(args.lock()).limit(args.count() + 1L))
                 .map(PastLease::toRow)
                 .toList();
-        long dropped =
-                Math.max(released.kept().droppedMillis(args.lock()), lost.kept().droppedMillis(args.lock()));
+        long dropped = Math.max(
+                released.stored().droppedMillis(args.lock()), lost.stored().droppedMillis(args.lock()));
         return JsonObject.of(
                 "leases",
                 new JsonArray(rows),

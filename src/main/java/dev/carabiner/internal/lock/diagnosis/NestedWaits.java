@@ -20,13 +20,13 @@ import java.util.function.Supplier;
  */
 public final class NestedWaits {
     /** How long each wait of a cycle must have lasted. Such a wait counts as old. */
-    static final Duration LEAST_AGE = Duration.ofSeconds(5);
+    static final Duration MIN_AGE = Duration.ofSeconds(5);
 
     private static final String TOPIC = "waits";
     /** The bytes for tracking waits. Further waits are served as usual, but not examined. */
     private static final long MEMORY_LIMIT = 8 << 20;
     /** The bytes of waits in one response: about a thousand waits, oldest first. */
-    private static final long ANSWER_LIMIT = 256 << 10;
+    private static final long RESPONSE_LIMIT = 256 << 10;
 
     private static final int LEASE_BYTES = 64;
 
@@ -62,18 +62,18 @@ public final class NestedWaits {
         }
 
         boolean isOld() {
-            return waitedMillis() >= LEAST_AGE.toMillis();
+            return waitedMillis() >= MIN_AGE.toMillis();
         }
     }
 
     NestedWaits(Ticker ticker, Surveys surveys) {
         this.ticker = ticker;
         this.surveys = surveys;
-        surveys.answer(TOPIC, question -> oldest());
+        surveys.register(TOPIC, query -> oldest());
     }
 
     /** Tracks a wait while its acquire is in flight, and returns the acquire's own future. */
-    public <T> Future<T> during(LeaseRequest request, List<LockOptions.Held> holding, Supplier<Future<T>> acquire) {
+    public <T> Future<T> track(LeaseRequest request, List<LockOptions.Held> holding, Supplier<Future<T>> acquire) {
         Entry known = entries.get(request.key());
         if (known == null ? bytes >= MEMORY_LIMIT : !known.request.equals(request)) {
             return acquire.get();
@@ -110,17 +110,17 @@ public final class NestedWaits {
     }
 
     /** Returns the old waits of all members that respond, oldest first. */
-    Future<List<NestedWait>> askAll() {
-        return surveys.askAll(TOPIC, new JsonObject()).map(answers -> answers.byMember().entrySet().stream()
-                .flatMap(answer -> Surveys.objects(answer.getValue(), TOPIC)
-                        .map(wait -> NestedWait.from(answer.getKey().id(), wait)))
+    Future<List<NestedWait>> queryAll() {
+        return surveys.queryAll(TOPIC, new JsonObject()).map(responses -> responses.byMember().entrySet().stream()
+                .flatMap(response -> Surveys.objects(response.getValue(), TOPIC)
+                        .map(wait -> NestedWait.from(response.getKey().id(), wait)))
                 .sorted(Comparator.comparingLong(NestedWait::waitedMillis).reversed())
                 .toList());
     }
 
     private JsonObject oldest() {
         JsonArray waits = new JsonArray();
-        long room = ANSWER_LIMIT;
+        long room = RESPONSE_LIMIT;
         for (Entry entry : entries.values()) {
             room -= entry.size;
             if (room < 0 || !entry.isOld()) {

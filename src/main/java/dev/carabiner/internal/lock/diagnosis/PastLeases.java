@@ -24,16 +24,16 @@ final class PastLeases {
     private static final int FLOOR = 32;
 
     private final long limitBytes;
-    private final Map<LockName, OfLock> byLock = new HashMap<>();
+    private final Map<LockName, LockEntry> byLock = new HashMap<>();
     /** The locks by their number of leases, and then by how long they have had that number. */
-    private final NavigableMap<Integer, Set<OfLock>> bySize = new TreeMap<>();
+    private final NavigableMap<Integer, Set<LockEntry>> bySize = new TreeMap<>();
 
     private long bytes;
     private int largest;
     /** The latest end of a lease among the locks that were evicted entirely. */
     private long forgottenMillis;
 
-    private static final class OfLock {
+    private static final class LockEntry {
         final LockName name;
         /** Newest first. */
         Deque<PastLease> leases = new ArrayDeque<>(1);
@@ -41,7 +41,7 @@ final class PastLeases {
         long droppedMillis;
         int peak;
 
-        OfLock(LockName name, long droppedMillis) {
+        LockEntry(LockName name, long droppedMillis) {
             this.name = name;
             this.droppedMillis = droppedMillis;
         }
@@ -56,28 +56,28 @@ final class PastLeases {
     }
 
     void add(LockName name, PastLease lease) {
-        OfLock lock = byLock.get(name);
+        LockEntry lock = byLock.get(name);
         if (lock == null) {
-            lock = new OfLock(name, forgottenMillis);
+            lock = new LockEntry(name, forgottenMillis);
             byLock.put(name, lock);
             bytes += lock.bytes();
         }
         int before = lock.leases.size();
         lock.leases.addFirst(lease);
         bytes += lease.bytes();
-        boolean yields =
+        boolean evictsOwn =
                 bytes > limitBytes && before + 1 >= largest && (before >= FLOOR || (before > 0 && !isFlooded()));
-        if (before >= HistoryArgs.MAX_COUNT || yields) {
+        if (before >= HistoryArgs.MAX_COUNT || evictsOwn) {
             dropOldest(lock); // The usual case for a busy lock. Its size and its place in bySize stay.
         } else {
             resized(lock, before);
         }
         while (bytes > limitBytes) {
-            OfLock yielding = (isFlooded() ? usedOnce() : bySize.lastEntry().getValue())
+            LockEntry victim = (isFlooded() ? usedOnce() : bySize.lastEntry().getValue())
                     .iterator()
                     .next();
-            dropOldest(yielding);
-            resized(yielding, yielding.leases.size() + 1);
+            dropOldest(victim);
+            resized(victim, victim.leases.size() + 1);
         }
     }
 
@@ -87,7 +87,7 @@ final class PastLeases {
 
     /** Returns the time up to which leases of this lock may have been dropped; 0 if none was. */
     long droppedMillis(LockName name) {
-        OfLock lock = byLock.get(name);
+        LockEntry lock = byLock.get(name);
         return lock == null ? forgottenMillis : lock.droppedMillis;
     }
 
@@ -95,7 +95,7 @@ final class PastLeases {
         return bytes;
     }
 
-    private Set<OfLock> usedOnce() {
+    private Set<LockEntry> usedOnce() {
         return bySize.getOrDefault(1, Set.of());
     }
 
@@ -103,13 +103,13 @@ final class PastLeases {
         return largest <= FLOOR && usedOnce().size() > limitBytes / 8 / LOCK_BYTES;
     }
 
-    private void dropOldest(OfLock lock) {
+    private void dropOldest(LockEntry lock) {
         PastLease dropped = lock.leases.removeLast();
         bytes -= dropped.bytes();
         lock.droppedMillis = Math.max(lock.droppedMillis, dropped.endedMillis());
     }
 
-    private void resized(OfLock lock, int before) {
+    private void resized(LockEntry lock, int before) {
         int size = lock.leases.size();
         bySize.computeIfPresent(before, (same, locks) -> locks.remove(lock) && locks.isEmpty() ? null : locks);
         if (size == 0) {

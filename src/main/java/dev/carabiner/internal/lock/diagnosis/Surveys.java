@@ -23,27 +23,27 @@ import java.util.stream.Stream;
 /** Sends a query to all members, including this one, and collects the timely responses. */
 public final class Surveys {
     private static final int FIRST_FORMAT = 5;
-    private static final Duration ANSWER_TIMEOUT = Duration.ofMillis(1_500);
+    private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(1_500);
     /** Per topic, because responses can be large, and are built on the loop that renews leases. */
-    private static final int OPEN_LIMIT = 4;
+    private static final int PENDING_LIMIT = 4;
 
     private final LockPorts ports;
     private final SharedRing ring;
     private final BiConsumer<String, MemberMessage> send;
     private final Map<String, UnaryOperator<JsonObject>> topics = new HashMap<>();
-    private final Map<Long, Open> open = new HashMap<>();
+    private final Map<Long, PendingSurvey> pending = new HashMap<>();
     private long lastNumber;
 
     /** @param silent the names of the members that did not respond */
-    record Answers(Map<Member, JsonObject> byMember, List<String> silent) {
+    record Responses(Map<Member, JsonObject> byMember, List<String> silent) {
         /** Returns the objects in the array {@code field} of every response. */
         Stream<JsonObject> each(String field) {
-            return byMember.values().stream().flatMap(answer -> objects(answer, field));
+            return byMember.values().stream().flatMap(response -> objects(response, field));
         }
     }
 
-    private record Open(
-            String topic, Map<String, Member> awaited, Map<Member, JsonObject> answers, Promise<Void> done) {}
+    private record PendingSurvey(
+            String topic, Map<String, Member> awaited, Map<Member, JsonObject> responses, Promise<Void> done) {}
 
     public Surveys(LockPorts ports, SharedRing ring, BiConsumer<String, MemberMessage> send) {
         this.ports = ports;
@@ -55,51 +55,55 @@ public final class Surveys {
         return json.getJsonArray(field).stream().map(JsonObject.class::cast);
     }
 
-    void answer(String topic, UnaryOperator<JsonObject> answer) {
-        topics.put(topic, answer);
+    void register(String topic, UnaryOperator<JsonObject> responder) {
+        topics.put(topic, responder);
     }
 
-    Future<Answers> askAll(String topic, JsonObject question) {
+    Future<Responses> queryAll(String topic, JsonObject query) {
         RingView view = ring.view();
         if (view.format() < FIRST_FORMAT) {
             return Future.failedFuture(LockFailures.needsFormat(topic, FIRST_FORMAT, view.format()));
         }
-        if (open.values().stream().filter(other -> other.topic().equals(topic)).count() >= OPEN_LIMIT) {
-            return Future.failedFuture(
-                    LockFailures.saturated(topic + ": " + OPEN_LIMIT + " in flight at this member (expected: fewer)"));
+        if (pending.values().stream()
+                        .filter(other -> other.topic().equals(topic))
+                        .count()
+                >= PENDING_LIMIT) {
+            return Future.failedFuture(LockFailures.saturated(
+                    topic + ": " + PENDING_LIMIT + " in flight at this member (expected: fewer)"));
         }
         long number = ++lastNumber;
-        Open asked = new Open(topic, new LinkedHashMap<>(), new LinkedHashMap<>(), Promise.promise());
-        open.put(number, asked);
+        PendingSurvey survey =
+                new PendingSurvey(topic, new LinkedHashMap<>(), new LinkedHashMap<>(), Promise.promise());
+        pending.put(number, survey);
         MemberMessage message =
-                new MemberMessage.Survey(view.version(), ports.memberId(), number, topic, question.encode());
+                new MemberMessage.Survey(view.version(), ports.memberId(), number, topic, query.encode());
         for (Member member : view.members()) {
-            asked.awaited().put(member.id(), member);
+            survey.awaited().put(member.id(), member);
             send.accept(member.id(), message);
         }
-        Timers.Timer late = ports.timers().after(ANSWER_TIMEOUT, asked.done()::tryComplete);
-        return asked.done().future().map(done -> {
-            late.cancel();
-            open.remove(number);
-            return new Answers(
-                    asked.answers(),
-                    asked.awaited().values().stream().map(Member::name).toList());
+        Timers.Timer timeout = ports.timers().after(RESPONSE_TIMEOUT, survey.done()::tryComplete);
+        return survey.done().future().map(done -> {
+            timeout.cancel();
+            pending.remove(number);
+            return new Responses(
+                    survey.responses(),
+                    survey.awaited().values().stream().map(Member::name).toList());
         });
     }
 
-    public void heard(MemberMessage.Survey message) {
+    public void onMessage(MemberMessage.Survey message) {
         UnaryOperator<JsonObject> topic = topics.get(message.topic());
-        Open asked = message.topic().isEmpty() ? open.get(message.number()) : null;
+        PendingSurvey survey = message.topic().isEmpty() ? pending.get(message.number()) : null;
         if (topic != null) {
-            String answer = topic.apply(new JsonObject(message.json())).encode();
+            String response = topic.apply(new JsonObject(message.json())).encode();
             send.accept(
                     message.sender(),
-                    new MemberMessage.Survey(ring.view().version(), ports.memberId(), message.number(), "", answer));
-        } else if (asked != null) {
-            Optional.ofNullable(asked.awaited().remove(message.sender()))
-                    .ifPresent(member -> asked.answers().put(member, new JsonObject(message.json())));
-            if (asked.awaited().isEmpty()) {
-                asked.done().tryComplete();
+                    new MemberMessage.Survey(ring.view().version(), ports.memberId(), message.number(), "", response));
+        } else if (survey != null) {
+            Optional.ofNullable(survey.awaited().remove(message.sender()))
+                    .ifPresent(member -> survey.responses().put(member, new JsonObject(message.json())));
+            if (survey.awaited().isEmpty()) {
+                survey.done().tryComplete();
             }
         }
     }

@@ -35,7 +35,7 @@ final class WaitGraph {
     private final Set<GrantId> broken;
     private final Map<LeaseKey, NestedWait> stuck = new LinkedHashMap<>();
     private final Map<LockName, List<NestedWait>> byLock = new HashMap<>();
-    private final Map<LockOptions.Held, List<NestedWait>> keepers = new HashMap<>();
+    private final Map<LockOptions.Held, List<NestedWait>> pinnedBy = new HashMap<>();
     private final Map<LockName, List<Blocked>> blocked = new LinkedHashMap<>();
 
     /**
@@ -53,7 +53,7 @@ final class WaitGraph {
         for (NestedWait wait : waits) {
             if (stuck.putIfAbsent(wait.request().key(), wait) == null) {
                 byLock.computeIfAbsent(wait.lock(), first -> new ArrayList<>()).add(wait);
-                wait.holding().forEach(held -> keepers.computeIfAbsent(held, first -> new ArrayList<>())
+                wait.holding().forEach(held -> pinnedBy.computeIfAbsent(held, first -> new ArrayList<>())
                         .add(wait));
             }
         }
@@ -73,12 +73,12 @@ final class WaitGraph {
     /** Returns each set of waits that all wait for each other, in the order of their locks. */
     List<List<Blocked>> cycles() {
         List<Blocked> all = blocked();
-        Map<LeaseKey, Integer> places = new HashMap<>();
-        all.forEach(one -> places.put(one.request().key(), places.size()));
+        Map<LeaseKey, Integer> indexes = new HashMap<>();
+        all.forEach(one -> indexes.put(one.request().key(), indexes.size()));
         List<BitSet> reach = new ArrayList<>();
         for (Blocked from : all) {
             BitSet next = new BitSet();
-            from.waitsFor().stream().map(places::get).filter(Objects::nonNull).forEach(next::set);
+            from.waitsFor().stream().map(indexes::get).filter(Objects::nonNull).forEach(next::set);
             reach.add(next);
         }
         for (int via = 0; via < all.size(); via++) {
@@ -119,15 +119,15 @@ final class WaitGraph {
     private Map<LeaseKey, Blocked> blockedAt(LockView lock) {
         List<HeldLease> held =
                 lock.holders().stream().map(LockView.Holder::lease).toList();
-        List<HeldLease> kept = Holders.of(held.stream()
-                .filter(lease -> keepersOf(lease).findAny().isPresent())
+        List<HeldLease> pinned = Holders.of(held.stream()
+                .filter(lease -> waitsPinning(lease).findAny().isPresent())
                 .toList());
-        Set<LeaseKey> keeping = kept.stream().flatMap(this::keepersOf).collect(Collectors.toSet());
+        Set<LeaseKey> pinning = pinned.stream().flatMap(this::waitsPinning).collect(Collectors.toSet());
         Map<LeaseKey, Blocked> found = new LinkedHashMap<>();
         for (LockView.Waiter waiter : lock.waiters()) {
             LeaseRequest request = waiter.request();
-            if (found.isEmpty() && !Holders.admit(kept, request)) {
-                found.put(request.key(), new Blocked(request, waiter.waitedMillis(), kept, keeping));
+            if (found.isEmpty() && !Holders.admit(pinned, request)) {
+                found.put(request.key(), new Blocked(request, waiter.waitedMillis(), pinned, pinning));
             } else if (!found.isEmpty() && stuck.containsKey(request.key())) {
                 found.put(
                         request.key(),
@@ -142,18 +142,18 @@ final class WaitGraph {
         // is among the holders is not blocked: its grant is in flight.
         Set<LeaseKey> granted = held.stream().map(HeldLease::key).collect(Collectors.toSet());
         for (NestedWait wait : byLock.getOrDefault(lock.lock(), List.of())) {
-            if (!granted.contains(wait.request().key()) && !Holders.admit(kept, wait.request())) {
-                found.put(wait.request().key(), new Blocked(wait.request(), wait.waitedMillis(), kept, keeping));
+            if (!granted.contains(wait.request().key()) && !Holders.admit(pinned, wait.request())) {
+                found.put(wait.request().key(), new Blocked(wait.request(), wait.waitedMillis(), pinned, pinning));
             }
         }
         return found;
     }
 
     /** The stuck waits that pin a lease. A wait can pin only leases of its own subject. */
-    private Stream<LeaseKey> keepersOf(HeldLease lease) {
+    private Stream<LeaseKey> waitsPinning(HeldLease lease) {
         return lease.isKept() || broken.contains(lease.id())
                 ? Stream.empty()
-                : keepers
+                : pinnedBy
                         .getOrDefault(
                                 new LockOptions.Held(
                                         lease.key().lock().value(),

@@ -403,7 +403,7 @@ public final class LockMember {
 
         @Override
         public Boolean survey(MemberMessage.Survey message) {
-            diagnosis.surveys().heard(message);
+            diagnosis.surveys().onMessage(message);
             return true;
         }
     }
