@@ -22,10 +22,10 @@ public final class EventDocuments {
         }
         event.put("holder", change.holder()).put("token", change.token().value());
         // Released clients treat any cause but "granted" and "renewed" as the end of a lease.
-        String stands = LockChange.Cause.RENEWED.label();
+        String renewedLabel = LockChange.Cause.RENEWED.label();
         return switch (change.cause()) {
-            case KEPT -> event.put("cause", stands).put("kept", true);
-            case DOWNGRADED -> event.put("cause", stands).put("mode", LockMode.SHARED.label());
+            case KEPT -> event.put("cause", renewedLabel).put("kept", true);
+            case DOWNGRADED -> event.put("cause", renewedLabel).put("mode", LockMode.SHARED.label());
             case GRANTED, RELEASED, EXPIRED, BROKEN, RENEWED ->
                 event.put("cause", change.cause().label());
         };

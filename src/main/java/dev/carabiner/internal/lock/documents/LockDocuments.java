@@ -40,7 +40,7 @@ public final class LockDocuments {
         HeldLease lease = holder.lease();
         LeaseRequest request = lease.request();
         return new LockDocument.Holder(
-                shown(request, reader),
+                visibleLeaseId(request, reader),
                 request.holder(),
                 lease.token().value(),
                 request.permits(),
@@ -57,7 +57,7 @@ public final class LockDocuments {
         for (LockView.Waiter waiter : waiters) {
             LeaseRequest request = waiter.request();
             documents.add(new LockDocument.Waiter(
-                    shown(request, reader),
+                    visibleLeaseId(request, reader),
                     request.holder(),
                     documents.size() + 1,
                     request.mode(),
@@ -66,7 +66,7 @@ public final class LockDocuments {
         return documents;
     }
 
-    private static Optional<LeaseId> shown(LeaseRequest request, Principal reader) {
+    private static Optional<LeaseId> visibleLeaseId(LeaseRequest request, Principal reader) {
         return reader.speaksFor(request.subject()) ? Optional.of(request.key().leaseId()) : Optional.empty();
     }
 }
