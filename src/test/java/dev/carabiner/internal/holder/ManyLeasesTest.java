@@ -75,8 +75,9 @@ final class ManyLeasesTest {
 
     private List<LockCommand> commands() {
         return cluster.sent.stream()
-                .flatMap(message -> message instanceof MemberMessage.Ask ask ? ask.items().stream() : Stream.empty())
-                .map(MemberMessage.Ask.Asked::command)
+                .flatMap(message ->
+                        message instanceof MemberMessage.Commands ask ? ask.items().stream() : Stream.empty())
+                .map(MemberMessage.Commands.ShardCommand::command)
                 .toList();
     }
 

@@ -62,7 +62,8 @@ final class BacklogTest {
 
     private long sent(Class<? extends LockCommand> kind) {
         return cluster.sent.stream()
-                .flatMap(message -> message instanceof MemberMessage.Ask ask ? ask.items().stream() : Stream.empty())
+                .flatMap(message ->
+                        message instanceof MemberMessage.Commands ask ? ask.items().stream() : Stream.empty())
                 .filter(item -> kind.isInstance(item.command()))
                 .count();
     }

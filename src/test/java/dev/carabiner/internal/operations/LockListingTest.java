@@ -204,7 +204,7 @@ final class LockListingTest {
         hold(List.of("a", "b", "c"));
         boolean[] released = {false};
         spy = message -> {
-            boolean names = message instanceof MemberMessage.Answer answer
+            boolean names = message instanceof MemberMessage.Replies answer
                     && answer.items().stream()
                             .anyMatch(
                                     item -> item.reply() instanceof dev.carabiner.internal.lock.rules.LockReply.Names);

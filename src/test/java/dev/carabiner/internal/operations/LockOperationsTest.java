@@ -23,7 +23,7 @@ final class LockOperationsTest {
     }
 
     private static boolean tellsOfABreak(MemberMessage message) {
-        return message instanceof MemberMessage.Answer answer
+        return message instanceof MemberMessage.Replies answer
                 && answer.items().stream().anyMatch(item -> item.reply() instanceof LockReply.Broken);
     }
 

@@ -39,7 +39,7 @@ final class OwnerCrashTest {
     @Test
     void release_committedByTheDeadOwner_saysThatItWasRepeated() {
         cluster.hold("m2", "a");
-        cluster.lose((to, message) -> message instanceof MemberMessage.Answer);
+        cluster.lose((to, message) -> message instanceof MemberMessage.Replies);
         Future<?> released = release("a");
         cluster.time.passMillis(50);
         assertThat(cluster.holders()).isEmpty();

@@ -31,7 +31,7 @@ final class SessionLeasesTest {
     @Test
     void closedByClient_whileARenewalIsUnanswered_endsTheLease() {
         cluster.now(leases.acquire(LockTestCluster.request("a"), 0, true));
-        cluster.lose((to, message) -> message instanceof MemberMessage.Ask);
+        cluster.lose((to, message) -> message instanceof MemberMessage.Commands);
         Future<Renewed> renewal = renew(leases, "a");
         cluster.time.passMillis(10);
         leases.closedByClient();
@@ -46,7 +46,7 @@ final class SessionLeasesTest {
     @Test
     void closedByClient_whileAnotherSocketRenews_leavesTheLeaseToIt() {
         cluster.now(leases.acquire(LockTestCluster.request("a"), 0, true));
-        cluster.lose((to, message) -> message instanceof MemberMessage.Ask);
+        cluster.lose((to, message) -> message instanceof MemberMessage.Commands);
         Future<Renewed> renewal = renew(session(), "a");
         leases.closedByClient();
         leases.close();

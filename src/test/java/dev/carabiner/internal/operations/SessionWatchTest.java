@@ -88,7 +88,7 @@ final class SessionWatchTest {
         cluster.hold("m1", "a");
         // The owner knows of the watch, but reading the state takes a second attempt.
         int[] lost = {0};
-        cluster.lose((to, message) -> message instanceof MemberMessage.Ask ask
+        cluster.lose((to, message) -> message instanceof MemberMessage.Commands ask
                 && ask.items().stream().anyMatch(item -> item.command() instanceof LockCommand.Get)
                 && lost[0]++ == 0);
         Future<JsonObject> watching = start(LOCK);
@@ -129,7 +129,7 @@ final class SessionWatchTest {
     @Test
     void start_thatCannotRead_failsAndWatchesNoMoreThanBefore() {
         cluster.now(start(new Topic.Members()));
-        cluster.lose((to, message) -> message instanceof MemberMessage.Answer);
+        cluster.lose((to, message) -> message instanceof MemberMessage.Replies);
         Future<JsonObject> failed = start(new Topic.Members(), LOCK);
         cluster.time.passMillis(2_000);
         assertThat(code(failed)).isEqualTo(ErrorCode.UNAVAILABLE);
@@ -141,7 +141,7 @@ final class SessionWatchTest {
     @Test
     void start_thatFails_leavesWhatAnotherCallHasAskedForSince() {
         int[] lost = {0};
-        cluster.lose((to, message) -> message instanceof MemberMessage.Answer && lost[0]++ < 2);
+        cluster.lose((to, message) -> message instanceof MemberMessage.Replies && lost[0]++ < 2);
         Future<JsonObject> failed = session.start(of(LOCK));
         cluster.time.passMillis(1_750);
         assertThat(failed.isComplete()).isFalse();
@@ -193,7 +193,7 @@ final class SessionWatchTest {
 
     @Test
     void start_whileStatesAreRead_keepsNoMoreThanItsBound() {
-        cluster.lose((to, message) -> message instanceof MemberMessage.Answer);
+        cluster.lose((to, message) -> message instanceof MemberMessage.Replies);
         Future<JsonObject> reading = start(LOCK);
         for (int i = 0; i < SessionWatch.KEPT_BACK_LIMIT + 10; i++) {
             session.onEvent(

@@ -248,7 +248,7 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
     public Runnable sent(String from, String to, Buffer bytes) {
         MemberMessage message = MemberMessageCodec.decode(bytes);
         scheduler.detail(() -> from + " -> " + to + " " + message);
-        if (message instanceof MemberMessage.Ask ask) {
+        if (message instanceof MemberMessage.Commands ask) {
             return sent(to, ask);
         }
         if (message instanceof MemberMessage.Pushed pushed) {
@@ -262,7 +262,7 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
         if (message instanceof MemberMessage.Claimed claimed) {
             told.add(new Told(claimed.shard(), claimed.epoch(), to));
         }
-        if (message instanceof MemberMessage.Answer answer) {
+        if (message instanceof MemberMessage.Replies answer) {
             answer.items().forEach(item -> noteSaid(from, new AttemptId(to, item.number()), item.reply()));
         }
         return () -> {
@@ -297,7 +297,7 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
      * Notes a part of a handover. The handover counts as orderly once all waits have arrived; the
      * tombstones sent after them may be lost.
      */
-    private void heardHandover(String to, MemberMessage.HandedOver.Handed part) {
+    private void heardHandover(String to, MemberMessage.HandedOver.HandoverState part) {
         Set<Integer> parts =
                 handedParts.computeIfAbsent(new Handed(to, part.commitId(), 0, false), first -> new HashSet<>());
         parts.add(part.part().index());
@@ -311,16 +311,16 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
      * The key by which an answer finds its command. Reclaims get no answer and may share one
      * attempt id, so their keys also name the shard and the part.
      */
-    private static AttemptId name(MemberMessage.Ask.Asked item) {
+    private static AttemptId name(MemberMessage.Commands.ShardCommand item) {
         AttemptId origin = item.command().origin();
         return item.command() instanceof LockCommand.Reclaim reclaim
                 ? new AttemptId(origin.coordinator() + " " + item.shard() + " " + reclaim.part(), origin.number())
                 : origin;
     }
 
-    private Runnable sent(String to, MemberMessage.Ask ask) {
+    private Runnable sent(String to, MemberMessage.Commands ask) {
         List<Asked> items = new ArrayList<>();
-        for (MemberMessage.Ask.Asked item : ask.items()) {
+        for (MemberMessage.Commands.ShardCommand item : ask.items()) {
             if (item.command() instanceof LockCommand.RenewAll all) {
                 reached("a renewal in bulk");
                 int index = 0;

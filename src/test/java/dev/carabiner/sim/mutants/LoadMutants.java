@@ -42,7 +42,7 @@ final class LoadMutants {
                     "registers never shrink",
                     "Shards are gathered after a large table was emptied.",
                     failing("ManyLeasesTest#register_afterManyLeasesHaveEnded_isSmallAgain"),
-                    edit("StoredShard", "value.length() > 3 * liveBytes + 2 * LEAST_CHANGES", "false")));
+                    edit("StoredShard", "value.length() > 3 * liveBytes + 2 * MIN_CHANGE_BYTES", "false")));
 
     private LoadMutants() {}
 }

@@ -52,7 +52,7 @@ final class LoadTraffic implements SimBus.Tap {
     public Runnable sent(String from, String to, Buffer bytes) {
         Path path = new Path(Objects.requireNonNull(contexts.get(from)), Objects.requireNonNull(contexts.get(to)));
         MemberMessage message = MemberMessageCodec.decode(bytes);
-        if (message instanceof MemberMessage.Ask ask) {
+        if (message instanceof MemberMessage.Commands ask) {
             commands += ask.items().stream()
                     .filter(item -> !isPeriodic(item.command()))
                     .count();
@@ -78,12 +78,12 @@ final class LoadTraffic implements SimBus.Tap {
     }
 
     private long nanosOf(MemberMessage message) {
-        if (message instanceof MemberMessage.Ask ask) {
+        if (message instanceof MemberMessage.Commands ask) {
             return ask.items().stream()
                     .mapToLong(item -> commandNanos + entriesOf(item.command()) * commandNanos / 10)
                     .sum();
         }
-        if (message instanceof MemberMessage.Answer answer) {
+        if (message instanceof MemberMessage.Replies answer) {
             return answer.items().size() * commandNanos;
         }
         return message instanceof MemberMessage.Pushed pushed ? pushed.pushes().size() * commandNanos : commandNanos;

@@ -1,7 +1,7 @@
 package dev.carabiner.internal.lock.coordinator;
 
 import dev.carabiner.internal.base.trace.RequestId;
-import dev.carabiner.internal.lock.messages.MemberMessage.Ask;
+import dev.carabiner.internal.lock.messages.MemberMessage.Commands;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
@@ -181,7 +181,7 @@ public final class Call {
         sends++;
         LockCommand command = plan.command().apply(attempt);
         probe = command instanceof LockCommand.Upkeep ? route.leaseCommands : route.otherCommands;
-        route.outbox.send(owner, new Ask.Asked(target().shard(), command, request));
+        route.outbox.send(owner, new Commands.ShardCommand(target().shard(), command, request));
     }
 
     private void onReply(Long attempt, long sentNanos, LockReply reply) {

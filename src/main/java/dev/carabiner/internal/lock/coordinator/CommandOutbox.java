@@ -2,7 +2,7 @@ package dev.carabiner.internal.lock.coordinator;
 
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.messages.MemberMessage;
-import dev.carabiner.internal.lock.messages.MemberMessage.Ask;
+import dev.carabiner.internal.lock.messages.MemberMessage.Commands;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
@@ -35,7 +35,7 @@ public final class CommandOutbox {
     // Owned by the coordination context. Numbers only rise, so the first of each is its lowest.
     private final Map<Long, Consumer<LockReply>> awaitingReply = new LinkedHashMap<>();
     private final Set<Long> openOneWay = new LinkedHashSet<>();
-    private final Map<String, List<Ask.Asked>> byOwner = new LinkedHashMap<>();
+    private final Map<String, List<Commands.ShardCommand>> byOwner = new LinkedHashMap<>();
     private boolean flushScheduled;
     private long lastNumber;
 
@@ -54,8 +54,8 @@ public final class CommandOutbox {
     }
 
     /** Passes each reply to its attempt. Ignores a reply whose attempt is closed. */
-    public void onReplies(List<MemberMessage.Answer.Answered> replies) {
-        for (MemberMessage.Answer.Answered reply : replies) {
+    public void onReplies(List<MemberMessage.Replies.AttemptReply> replies) {
+        for (MemberMessage.Replies.AttemptReply reply : replies) {
             Consumer<LockReply> receiver = awaitingReply.remove(reply.number());
             if (receiver != null) {
                 receiver.accept(reply.reply());
@@ -89,10 +89,10 @@ public final class CommandOutbox {
 
     /** Sends a command that gets no reply. Nothing retries it. */
     void sendOneWay(String owner, int shard, LockCommand command) {
-        send(owner, new Ask.Asked(shard, command));
+        send(owner, new Commands.ShardCommand(shard, command));
     }
 
-    void send(String owner, Ask.Asked command) {
+    void send(String owner, Commands.ShardCommand command) {
         byOwner.computeIfAbsent(owner, member -> new ArrayList<>()).add(command);
         flushSoon();
     }
@@ -108,10 +108,10 @@ public final class CommandOutbox {
         beforeFlush.run();
         flushScheduled = false;
         long watermark = watermark();
-        Map<String, List<Ask.Asked>> leaving = new LinkedHashMap<>(byOwner);
+        Map<String, List<Commands.ShardCommand>> leaving = new LinkedHashMap<>(byOwner);
         byOwner.clear();
-        leaving.forEach(
-                (owner, commands) -> send.accept(owner, new Ask(ring.view().version(), memberId, watermark, commands)));
+        leaving.forEach((owner, commands) ->
+                send.accept(owner, new Commands(ring.view().version(), memberId, watermark, commands)));
     }
 
     private long watermark() {
@@ -122,8 +122,8 @@ public final class CommandOutbox {
             lowest = Math.min(lowest, openOneWay.iterator().next());
         }
         // An unsent command counts as open, or the owner would drop a one-way command on arrival.
-        for (List<Ask.Asked> commands : byOwner.values()) {
-            for (Ask.Asked item : commands) {
+        for (List<Commands.ShardCommand> commands : byOwner.values()) {
+            for (Commands.ShardCommand item : commands) {
                 lowest = Math.min(lowest, item.command().origin().number());
             }
         }

@@ -76,7 +76,7 @@ public final class Surveys {
                 new PendingSurvey(topic, new LinkedHashMap<>(), new LinkedHashMap<>(), Promise.promise());
         pending.put(number, survey);
         MemberMessage message =
-                new MemberMessage.Survey(view.version(), ports.memberId(), number, topic, query.encode());
+                new MemberMessage.Diagnostic(view.version(), ports.memberId(), number, topic, query.encode());
         for (Member member : view.members()) {
             survey.awaited().put(member.id(), member);
             send.accept(member.id(), message);
@@ -91,14 +91,15 @@ public final class Surveys {
         });
     }
 
-    public void onMessage(MemberMessage.Survey message) {
+    public void onMessage(MemberMessage.Diagnostic message) {
         UnaryOperator<JsonObject> topic = topics.get(message.topic());
         PendingSurvey survey = message.topic().isEmpty() ? pending.get(message.number()) : null;
         if (topic != null) {
             String response = topic.apply(new JsonObject(message.json())).encode();
             send.accept(
                     message.sender(),
-                    new MemberMessage.Survey(ring.view().version(), ports.memberId(), message.number(), "", response));
+                    new MemberMessage.Diagnostic(
+                            ring.view().version(), ports.memberId(), message.number(), "", response));
         } else if (survey != null) {
             Optional.ofNullable(survey.awaited().remove(message.sender()))
                     .ifPresent(member -> survey.responses().put(member, new JsonObject(message.json())));

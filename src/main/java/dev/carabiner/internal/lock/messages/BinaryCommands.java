@@ -31,7 +31,7 @@ final class BinaryCommands {
     private static final int CLOSE = 12;
 
     // From format 4 on.
-    private static final int KEEP = 13;
+    private static final int RELEASE_AFTER = 13;
     private static final int DOWNGRADE = 14;
 
     // From format 5 on.
@@ -74,7 +74,7 @@ final class BinaryCommands {
             case RELEASE ->
                 new LockCommand.Release(
                         origin, BinaryLocks.readKey(in), in.optional(BinaryLocks::readToken), readPrincipal(in));
-            case KEEP ->
+            case RELEASE_AFTER ->
                 new LockCommand.Keep(
                         origin,
                         BinaryLocks.readKey(in),
@@ -174,7 +174,7 @@ final class BinaryCommands {
 
         @Override
         public BinaryWriter keep(LockCommand.Keep command) {
-            BinaryLocks.writeKey(head(KEEP, command), command.key());
+            BinaryLocks.writeKey(head(RELEASE_AFTER, command), command.key());
             out.optional(command.token(), BinaryLocks::writeToken).number(command.afterMillis());
             return writePrincipal(out, command.principal());
         }

@@ -77,11 +77,11 @@ final class BinaryLocks {
     static HeldLease readLease(BinaryReader in, Function<BinaryReader, List<InvocationId>> grantedTo) {
         LeaseRequest request = readRequest(in);
         long first = in.number();
-        long keptMillis = first == 0 ? in.number() : 0;
-        long leftMillis = 0;
-        if (first == 0 && keptMillis == 0) {
-            leftMillis = in.number();
-            keptMillis = in.number();
+        long minimumHoldMillis = first == 0 ? in.number() : 0;
+        long checkpointMillis = 0;
+        if (first == 0 && minimumHoldMillis == 0) {
+            checkpointMillis = in.number();
+            minimumHoldMillis = in.number();
         }
         FencingToken token = new FencingToken(first == 0 ? in.number() : first);
         long ttlMillis = in.number();
@@ -92,8 +92,8 @@ final class BinaryLocks {
                 same ? request.ttlMillis() : ttlMillis,
                 in.number(),
                 grantedTo.apply(in),
-                keptMillis,
-                leftMillis);
+                minimumHoldMillis,
+                checkpointMillis);
     }
 
     /** Skips what {@link #writeLease} wrote. */

@@ -15,7 +15,7 @@ public record Interest(Set<LockName> names, Set<String> prefixes) {
     /**
      * The most names and prefixes that an interest distinguishes; beyond that it covers all locks.
      */
-    public static final int BOUND = 256;
+    public static final int SIZE_LIMIT = 256;
 
     public static final Interest NONE = new Interest(Set.of(), Set.of());
     public static final Interest ALL = new Interest(Set.of(), Set.of(""));
@@ -24,18 +24,18 @@ public record Interest(Set<LockName> names, Set<String> prefixes) {
         // Not Set.copyOf: its order differs between runs, and simulations must be repeatable.
         names = Collections.unmodifiableSet(new LinkedHashSet<>(names));
         prefixes = Collections.unmodifiableSet(new LinkedHashSet<>(prefixes));
-        if (names.size() + prefixes.size() > BOUND) {
+        if (names.size() + prefixes.size() > SIZE_LIMIT) {
             throw new IllegalArgumentException("interest: " + (names.size() + prefixes.size())
-                    + " names and prefixes (expected: at most " + BOUND + ")");
+                    + " names and prefixes (expected: at most " + SIZE_LIMIT + ")");
         }
     }
 
     /**
      * An interest in at least these locks; in all locks if the names and prefixes exceed
-     * {@link #BOUND}.
+     * {@link #SIZE_LIMIT}.
      */
     public static Interest of(Collection<LockName> names, Collection<String> prefixes) {
-        if (prefixes.contains("") || names.size() + prefixes.size() > BOUND) {
+        if (prefixes.contains("") || names.size() + prefixes.size() > SIZE_LIMIT) {
             return ALL;
         }
         return new Interest(new LinkedHashSet<>(names), new LinkedHashSet<>(prefixes));

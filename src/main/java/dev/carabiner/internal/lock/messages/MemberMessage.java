@@ -30,9 +30,9 @@ public sealed interface MemberMessage {
 
     /** One method for each kind of message. */
     interface Cases<R> {
-        R ask(Ask message);
+        R commands(Commands message);
 
-        R answer(Answer message);
+        R replies(Replies message);
 
         R pushed(Pushed message);
 
@@ -46,7 +46,7 @@ public sealed interface MemberMessage {
 
         R changed(Changed message);
 
-        R survey(Survey message);
+        R diagnostic(Diagnostic message);
     }
 
     /**
@@ -56,8 +56,9 @@ public sealed interface MemberMessage {
      * @param ackedBelow the coordinator's watermark: it needs no reply to attempts below this
      *     number
      */
-    record Ask(long ringVersion, String coordinator, long ackedBelow, List<Asked> items) implements MemberMessage {
-        public Ask {
+    record Commands(long ringVersion, String coordinator, long ackedBelow, List<ShardCommand> items)
+            implements MemberMessage {
+        public Commands {
             items = List.copyOf(items);
         }
 
@@ -67,31 +68,31 @@ public sealed interface MemberMessage {
          * @param request the request that the command belongs to, for the owner's log; nothing
          *     depends on it
          */
-        public record Asked(int shard, LockCommand command, Optional<RequestId> request) {
+        public record ShardCommand(int shard, LockCommand command, Optional<RequestId> request) {
             /** A command that belongs to no request. */
-            public Asked(int shard, LockCommand command) {
+            public ShardCommand(int shard, LockCommand command) {
                 this(shard, command, Optional.empty());
             }
         }
 
         @Override
         public <R> R match(Cases<R> cases) {
-            return cases.ask(this);
+            return cases.commands(this);
         }
     }
 
     /** Replies to a coordinator's numbered attempts. */
-    record Answer(long ringVersion, List<Answered> items) implements MemberMessage {
-        public Answer {
+    record Replies(long ringVersion, List<AttemptReply> items) implements MemberMessage {
+        public Replies {
             items = List.copyOf(items);
         }
 
         /** The reply to the attempt with this number. */
-        public record Answered(long number, LockReply reply) {}
+        public record AttemptReply(long number, LockReply reply) {}
 
         @Override
         public <R> R match(Cases<R> cases) {
-            return cases.answer(this);
+            return cases.replies(this);
         }
     }
 
@@ -137,7 +138,7 @@ public sealed interface MemberMessage {
      *
      * @param handed empty if the sender does not own the shard
      */
-    record HandedOver(long ringVersion, int shard, Optional<Handed> handed) implements MemberMessage {
+    record HandedOver(long ringVersion, int shard, Optional<HandoverState> handed) implements MemberMessage {
         /**
          * The soft state that is handed over, or a part of it.
          *
@@ -147,25 +148,25 @@ public sealed interface MemberMessage {
          * @param part which part of the whole this is
          * @param waitParts how many parts contain waits; they come first
          */
-        public record Handed(
+        public record HandoverState(
                 String commitId, SoftTransfer transfer, Map<String, Long> ackedBelow, Part part, int waitParts) {
-            public Handed {
+            public HandoverState {
                 ackedBelow = Map.copyOf(ackedBelow);
             }
 
-            public static Handed whole(String commitId, SoftTransfer transfer, Map<String, Long> ackedBelow) {
-                return new Handed(commitId, transfer, ackedBelow, Part.WHOLE, 1);
+            public static HandoverState whole(String commitId, SoftTransfer transfer, Map<String, Long> ackedBelow) {
+                return new HandoverState(commitId, transfer, ackedBelow, Part.WHOLE, 1);
             }
 
             /** Splits this into messages of at most {@code limit} waits or tombstones. */
-            public List<Handed> inParts(int most) {
-                List<SoftTransfer> parts = transfer.inParts(most);
+            public List<HandoverState> inParts(int limit) {
+                List<SoftTransfer> parts = transfer.inParts(limit);
                 int withWaits = (int)
                         parts.stream().filter(part -> !part.waits().isEmpty()).count();
-                List<Handed> handed = new ArrayList<>();
+                List<HandoverState> handed = new ArrayList<>();
                 for (SoftTransfer part : parts) {
                     Part which = new Part(handed.size(), parts.size());
-                    handed.add(new Handed(commitId, part, ackedBelow, which, withWaits));
+                    handed.add(new HandoverState(commitId, part, ackedBelow, which, withWaits));
                 }
                 return handed;
             }
@@ -211,10 +212,11 @@ public sealed interface MemberMessage {
      * @param number identifies the query at the member that sent it
      * @param topic empty in a response
      */
-    record Survey(long ringVersion, String sender, long number, String topic, String json) implements MemberMessage {
+    record Diagnostic(long ringVersion, String sender, long number, String topic, String json)
+            implements MemberMessage {
         @Override
         public <R> R match(Cases<R> cases) {
-            return cases.survey(this);
+            return cases.diagnostic(this);
         }
     }
 }

@@ -19,17 +19,17 @@ import java.util.Optional;
  */
 public final class MemberMessageCodec {
 
-    private static final int ASK = 1;
-    private static final int ANSWER = 2;
+    private static final int COMMANDS = 1;
+    private static final int REPLIES = 2;
     private static final int PUSHED = 3;
     private static final int CLAIMED = 4;
     private static final int HAND_OVER = 5;
     private static final int HANDED_OVER = 6;
     private static final int WATCHING = 7;
     private static final int CHANGED = 8;
-    private static final int SURVEY = 9;
+    private static final int DIAGNOSTIC = 9;
 
-    private static final int BYTES_A_COMMAND = 112;
+    private static final int BYTES_PER_COMMAND = 112;
 
     private MemberMessageCodec() {}
 
@@ -54,35 +54,36 @@ public final class MemberMessageCodec {
 
     private static MemberMessage read(BinaryReader in, int kind, long ringVersion) {
         return switch (kind) {
-            case ASK -> readAsk(in, ringVersion);
-            case ANSWER ->
-                new MemberMessage.Answer(
+            case COMMANDS -> readCommands(in, ringVersion);
+            case REPLIES ->
+                new MemberMessage.Replies(
                         ringVersion,
-                        in.list(r -> new MemberMessage.Answer.Answered(r.number(), BinaryReplies.read(r))));
+                        in.list(r -> new MemberMessage.Replies.AttemptReply(r.number(), BinaryReplies.read(r))));
             case PUSHED -> new MemberMessage.Pushed(ringVersion, in.list(BinaryReplies::readPush));
             case CLAIMED -> new MemberMessage.Claimed(ringVersion, in.smallNumber(), in.number(), in.id());
             case HAND_OVER -> new MemberMessage.HandOver(ringVersion, in.smallNumber(), in.number(), in.id());
             case HANDED_OVER ->
                 new MemberMessage.HandedOver(
-                        ringVersion, in.smallNumber(), in.optional(MemberMessageCodec::readHanded));
+                        ringVersion, in.smallNumber(), in.optional(MemberMessageCodec::readHandoverState));
             case WATCHING -> new MemberMessage.Watching(ringVersion, in.id(), readInterest(in));
             case CHANGED -> new MemberMessage.Changed(ringVersion, in.list(BinaryReplies::readChange));
-            case SURVEY -> new MemberMessage.Survey(ringVersion, in.id(), in.number(), in.text(), in.text());
+            case DIAGNOSTIC -> new MemberMessage.Diagnostic(ringVersion, in.id(), in.number(), in.text(), in.text());
             default -> throw new IllegalArgumentException("message: " + kind + " (expected: 1 to 9)");
         };
     }
 
-    private static MemberMessage.Ask readAsk(BinaryReader in, long ringVersion) {
+    private static MemberMessage.Commands readCommands(BinaryReader in, long ringVersion) {
         String coordinator = in.id();
         long ackedBelow = in.number();
-        return new MemberMessage.Ask(
-                ringVersion, coordinator, ackedBelow, in.list(r -> readAsked(r, coordinator, ackedBelow)));
+        return new MemberMessage.Commands(
+                ringVersion, coordinator, ackedBelow, in.list(r -> readShardCommand(r, coordinator, ackedBelow)));
     }
 
-    private static MemberMessage.Ask.Asked readAsked(BinaryReader in, String coordinator, long ackedBelow) {
+    private static MemberMessage.Commands.ShardCommand readShardCommand(
+            BinaryReader in, String coordinator, long ackedBelow) {
         int shard = in.smallNumber();
         String request = in.text(); // The empty text means no request, which saves a byte in each command.
-        return new MemberMessage.Ask.Asked(
+        return new MemberMessage.Commands.ShardCommand(
                 shard,
                 BinaryCommands.read(in, coordinator, ackedBelow),
                 request.isEmpty() ? Optional.empty() : Optional.of(new RequestId(request)));
@@ -93,7 +94,7 @@ public final class MemberMessageCodec {
         return new Interest(new LinkedHashSet<>(names), new LinkedHashSet<>(in.list(BinaryReader::text)));
     }
 
-    private static MemberMessage.HandedOver.Handed readHanded(BinaryReader in) {
+    private static MemberMessage.HandedOver.HandoverState readHandoverState(BinaryReader in) {
         String commitId = BinaryLocks.readCommitId(in);
         SoftTransfer transfer = new SoftTransfer(
                 in.list(r -> new SoftTransfer.MovedWait(BinaryCommands.readWait(r), r.id())),
@@ -110,7 +111,7 @@ public final class MemberMessageCodec {
         for (Map.Entry<String, Long> coordinator : in.list(r -> Map.entry(r.id(), r.number()))) {
             ackedBelow.put(coordinator.getKey(), coordinator.getValue());
         }
-        return new MemberMessage.HandedOver.Handed(
+        return new MemberMessage.HandedOver.HandoverState(
                 commitId, transfer, ackedBelow, BinaryCommands.readPart(in), in.smallNumber());
     }
 
@@ -121,9 +122,9 @@ public final class MemberMessageCodec {
         }
 
         @Override
-        public BinaryWriter ask(MemberMessage.Ask message) {
-            out.reserve(BYTES_A_COMMAND * message.items().size());
-            return head(ASK, message)
+        public BinaryWriter commands(MemberMessage.Commands message) {
+            out.reserve(BYTES_PER_COMMAND * message.items().size());
+            return head(COMMANDS, message)
                     .id(message.coordinator())
                     .number(message.ackedBelow())
                     .list(message.items(), (w, item) -> {
@@ -134,8 +135,8 @@ public final class MemberMessageCodec {
         }
 
         @Override
-        public BinaryWriter answer(MemberMessage.Answer message) {
-            return head(ANSWER, message).list(message.items(), (w, item) -> {
+        public BinaryWriter replies(MemberMessage.Replies message) {
+            return head(REPLIES, message).list(message.items(), (w, item) -> {
                 w.number(item.number());
                 BinaryReplies.write(w, item.reply());
             });
@@ -166,7 +167,7 @@ public final class MemberMessageCodec {
         public BinaryWriter handedOver(MemberMessage.HandedOver message) {
             return head(HANDED_OVER, message)
                     .number(message.shard())
-                    .optional(message.handed(), MemberMessageCodec::writeHanded);
+                    .optional(message.handed(), MemberMessageCodec::writeHandoverState);
         }
 
         @Override
@@ -183,8 +184,8 @@ public final class MemberMessageCodec {
         }
 
         @Override
-        public BinaryWriter survey(MemberMessage.Survey message) {
-            return head(SURVEY, message)
+        public BinaryWriter diagnostic(MemberMessage.Diagnostic message) {
+            return head(DIAGNOSTIC, message)
                     .id(message.sender())
                     .number(message.number())
                     .text(message.topic())
@@ -192,7 +193,7 @@ public final class MemberMessageCodec {
         }
     }
 
-    private static void writeHanded(BinaryWriter out, MemberMessage.HandedOver.Handed handed) {
+    private static void writeHandoverState(BinaryWriter out, MemberMessage.HandedOver.HandoverState handed) {
         out.item(handed.commitId(), BinaryLocks::writeCommitId)
                 .list(handed.transfer().waits(), (w, moved) -> {
                     BinaryCommands.writeWait(w, moved.what());

@@ -89,7 +89,7 @@ final class ShardChanges {
     }
 
     private static HeldLease readLease(BinaryReader in) {
-        return BinaryLocks.readLease(in, told -> told.list(BinaryLocks::readInvocation));
+        return BinaryLocks.readLease(in, rest -> rest.list(BinaryLocks::readInvocation));
     }
 
     private static void skipLease(BinaryReader in) {

@@ -24,7 +24,7 @@ import java.util.Set;
  * know the format refuses to touch the shard, because it would lose what it cannot read.
  */
 public final class ShardStateCodec {
-    private static final int BYTES_A_LEASE = 128;
+    private static final int BYTES_PER_LEASE = 128;
 
     private ShardStateCodec() {}
 
@@ -37,7 +37,7 @@ public final class ShardStateCodec {
         Map<String, Integer> coordinators = new LinkedHashMap<>();
         leases.forEach(lease -> lease.grantedTo()
                 .forEach(invocation -> coordinators.putIfAbsent(invocation.coordinator(), coordinators.size())));
-        return BinaryWriter.in(format, 64 + leases.size() * BYTES_A_LEASE)
+        return BinaryWriter.in(format, 64 + leases.size() * BYTES_PER_LEASE)
                 .number(state.epoch())
                 .optional(state.owner(), BinaryWriter::id)
                 .item(state.commitId(), BinaryLocks::writeCommitId)
@@ -63,7 +63,7 @@ public final class ShardStateCodec {
      */
     static Buffer encodeChange(ShardState next, Set<GrantId> changed, int format) {
         next.verify(changed);
-        BinaryWriter out = BinaryWriter.within(format, 64 + changed.size() * BYTES_A_LEASE)
+        BinaryWriter out = BinaryWriter.within(format, 64 + changed.size() * BYTES_PER_LEASE)
                 .item(next.commitId(), BinaryLocks::writeCommitId)
                 .number(next.lastToken().value());
         ShardChanges.write(out, next, changed);
@@ -80,7 +80,7 @@ public final class ShardStateCodec {
      *
      * @throws IllegalArgumentException if the bytes do not begin as a shard of a known format
      */
-    public static Optional<Ownership.Reign> reignOf(Buffer bytes) {
+    public static Optional<Ownership.Reign> ownerEpochOf(Buffer bytes) {
         BinaryReader in = new BinaryReader(bytes);
         in.readFormat("shard");
         long epoch = in.number();
@@ -130,8 +130,8 @@ public final class ShardStateCodec {
             ShardState state = new ShardState(epoch, owner, commitId, lastToken, leases, remaining);
             state.verify();
             return state;
-        } catch (IllegalStateException unsound) {
-            throw new IllegalArgumentException("shard: " + unsound.getMessage(), unsound);
+        } catch (IllegalStateException invalid) {
+            throw new IllegalArgumentException("shard: " + invalid.getMessage(), invalid);
         }
     }
 }

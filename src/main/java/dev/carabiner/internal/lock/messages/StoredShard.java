@@ -13,15 +13,15 @@ import java.util.Set;
  * ten leases or ten thousand. Once the changes are larger than the snapshot, the next commit writes
  * a new one.
  *
- * @param wholeBytes how many of the bytes are the snapshot
+ * @param snapshotBytes how many of the bytes are the snapshot
  * @param format in which the shard is written
  */
-public record StoredShard(ShardState state, GrowingBytes value, int wholeBytes, int format) {
+public record StoredShard(ShardState state, GrowingBytes value, int snapshotBytes, int format) {
     /** The bytes of changes that may always be appended, however small the snapshot is. */
-    private static final int LEAST_CHANGES = 1 << 10;
+    private static final int MIN_CHANGE_BYTES = 1 << 10;
 
     /** Writes the whole state in this format. */
-    public static StoredShard whole(ShardState state, int format) {
+    public static StoredShard snapshot(ShardState state, int format) {
         Buffer bytes = ShardStateCodec.encode(state, format);
         return new StoredShard(state, GrowingBytes.of(bytes), bytes.length(), format);
     }
@@ -43,7 +43,7 @@ public record StoredShard(ShardState state, GrowingBytes value, int wholeBytes, 
 
     /** Whether most bytes belong to leases that have ended, so that a new snapshot is due. */
     public boolean isBloated(long liveBytes) {
-        return value.length() > 3 * liveBytes + 2 * LEAST_CHANGES;
+        return value.length() > 3 * liveBytes + 2 * MIN_CHANGE_BYTES;
     }
 
     /**
@@ -58,11 +58,11 @@ public record StoredShard(ShardState state, GrowingBytes value, int wholeBytes, 
             return Optional.empty();
         }
         Buffer change = ShardStateCodec.encodeChange(next, changed, format);
-        int changes = value.length() - wholeBytes + change.length();
-        if (changes > Math.max(wholeBytes, LEAST_CHANGES)) {
+        int changes = value.length() - snapshotBytes + change.length();
+        if (changes > Math.max(snapshotBytes, MIN_CHANGE_BYTES)) {
             return Optional.empty();
         }
-        StoredShard extended = new StoredShard(next, value.plus(change), wholeBytes, format);
+        StoredShard extended = new StoredShard(next, value.plus(change), snapshotBytes, format);
         assert ShardStateCodec.decode(extended.bytes()).equals(next) : "a change is missing: " + next;
         return Optional.of(extended);
     }

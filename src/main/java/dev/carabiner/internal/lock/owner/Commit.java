@@ -104,7 +104,7 @@ final class Commit {
         ShardState next = content.withCommitId(commitId);
         int format = context.ring().view().format();
         Optional<StoredShard> extended = base.flatMap(here -> here.stored().extendedTo(next, here.changed(), format));
-        StoredShard written = extended.orElseGet(() -> StoredShard.whole(next, format));
+        StoredShard written = extended.orElseGet(() -> StoredShard.snapshot(next, format));
         last = Optional.of(written);
         Future<Boolean> write = write(written.bytes(), extended.isPresent());
         // Accept a success after the timeout too, or a slow register would never make progress.

@@ -1,6 +1,6 @@
 package dev.carabiner.internal.lock.owner;
 
-import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.Handed;
+import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.HandoverState;
 import dev.carabiner.internal.lock.rules.Part;
 import dev.carabiner.internal.lock.rules.SoftTransfer;
 import java.util.LinkedHashMap;
@@ -19,9 +19,9 @@ final class HandoverInbox {
     private static final int HANDOVER_LIMIT = 4;
 
     // Owned by the lane of the shard.
-    private final Map<String, NavigableMap<Integer, Handed>> handovers = new LinkedHashMap<>();
+    private final Map<String, NavigableMap<Integer, HandoverState>> handovers = new LinkedHashMap<>();
 
-    void add(Handed part) {
+    void add(HandoverState part) {
         handovers
                 .computeIfAbsent(part.commitId(), first -> new TreeMap<>())
                 .put(part.part().index(), part);
@@ -31,11 +31,11 @@ final class HandoverInbox {
     }
 
     /** Whether all parts of the same handover have arrived. */
-    boolean isWhole(Handed part) {
+    boolean isWhole(HandoverState part) {
         return partsOf(part.commitId()).size() == part.part().count();
     }
 
-    private NavigableMap<Integer, Handed> partsOf(String commitId) {
+    private NavigableMap<Integer, HandoverState> partsOf(String commitId) {
         return handovers.getOrDefault(commitId, new TreeMap<>());
     }
 
@@ -43,21 +43,21 @@ final class HandoverInbox {
      * Joins the received parts of the handover that made this commit. Empty unless they include all
      * waits, because a grant could overtake a missing wait.
      */
-    Optional<Handed> received(String commitId) {
-        NavigableMap<Integer, Handed> parts = partsOf(commitId);
+    Optional<HandoverState> received(String commitId) {
+        NavigableMap<Integer, HandoverState> parts = partsOf(commitId);
         if (parts.isEmpty()) {
             return Optional.empty();
         }
-        Handed any = parts.firstEntry().getValue();
+        HandoverState any = parts.firstEntry().getValue();
         for (int i = 0; i < any.waitParts(); i++) {
             if (!parts.containsKey(i)) {
                 return Optional.empty();
             }
         }
         List<SoftTransfer> transfers =
-                parts.values().stream().map(Handed::transfer).toList();
+                parts.values().stream().map(HandoverState::transfer).toList();
         return Optional.of(
-                new Handed(any.commitId(), SoftTransfer.ofParts(transfers), any.ackedBelow(), Part.WHOLE, 1));
+                new HandoverState(any.commitId(), SoftTransfer.ofParts(transfers), any.ackedBelow(), Part.WHOLE, 1));
     }
 
     void clear() {

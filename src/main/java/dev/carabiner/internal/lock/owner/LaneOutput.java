@@ -1,7 +1,7 @@
 package dev.carabiner.internal.lock.owner;
 
 import dev.carabiner.internal.lock.EndedLeases;
-import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.Handed;
+import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.HandoverState;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockChange;
 import dev.carabiner.internal.lock.rules.LockReply;
@@ -25,7 +25,7 @@ interface LaneOutput {
     void askToHandOver(String owner, int shard, long epoch);
 
     /** Replies to a handover request; {@code handed} is empty if there is nothing to hand over. */
-    void handOver(String successor, int shard, Optional<Handed> handed);
+    void handOver(String successor, int shard, Optional<HandoverState> handed);
 
     /** Returns the listener for leases that have ended. */
     EndedLeases ended();

@@ -3,7 +3,7 @@ package dev.carabiner.internal.lock.owner;
 import dev.carabiner.internal.lock.EndedLeases;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.messages.MemberMessage;
-import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.Handed;
+import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.HandoverState;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockChange;
 import dev.carabiner.internal.lock.rules.LockReply;
@@ -32,7 +32,7 @@ public final class Outbox implements LaneOutput {
     private final int bulk;
 
     // Owned by the coordination context.
-    private final Map<String, List<MemberMessage.Answer.Answered>> answers = new LinkedHashMap<>();
+    private final Map<String, List<MemberMessage.Replies.AttemptReply>> answers = new LinkedHashMap<>();
     private final Map<String, List<Push>> pushes = new LinkedHashMap<>();
     private final Map<String, List<LockChange>> changes = new LinkedHashMap<>();
     private boolean flushing;
@@ -57,7 +57,7 @@ public final class Outbox implements LaneOutput {
     public void answer(AttemptId to, LockReply reply) {
         logContext.answered(to, reply);
         answers.computeIfAbsent(to.coordinator(), member -> new ArrayList<>())
-                .add(new MemberMessage.Answer.Answered(to.number(), reply));
+                .add(new MemberMessage.Replies.AttemptReply(to.number(), reply));
         flushSoon();
     }
 
@@ -94,10 +94,10 @@ public final class Outbox implements LaneOutput {
     private void flush() {
         flushing = false;
         long version = ring.view().version();
-        Map<String, List<MemberMessage.Answer.Answered>> readyAnswers = takeAll(answers);
+        Map<String, List<MemberMessage.Replies.AttemptReply>> readyAnswers = takeAll(answers);
         Map<String, List<Push>> readyPushes = takeAll(pushes);
         Map<String, List<LockChange>> readyChanges = takeAll(changes);
-        readyAnswers.forEach((to, items) -> send.accept(to, new MemberMessage.Answer(version, items)));
+        readyAnswers.forEach((to, items) -> send.accept(to, new MemberMessage.Replies(version, items)));
         readyPushes.forEach((to, items) -> send.accept(to, new MemberMessage.Pushed(version, items)));
         // Send changes after the replies. Then a client that reads a lock and later receives a
         // change never mistakes the older state for the newer.
@@ -125,7 +125,7 @@ public final class Outbox implements LaneOutput {
     }
 
     @Override
-    public void handOver(String successor, int shard, Optional<Handed> handed) {
+    public void handOver(String successor, int shard, Optional<HandoverState> handed) {
         if (handed.isEmpty()) {
             send.accept(successor, new MemberMessage.HandedOver(ring.view().version(), shard, handed));
         } else {
@@ -137,7 +137,7 @@ public final class Outbox implements LaneOutput {
      * Sends one part per iteration of the event loop: 100,000 waits in one message would block this
      * loop, and the successor's, for a while.
      */
-    private void sendInParts(String successor, int shard, ArrayDeque<Handed> parts) {
+    private void sendInParts(String successor, int shard, ArrayDeque<HandoverState> parts) {
         send.accept(successor, new MemberMessage.HandedOver(ring.view().version(), shard, Optional.of(parts.remove())));
         if (!parts.isEmpty()) {
             Timers.Timer unused =

@@ -1,6 +1,6 @@
 package dev.carabiner.internal.lock.owner;
 
-import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.Handed;
+import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.HandoverState;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
 import dev.carabiner.internal.lock.messages.StoredShard;
 import dev.carabiner.internal.lock.rules.Now;
@@ -52,7 +52,7 @@ final class ShardClaim {
     private final LaneContext context;
     private final int shard;
     private final Register register;
-    private final Function<String, Optional<Handed>> handed;
+    private final Function<String, Optional<HandoverState>> handed;
     private final Promise<Optional<ShardLane.Serving>> outcome = Promise.promise();
 
     // Owned by the coordination context.
@@ -66,7 +66,7 @@ final class ShardClaim {
     private boolean closed;
 
     /** @param handed returns the soft state that was handed over with a commit id */
-    ShardClaim(LaneContext context, int shard, Register register, Function<String, Optional<Handed>> handed) {
+    ShardClaim(LaneContext context, int shard, Register register, Function<String, Optional<HandoverState>> handed) {
         this.context = context;
         this.shard = shard;
         this.register = register;
@@ -134,7 +134,7 @@ final class ShardClaim {
                 return;
             }
             Buffer bytes = found.result();
-            ifReadable(() -> Optional.ofNullable(bytes).flatMap(ShardStateCodec::reignOf), owner -> {
+            ifReadable(() -> Optional.ofNullable(bytes).flatMap(ShardStateCodec::ownerEpochOf), owner -> {
                 Optional<Ownership.Reign> living = owner.filter(reign -> isAnother(reign.owner(), view));
                 if (living.isPresent() && !asked.equals(living)) {
                     askToHandOver(living.get());
@@ -222,7 +222,7 @@ final class ShardClaim {
 
     private ShardLane.Serving begin(Optional<ShardState> found, StoredShard committed) {
         // The soft state belongs to exactly the state that the handover committed, to no later one.
-        Optional<Handed> orderly = found.map(ShardState::commitId).flatMap(handed);
+        Optional<HandoverState> orderly = found.map(ShardState::commitId).flatMap(handed);
         // Use the newest ring: a member that has joined during the claim may have waits already.
         Set<String> coordinators = new HashSet<>();
         context.ring().view().members().forEach(member -> coordinators.add(member.id()));
@@ -235,7 +235,7 @@ final class ShardClaim {
         SoftState soft = Ownership.begin(
                 found,
                 committed.state(),
-                orderly.map(Handed::transfer),
+                orderly.map(HandoverState::transfer),
                 coordinators,
                 context.coldStartGrace(),
                 context.memory(),

@@ -2,7 +2,7 @@ package dev.carabiner.internal.lock.owner;
 
 import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.LockObserver.Confirmation;
-import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.Handed;
+import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.HandoverState;
 import dev.carabiner.internal.lock.messages.StoredShard;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockCommand;
@@ -193,7 +193,7 @@ public final class ShardLane {
      * ended: the ring may name another member by now, and may change back before that member claims
      * the shard.
      */
-    public void handedOver(Optional<Handed> part) {
+    public void handedOver(Optional<HandoverState> part) {
         if (serving == null) {
             part.ifPresent(handed::add);
         }
@@ -433,7 +433,7 @@ public final class ShardLane {
                 .otherwise(Optional.empty())
                 .onSuccess(outcome -> {
                     busy = false;
-                    Optional<Handed> left = outcome.map(committed -> Handed.whole(
+                    Optional<HandoverState> left = outcome.map(committed -> HandoverState.whole(
                             committed.state().commitId(),
                             Ownership.transfer(now.state(), now.soft(), context.now()),
                             context.ackWatermarks().snapshot()));
@@ -447,7 +447,7 @@ public final class ShardLane {
                 });
     }
 
-    private void answerSuccessor(Optional<Handed> handed) {
+    private void answerSuccessor(Optional<HandoverState> handed) {
         Optional<String> member = successor;
         successor = Optional.empty();
         member.ifPresent(id -> context.output().handOver(id, shard, handed));

@@ -342,10 +342,10 @@ public final class LockMember {
     /** Handles each kind of message between members. */
     private final class OnMessage implements MemberMessage.Cases<Boolean> {
         @Override
-        public Boolean ask(MemberMessage.Ask message) {
+        public Boolean commands(MemberMessage.Commands message) {
             ackWatermarks.update(message.coordinator(), message.ackedBelow());
             Map<Integer, List<LockCommand>> byShard = new LinkedHashMap<>();
-            for (MemberMessage.Ask.Asked asked : message.items()) {
+            for (MemberMessage.Commands.ShardCommand asked : message.items()) {
                 asked.request().ifPresent(request -> logContext.arrived(request, asked.shard(), asked.command()));
                 hotLocks.heard(asked.command());
                 byShard.computeIfAbsent(asked.shard(), shard -> new ArrayList<>())
@@ -356,7 +356,7 @@ public final class LockMember {
         }
 
         @Override
-        public Boolean answer(MemberMessage.Answer message) {
+        public Boolean replies(MemberMessage.Replies message) {
             router.outbox().onReplies(message.items());
             return true;
         }
@@ -402,7 +402,7 @@ public final class LockMember {
         }
 
         @Override
-        public Boolean survey(MemberMessage.Survey message) {
+        public Boolean diagnostic(MemberMessage.Diagnostic message) {
             diagnosis.surveys().onMessage(message);
             return true;
         }

@@ -9,7 +9,7 @@ import dev.carabiner.Member;
 import dev.carabiner.MemberState;
 import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.lock.messages.MemberMessage;
-import dev.carabiner.internal.lock.messages.MemberMessage.Ask;
+import dev.carabiner.internal.lock.messages.MemberMessage.Commands;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.ports.ManualRing;
@@ -53,7 +53,7 @@ final class DrainedCoordinatorTest {
     }
 
     private static boolean withdraws(MemberMessage message) {
-        return message instanceof Ask ask
+        return message instanceof Commands ask
                 && ask.items().stream().anyMatch(item -> item.command() instanceof LockCommand.Withdraw);
     }
 
@@ -166,7 +166,7 @@ final class DrainedCoordinatorTest {
     @Test
     void letGo_grantOnItsWay_isDelivered() {
         queue();
-        cluster.lose((to, message) -> to.equals("m2") && message instanceof MemberMessage.Answer);
+        cluster.lose((to, message) -> to.equals("m2") && message instanceof MemberMessage.Replies);
         cluster.now(cluster.release("m1", "a"));
         cluster.member("m2").coordinator().redirect(key("b"), b);
         cluster.loseNothing();

@@ -50,7 +50,9 @@ final class EarlyConfirmationTest {
 
         cluster.now(release());
 
-        assertThat(cluster.sent).filteredOn(MemberMessage.Ask.class::isInstance).hasSize(1);
+        assertThat(cluster.sent)
+                .filteredOn(MemberMessage.Commands.class::isInstance)
+                .hasSize(1);
         assertThat(b.result().waitedMillis()).as("counts from the release").isEqualTo(100);
         cluster.time.passMillis(9_000);
         assertThat(cluster.holders()).containsExactly("b");

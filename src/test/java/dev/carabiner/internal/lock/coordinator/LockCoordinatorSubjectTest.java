@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.messages.MemberMessage;
-import dev.carabiner.internal.lock.messages.MemberMessage.Ask;
+import dev.carabiner.internal.lock.messages.MemberMessage.Commands;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockTestCluster;
@@ -93,7 +93,7 @@ final class LockCoordinatorSubjectTest {
     }
 
     private static boolean isWithdrawal(MemberMessage message) {
-        return message instanceof Ask ask
+        return message instanceof Commands ask
                 && ask.items().stream().anyMatch(item -> item.command() instanceof LockCommand.Withdraw);
     }
 }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.internal.lock.messages.MemberMessage;
-import dev.carabiner.internal.lock.messages.MemberMessage.Ask;
+import dev.carabiner.internal.lock.messages.MemberMessage.Commands;
 import dev.carabiner.internal.lock.rules.InvocationId;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockLimits;
@@ -32,7 +32,7 @@ final class LockCoordinatorTest {
     private final LockTestCluster cluster = LockTestCluster.served("m2");
 
     private static boolean asks(MemberMessage message, Predicate<LockCommand> which) {
-        return message instanceof Ask ask && ask.items().stream().anyMatch(item -> which.test(item.command()));
+        return message instanceof Commands ask && ask.items().stream().anyMatch(item -> which.test(item.command()));
     }
 
     private static boolean isConfirmation(MemberMessage message) {
@@ -131,7 +131,7 @@ final class LockCoordinatorTest {
 
     @Test
     void acquire_ownerIsSilent_isUnavailableWithinTwoSecondsAndUndone() {
-        cluster.lose((to, message) -> message instanceof MemberMessage.Answer);
+        cluster.lose((to, message) -> message instanceof MemberMessage.Replies);
         Future<Grant> tried = cluster.acquire("m2", "b", 0);
         cluster.time.passMillis(1_999);
         assertThat(code(tried)).isEqualTo(ErrorCode.UNAVAILABLE);
@@ -153,7 +153,7 @@ final class LockCoordinatorTest {
     void callerGone_grantOnItsWay_isUndone() {
         cluster.hold("m1", "a");
         Future<Grant> waiting = queued("b", 30_000);
-        cluster.lose((to, message) -> to.equals("m2") && message instanceof MemberMessage.Answer);
+        cluster.lose((to, message) -> to.equals("m2") && message instanceof MemberMessage.Replies);
         cluster.now(cluster.release("m1", "a"));
         assertThat(cluster.sent).filteredOn(LockCoordinatorTest::isConfirmation).isNotEmpty();
         cluster.member("m2").coordinator().callerGone(key("b"), waiting);
@@ -341,13 +341,13 @@ final class LockCoordinatorTest {
     @Test
     void grantFromQueue_thatLapses_goesBackToItsPlaceThoughItsAnswerWasLost() {
         cluster.hold("m1", "a");
-        cluster.lose((to, message) -> message instanceof MemberMessage.Answer && to.equals("m2"));
+        cluster.lose((to, message) -> message instanceof MemberMessage.Replies && to.equals("m2"));
         Future<Grant> early = cluster.acquire("m2", "b", 60_000);
         cluster.time.passMillis(10);
         Future<Grant> late = cluster.acquire("m1", "c", 60_000);
         cluster.time.passMillis(10);
-        cluster.lose(
-                (to, message) -> message instanceof Ask ask && ask.coordinator().equals("m2"));
+        cluster.lose((to, message) ->
+                message instanceof Commands ask && ask.coordinator().equals("m2"));
         cluster.now(cluster.release("m1", "a"));
         cluster.time.passMillis(3_000); // The grant lapses, and goes to c.
         assertThat(late.succeeded()).isTrue();
@@ -394,7 +394,7 @@ final class LockCoordinatorTest {
         many.ring(2, List.of("m3"), List.of("m2"));
         many.time.passMillis(1_000);
         assertThat(many.sent)
-                .allMatch(message -> !(message instanceof Ask ask)
+                .allMatch(message -> !(message instanceof Commands ask)
                         || ask.items().stream()
                                 .allMatch(item -> !(item.command() instanceof LockCommand.Reclaim reclaim)
                                         || reclaim.waits().size() <= LockLimits.DEFAULT.bulk()));
@@ -416,7 +416,7 @@ final class LockCoordinatorTest {
 
     @Test
     void unanswered_repeatFromWithinTheFailure_isANewInvocation() {
-        cluster.lose((to, message) -> message instanceof MemberMessage.Answer);
+        cluster.lose((to, message) -> message instanceof MemberMessage.Replies);
         List<Future<Grant>> again = new ArrayList<>();
         cluster.acquire("m2", "b", 0).onFailure(ignored -> again.add(cluster.acquire("m2", "b", 10_000)));
         cluster.time.passMillis(1_900);
@@ -446,7 +446,7 @@ final class LockCoordinatorTest {
     @Test
     void waitEnded_whileItIsBeingAskedFor_leavesItToTheAnswer() {
         cluster.hold("m1", "a");
-        cluster.lose((to, message) -> message instanceof MemberMessage.Answer && to.equals("m2"));
+        cluster.lose((to, message) -> message instanceof MemberMessage.Replies && to.equals("m2"));
         Future<Grant> asking = cluster.acquire("m2", "b", 30_000);
         cluster.time.passMillis(50);
         // This answers an earlier reclaim; the current request may still be granted.
@@ -482,7 +482,7 @@ final class LockCoordinatorTest {
 
     @Test
     void ownerOverloaded_earlierAttemptMayHaveBeenTaken_isUndone() {
-        cluster.lose((to, message) -> to.equals("m2") && message instanceof MemberMessage.Answer);
+        cluster.lose((to, message) -> to.equals("m2") && message instanceof MemberMessage.Replies);
         Future<Grant> tried = cluster.acquire("m2", "b", 10_000);
         cluster.time.passMillis(900);
         assertThat(cluster.holders()).containsExactly("b");
@@ -492,11 +492,12 @@ final class LockCoordinatorTest {
         long number = cluster.sent.stream()
                 .filter(LockCoordinatorTest::isAcquire)
                 .mapToLong(message ->
-                        ((Ask) message).items().get(0).command().origin().number())
+                        ((Commands) message).items().get(0).command().origin().number())
                 .max()
                 .orElseThrow();
         LockReply refused = new LockReply.Refused(Refusal.UNAVAILABLE, "full", java.util.Optional.empty());
-        cluster.replay("m2", new MemberMessage.Answer(1, List.of(new MemberMessage.Answer.Answered(number, refused))));
+        cluster.replay(
+                "m2", new MemberMessage.Replies(1, List.of(new MemberMessage.Replies.AttemptReply(number, refused))));
         cluster.time.passMillis(500);
         assertThat(code(tried)).isEqualTo(ErrorCode.UNAVAILABLE);
         assertThat(cluster.holders()).isEmpty();

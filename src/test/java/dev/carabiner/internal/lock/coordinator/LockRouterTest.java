@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.messages.MemberMessage;
-import dev.carabiner.internal.lock.messages.MemberMessage.Answer;
-import dev.carabiner.internal.lock.messages.MemberMessage.Ask;
+import dev.carabiner.internal.lock.messages.MemberMessage.Commands;
+import dev.carabiner.internal.lock.messages.MemberMessage.Replies;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockLimits;
@@ -35,7 +35,7 @@ final class LockRouterTest {
     private final ManualTime time = new ManualTime();
     private final ManualRing ring = new ManualRing();
     private final List<String> receivers = new ArrayList<>();
-    private final List<Ask> asks = new ArrayList<>();
+    private final List<Commands> asks = new ArrayList<>();
     private final LockRouter router = new LockRouter(
             new LockPorts("me", time, time, new ScriptedBus(), shard -> new ScriptedRegister(time)),
             ring,
@@ -45,7 +45,7 @@ final class LockRouterTest {
 
     private void sent(String to, MemberMessage message) {
         receivers.add(to);
-        asks.add((Ask) message);
+        asks.add((Commands) message);
     }
 
     private Call call(long millis) {
@@ -63,7 +63,7 @@ final class LockRouterTest {
     }
 
     private void answer(long number, LockReply reply) {
-        router.outbox().onReplies(List.of(new Answer.Answered(number, reply)));
+        router.outbox().onReplies(List.of(new Replies.AttemptReply(number, reply)));
     }
 
     private void close(String member) {
@@ -86,7 +86,8 @@ final class LockRouterTest {
             throw new IllegalStateException("a bug in the first caller");
         });
         router.outbox()
-                .onReplies(List.of(new Answer.Answered(number(0), REPLY), new Answer.Answered(number(1), REPLY)));
+                .onReplies(List.of(
+                        new Replies.AttemptReply(number(0), REPLY), new Replies.AttemptReply(number(1), REPLY)));
         assertThat(second.future().succeeded()).isTrue();
     }
 
@@ -287,7 +288,7 @@ final class LockRouterTest {
     private List<LockCommand> commands() {
         return asks.stream()
                 .flatMap(ask -> ask.items().stream())
-                .map(Ask.Asked::command)
+                .map(Commands.ShardCommand::command)
                 .toList();
     }
 
@@ -368,6 +369,6 @@ final class LockRouterTest {
         router.outbox().closeOneWay(reclaim);
         call(60_000).abandon();
 
-        assertThat(asks).extracting(Ask::ackedBelow).containsExactly(reclaim.number(), number(1));
+        assertThat(asks).extracting(Commands::ackedBelow).containsExactly(reclaim.number(), number(1));
     }
 }

@@ -113,7 +113,7 @@ final class DiagnosisTest {
         LeaseRequest own = request("a", "again", "");
         Future<Grant> wait = await("m2", own, hold("a", "alice"));
         cluster.lose((to, message) -> {
-            if (message instanceof MemberMessage.Answer answer
+            if (message instanceof MemberMessage.Replies answer
                     && answer.items().get(0).reply() instanceof LockReply.Document) {
                 cluster.member("m2").coordinator().callerGone(own.key(), wait);
             }
@@ -248,6 +248,6 @@ final class DiagnosisTest {
         Future<Grant> wait = await("m2", request("a", "again", ""), hold("a", "alice"));
         cluster.time.passMillis(8_000);
         assertThat(wait.isComplete()).isFalse();
-        assertThat(cluster.sent).noneMatch(MemberMessage.Survey.class::isInstance);
+        assertThat(cluster.sent).noneMatch(MemberMessage.Diagnostic.class::isInstance);
     }
 }

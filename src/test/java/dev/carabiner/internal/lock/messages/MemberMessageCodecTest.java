@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.base.binary.Garbled;
 import dev.carabiner.internal.base.trace.RequestId;
-import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.Handed;
+import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.HandoverState;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockValues;
 import io.vertx.core.buffer.Buffer;
@@ -29,23 +29,23 @@ final class MemberMessageCodecTest {
         return switch (kind) {
             case 0 -> {
                 String coordinator = values.text();
-                yield new MemberMessage.Ask(
+                yield new MemberMessage.Commands(
                         version,
                         coordinator,
                         values.number(),
                         values.list(
                                 4,
-                                () -> new MemberMessage.Ask.Asked(
+                                () -> new MemberMessage.Commands.ShardCommand(
                                         values.small(),
                                         values.command(values.random().nextInt(15), coordinator),
                                         values.maybe(() -> new RequestId("r-" + values.number())))));
             }
             case 1 ->
-                new MemberMessage.Answer(
+                new MemberMessage.Replies(
                         version,
                         values.list(
                                 4,
-                                () -> new MemberMessage.Answer.Answered(
+                                () -> new MemberMessage.Replies.AttemptReply(
                                         values.number(),
                                         values.reply(values.random().nextInt(13)))));
             case 2 ->
@@ -64,10 +64,10 @@ final class MemberMessageCodecTest {
         return Interest.of(values.list(4, values::lock), values.list(3, values::text));
     }
 
-    private static Handed handed(LockValues values) {
+    private static HandoverState handed(LockValues values) {
         Map<String, Long> ackedBelow = new HashMap<>();
         values.list(3, values::text).forEach(coordinator -> ackedBelow.put(coordinator, values.number()));
-        return new Handed(
+        return new HandoverState(
                 values.text(),
                 values.transfer(),
                 ackedBelow,
@@ -83,13 +83,14 @@ final class MemberMessageCodecTest {
     @Property(tries = 300)
     void decode_everyKindOfCommand_isTheSame(@ForAll long seed, @ForAll @IntRange(max = 14) int kind) {
         LockCommand command = new LockValues(seed).command(kind, "coordinator");
-        assertSame(new MemberMessage.Ask(1, "coordinator", 1, List.of(new MemberMessage.Ask.Asked(0, command))));
+        assertSame(new MemberMessage.Commands(
+                1, "coordinator", 1, List.of(new MemberMessage.Commands.ShardCommand(0, command))));
     }
 
     @Property(tries = 300)
     void decode_everyKindOfReply_isTheSame(@ForAll long seed, @ForAll @IntRange(max = 12) int kind) {
-        assertSame(new MemberMessage.Answer(
-                1, List.of(new MemberMessage.Answer.Answered(1, new LockValues(seed).reply(kind)))));
+        assertSame(new MemberMessage.Replies(
+                1, List.of(new MemberMessage.Replies.AttemptReply(1, new LockValues(seed).reply(kind)))));
     }
 
     @Property(tries = 100)
@@ -145,11 +146,11 @@ final class MemberMessageCodecTest {
 
     @Test
     void encode_forget_isRefused() {
-        MemberMessage ask = new MemberMessage.Ask(
+        MemberMessage ask = new MemberMessage.Commands(
                 1,
                 "coordinator",
                 1,
-                List.of(new MemberMessage.Ask.Asked(0, LockCommand.Forget.coordinator("coordinator"))));
+                List.of(new MemberMessage.Commands.ShardCommand(0, LockCommand.Forget.coordinator("coordinator"))));
         assertThatIllegalArgumentException().isThrownBy(() -> MemberMessageCodec.encode(ask, Format.NEWEST));
     }
 

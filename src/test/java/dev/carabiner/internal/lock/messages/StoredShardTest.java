@@ -63,11 +63,11 @@ final class StoredShardTest {
             @ForAll long seed, @ForAll @IntRange(min = 3, max = Format.NEWEST) int format) {
         LockValues values = new LockValues(seed);
         ShardState state = owned(values);
-        StoredShard stored = StoredShard.whole(state, format);
+        StoredShard stored = StoredShard.snapshot(state, format);
         for (int i = 0; i < 20; i++) {
             Set<GrantId> changed = new HashSet<>();
             ShardState next = mixed(state, owned(values), values, changed);
-            stored = stored.extendedTo(next, changed, format).orElseGet(() -> StoredShard.whole(next, format));
+            stored = stored.extendedTo(next, changed, format).orElseGet(() -> StoredShard.snapshot(next, format));
             state = next;
             assertThat(stored.state()).isEqualTo(state);
             assertThat(StoredShard.read(stored.bytes()).state()).isEqualTo(state);
@@ -94,7 +94,7 @@ final class StoredShardTest {
     @Test
     void extendedTo_manyTimes_writesTheWholeFromTimeToTime() {
         ShardState state = owned(new LockValues(1));
-        StoredShard whole = StoredShard.whole(state, Format.NEWEST);
+        StoredShard whole = StoredShard.snapshot(state, Format.NEWEST);
         StoredShard stored = whole;
         int times = 0;
         Optional<StoredShard> next = stored.extendedTo(state, Set.of(), Format.NEWEST);
@@ -110,10 +110,10 @@ final class StoredShardTest {
     @Test
     void extendedTo_anotherFormat_isEmpty() {
         ShardState state = owned(new LockValues(1));
-        StoredShard old = StoredShard.whole(state, Format.OLDEST);
+        StoredShard old = StoredShard.snapshot(state, Format.OLDEST);
 
         assertThat(old.extendedTo(state, Set.of(), Format.NEWEST)).isEmpty();
-        assertThat(StoredShard.whole(state, Format.NEWEST).extendedTo(state, Set.of(), Format.OLDEST))
+        assertThat(StoredShard.snapshot(state, Format.NEWEST).extendedTo(state, Set.of(), Format.OLDEST))
                 .isEmpty();
     }
 
@@ -133,7 +133,7 @@ final class StoredShardTest {
                 state.lastToken(),
                 Map.of(lock, state.leases().get(state.leases().lastKey())),
                 Map.of());
-        StoredShard stored = StoredShard.whole(state, Format.NEWEST);
+        StoredShard stored = StoredShard.snapshot(state, Format.NEWEST);
         assertThatIllegalStateException()
                 .isThrownBy(() -> stored.extendedTo(unsound, Set.of(grant), Format.NEWEST))
                 .withMessage("shard state: a lease stands under its own lock");

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.internal.lock.EndedLeases;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
-import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.Handed;
+import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.HandoverState;
 import dev.carabiner.internal.lock.messages.StoredShard;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockChange;
@@ -207,6 +207,6 @@ final class CommitTest {
         public void askToHandOver(String owner, int shard, long epoch) {}
 
         @Override
-        public void handOver(String successor, int shard, Optional<Handed> handed) {}
+        public void handOver(String successor, int shard, Optional<HandoverState> handed) {}
     }
 }

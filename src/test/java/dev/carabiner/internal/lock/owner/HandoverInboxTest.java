@@ -2,7 +2,7 @@ package dev.carabiner.internal.lock.owner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.Handed;
+import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.HandoverState;
 import dev.carabiner.internal.lock.rules.LeaseTombstone;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.SoftTransfer;
@@ -36,18 +36,20 @@ final class HandoverInboxTest {
     }
 
     private void add(String commitId, int... parts) {
-        List<Handed> all = Handed.whole(commitId, TRANSFER, Map.of()).inParts(1);
+        List<HandoverState> all =
+                HandoverState.whole(commitId, TRANSFER, Map.of()).inParts(1);
         for (int part : parts) {
             inbox.add(all.get(part));
         }
     }
 
     private Optional<SoftTransfer> received() {
-        return inbox.received("m1:1").map(Handed::transfer);
+        return inbox.received("m1:1").map(HandoverState::transfer);
     }
 
     private boolean isWhole() {
-        return inbox.isWhole(Handed.whole("m1:1", TRANSFER, Map.of()).inParts(1).get(0));
+        return inbox.isWhole(
+                HandoverState.whole("m1:1", TRANSFER, Map.of()).inParts(1).get(0));
     }
 
     @Test

@@ -88,10 +88,10 @@ final class RequestLogContextTest {
      */
     private static List<Optional<RequestId>> sentFor(LockTestCluster cluster) {
         return cluster.sent.stream()
-                .filter(MemberMessage.Ask.class::isInstance)
-                .flatMap(message -> ((MemberMessage.Ask) message).items().stream())
+                .filter(MemberMessage.Commands.class::isInstance)
+                .flatMap(message -> ((MemberMessage.Commands) message).items().stream())
                 .filter(item -> !(item.command() instanceof LockCommand.Reclaim))
-                .map(MemberMessage.Ask.Asked::request)
+                .map(MemberMessage.Commands.ShardCommand::request)
                 .toList();
     }
 

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests one shard's lane at its owner: when it answers, and what is lost with the shard. */
 final class ShardLaneTest {
     private static boolean isAnswer(MemberMessage message) {
-        return message instanceof MemberMessage.Answer;
+        return message instanceof MemberMessage.Replies;
     }
 
     private static ShardState anothers(LockTestCluster cluster) {
@@ -206,7 +206,7 @@ final class ShardLaneTest {
         cluster.time.passMillis(10);
         cluster.sent.stream().filter(ShardLaneTest::isAnswer).forEach(answers::add);
         assertThat(answers).hasSize(1);
-        assertThat(((MemberMessage.Answer) answers.get(0)).items().get(0).reply())
+        assertThat(((MemberMessage.Replies) answers.get(0)).items().get(0).reply())
                 .isInstanceOf(LockReply.Moved.class);
         assertThat(acquire.isComplete()).isFalse();
         // The stranger is no member, so the ring's owner claims the shard anew, and the request is
@@ -226,7 +226,7 @@ final class ShardLaneTest {
         cluster.time.passMillis(20);
         assertThat(cluster.sent.subList(before, cluster.sent.size()))
                 .filteredOn(ShardLaneTest::isAnswer)
-                .allMatch(message -> ((MemberMessage.Answer) message)
+                .allMatch(message -> ((MemberMessage.Replies) message)
                         .items().stream().allMatch(item -> item.reply() instanceof LockReply.Moved))
                 .isNotEmpty();
         assertThat(renewed.isComplete()).isFalse();
@@ -273,15 +273,15 @@ final class ShardLaneTest {
         cluster.register.write(Mishap.SILENT);
         cluster.acquire("m1", "a", 0).onComplete(ignored -> {});
         cluster.time.passMillis(5);
-        List<MemberMessage.Ask.Asked> looks = new ArrayList<>();
+        List<MemberMessage.Commands.ShardCommand> looks = new ArrayList<>();
         for (int i = 0; i < LaneInbox.COMMAND_LIMIT + 5; i++) {
-            looks.add(
-                    new MemberMessage.Ask.Asked(0, new LockCommand.Get(new AttemptId("m9", i), LockTestCluster.LOCK)));
+            looks.add(new MemberMessage.Commands.ShardCommand(
+                    0, new LockCommand.Get(new AttemptId("m9", i), LockTestCluster.LOCK)));
         }
         cluster.sent.clear();
-        cluster.replay("m1", new MemberMessage.Ask(1, "m9", 0, looks));
+        cluster.replay("m1", new MemberMessage.Commands(1, "m9", 0, looks));
         cluster.time.passMillis(10);
-        List<MemberMessage.Answer.Answered> refused = ((MemberMessage.Answer) cluster.sent.get(0)).items();
+        List<MemberMessage.Replies.AttemptReply> refused = ((MemberMessage.Replies) cluster.sent.get(0)).items();
         assertThat(refused).hasSize(5);
         LockReply.Refused refusal = (LockReply.Refused) refused.get(0).reply();
         assertThat(refusal.reason()).isEqualTo(Refusal.UNAVAILABLE);
@@ -351,8 +351,8 @@ final class ShardLaneTest {
         Future<Grant> first = cluster.acquire("m3", "b", 30_000);
         cluster.time.passMillis(100);
         cluster.kill("m1");
-        cluster.lose((to, message) ->
-                message instanceof MemberMessage.Ask ask && ask.coordinator().equals("m3"));
+        cluster.lose((to, message) -> message instanceof MemberMessage.Commands ask
+                && ask.coordinator().equals("m3"));
         cluster.ring(4, List.of("m2"), List.of("m3"));
         cluster.time.passMillis(10);
         // The old handover has no waits. With it, m2 would grant to the newcomer at once.
@@ -369,7 +369,7 @@ final class ShardLaneTest {
         LockTestCluster cluster = new LockTestCluster();
         cluster.add("m1", LockLimits.DEFAULT, Duration.ofSeconds(2));
         cluster.add("m2", LockLimits.DEFAULT, Duration.ofSeconds(2));
-        cluster.lose((to, message) -> message instanceof MemberMessage.Ask);
+        cluster.lose((to, message) -> message instanceof MemberMessage.Commands);
         cluster.ring(1, List.of("m1"), List.of("m2"));
         cluster.time.passMillis(100);
         cluster.loseNothing();
@@ -588,6 +588,7 @@ final class ShardLaneTest {
     }
 
     private static MemberMessage ask(long ackedBelow, LockCommand command) {
-        return new MemberMessage.Ask(1, "m2", ackedBelow, List.of(new MemberMessage.Ask.Asked(0, command)));
+        return new MemberMessage.Commands(
+                1, "m2", ackedBelow, List.of(new MemberMessage.Commands.ShardCommand(0, command)));
     }
 }

@@ -28,7 +28,7 @@ final class ClosedConnectionsTest {
 
     @Test
     void answerLost_callerHasItAtOnce() {
-        lose(MemberMessage.Answer.class);
+        lose(MemberMessage.Replies.class);
         Future<Grant> grant = cluster.acquire("m2", "a", 0);
         cluster.time.passMillis(50);
         cluster.loseNothing();
@@ -82,7 +82,7 @@ final class ClosedConnectionsTest {
             cluster.time.passMillis(10);
         }
         assertThat(count(message -> message instanceof MemberMessage.Watching)).isBetween(2L, 8L);
-        assertThat(count(message -> message instanceof MemberMessage.Ask ask
+        assertThat(count(message -> message instanceof MemberMessage.Commands ask
                         && ask.items().stream().anyMatch(item -> item.command() instanceof LockCommand.Reclaim)))
                 .isBetween(2L, 8L);
     }

@@ -44,14 +44,14 @@ final class SharedDataLocksTest {
     /** From now on the owner is too busy to take such a command, and says so. */
     private void refuse(Class<? extends LockCommand> kind) {
         cluster.lose((to, message) -> {
-            if (!(message instanceof MemberMessage.Ask ask)
+            if (!(message instanceof MemberMessage.Commands ask)
                     || !kind.isInstance(ask.items().get(0).command())) {
                 return false;
             }
             LockReply busy = new LockReply.Refused(Refusal.UNAVAILABLE, "busy", Optional.empty());
             long number = ask.items().get(0).command().origin().number();
             soon(() -> cluster.replay(
-                    "m2", new MemberMessage.Answer(1, List.of(new MemberMessage.Answer.Answered(number, busy)))));
+                    "m2", new MemberMessage.Replies(1, List.of(new MemberMessage.Replies.AttemptReply(number, busy)))));
             return true;
         });
     }
