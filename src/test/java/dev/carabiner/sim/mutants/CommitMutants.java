@@ -8,8 +8,9 @@ import java.util.List;
 final class CommitMutants {
     private static final String LANE = "ShardLane";
     private static final String COMMIT = "Commit";
-    private static final String WRITE = "Commit commit = new Commit(context, register, now.bytes(), step.next())";
-    private static final String READ_IS_OURS = "if (now.bytes().equals(read.result())) { confirmed(now, step); }";
+    private static final String WRITE = "Commit commit = new Commit(context, register, current.bytes(), step.next())";
+    private static final String READ_IS_OURS =
+            "if (current.bytes().equals(read.result())) { confirmed(current, step); }";
 
     static final List<Mutant> ALL = List.of(
             Mutant.of(
@@ -18,54 +19,57 @@ final class CommitMutants {
                     edit(
                             LANE,
                             WRITE,
-                            "step.answers().forEach(answer -> context.output().answer(answer.to(), answer.reply()));"
+                            "step.answers().forEach(addressed -> context.output().reply(addressed.to(), addressed.reply()));"
                                     + WRITE)),
             Mutant.of(
                     "answer from memory",
                     "A batch that changed nothing is confirmed by a read.",
-                    edit(LANE, "confirm(now, step);", "confirmed(now, step);")),
+                    edit(LANE, "confirmByRead(current, step);", "confirmed(current, step);")),
             Mutant.of(
                     "any value confirms",
                     "The read must show the same commit id.",
-                    edit(LANE, "if (now.bytes().equals(read.result()))", "if (read.result() != null)")),
+                    edit(LANE, "if (current.bytes().equals(read.result()))", "if (read.result() != null)")),
             Mutant.of(
                     "a confirmation lasts a second",
                     "Each batch needs a read of its own; an earlier one says nothing of now.",
                     edit(LANE, "private boolean busy;", "private boolean busy; private long sureNanos;"),
                     edit(
                             LANE,
-                            "confirm(now, step);",
-                            "if (context.now().nanos() - sureNanos < 1_000_000_000L) confirmed(now, step);"
-                                    + " else confirm(now, step);"),
-                    edit(LANE, "serving = now; context", "serving = now; sureNanos = context.now().nanos(); context")),
+                            "confirmByRead(current, step);",
+                            "if (context.now().nanos() - sureNanos < 1_000_000_000L) confirmed(current, step);"
+                                    + " else confirmByRead(current, step);"),
+                    edit(
+                            LANE,
+                            "serving = current; context",
+                            "serving = current; sureNanos = context.now().nanos(); context")),
             Mutant.of(
                     "a read under way confirms what came later",
                     "The read is sent after the last command of its batch has arrived.",
                     edit(LANE, READ_IS_OURS, """
-                            if (now.bytes().equals(read.result())) {
-                                LockStep late = context.rules().step(now.state(), now.soft(),
+                            if (current.bytes().equals(read.result())) {
+                                LockStep late = context.rules().step(current.state(), current.soft(),
                                         inbox.next(context.limits().batch()), context.now());
-                                context.rules().confirmed(now.soft(), step, context.now().nanos());
-                                step.answers().forEach(answer -> context.output().answer(answer.to(), answer.reply()));
+                                context.rules().confirmed(current.soft(), step, context.now().nanos());
+                                step.answers().forEach(addressed -> context.output().reply(addressed.to(), addressed.reply()));
                                 step.pushes().forEach(context.output()::push);
                                 if (late.changed()) {
-                                    commit(now, late);
+                                    commit(current, late);
                                 } else {
-                                    confirmed(now, late);
+                                    confirmed(current, late);
                                 }
                             }""")),
             Mutant.of(
                     "two batches at once",
                     "From the moment a batch is formed until its outcome is known the shard answers nothing at all.",
-                    edit(LANE, "if (now == null || busy || closed)", "if (now == null || closed)")),
+                    edit(LANE, "if (current == null || busy || closed)", "if (current == null || closed)")),
             Mutant.of(
                     "an open outcome is a failure",
                     "Not applied yet is not: not applied. The same is written again until one of the writes wins.",
                     edit(COMMIT, "later(this::attempt);", "outcome.complete(Optional.empty());"),
-                    edit(LANE, "now.soft()), step); } else { lose(now, step); }", """
-                            now.soft()), step); } else {
+                    edit(LANE, "current.soft()), step); } else { lose(current, step); }", """
+                            current.soft()), step); } else {
                                 LockReply no = new LockReply.Moved(context.ring().view().version());
-                                step.answers().forEach(answer -> context.output().answer(answer.to(), no));
+                                step.answers().forEach(addressed -> context.output().reply(addressed.to(), no));
                                 pump();
                             }""")),
             Mutant.of(
@@ -104,25 +108,25 @@ final class CommitMutants {
                     edit(LANE, "LockStep step; try", "last = commands; LockStep step; try"),
                     edit(
                             LANE,
-                            "now.soft()), step); } else { lose(now, step); }",
-                            "now.soft()), step); } else { retryOrFail(now); }"),
-                    edit(LANE, "private void lose(Serving now, LockStep step) {", """
-                            private void retryOrFail(Serving now) {
+                            "current.soft()), step); } else { lose(current, step); }",
+                            "current.soft()), step); } else { retryOrFail(current); }"),
+                    edit(LANE, "private void lose(Serving current, LockStep step) {", """
+                            private void retryOrFail(Serving current) {
                                 busy = true;
-                                context.bounded(register.read()).onComplete(read -> {
+                                context.withTimeout(register.read()).onComplete(read -> {
                                     if (read.failed() || read.result() == null) {
-                                        due = Optional.of(context.timers().after(Commit.RETRY_DELAY, () -> retryOrFail(now)));
+                                        stepTimer = Optional.of(context.timers().after(Commit.RETRY_DELAY, () -> retryOrFail(current)));
                                         return;
                                     }
                                     busy = false;
                                     serving = new Serving(
-                                            dev.carabiner.internal.lock.messages.StoredShard.read(read.result()), now.soft());
+                                            dev.carabiner.internal.lock.messages.StoredShard.read(read.result()), current.soft());
                                     inbox.putBack(last);
                                     last = List.of();
                                     pump();
                                 });
                             }
-                            private void lose(Serving now, LockStep step) {""")));
+                            private void lose(Serving current, LockStep step) {""")));
 
     private CommitMutants() {}
 }

@@ -39,8 +39,8 @@ final class OwnerMutants {
                     edit(CLAIM, "private boolean closed;", "private boolean closed; private long startedNanos;"),
                     edit(
                             CLAIM,
-                            "Future<Optional<ShardLane.Serving>> run() { look();",
-                            "Future<Optional<ShardLane.Serving>> run() { startedNanos = context.now().nanos(); look();"),
+                            "Future<Optional<ShardLane.Serving>> run() { readRing();",
+                            "Future<Optional<ShardLane.Serving>> run() { startedNanos = context.now().nanos(); readRing();"),
                     edit(
                             CLAIM,
                             "Now now = context.now();",
@@ -105,7 +105,7 @@ final class OwnerMutants {
                     "the first part of a handover is the last awaited",
                     "While parts of a handover keep coming, the claimer waits for the rest.",
                     failing("ShardLaneTest#claim_whilePartsOfTheHandoverKeepComing_waitsForAllOfThem"),
-                    edit(CLAIM, "else if (handover.isPresent()) { awaitHandover(); }", "")),
+                    edit(CLAIM, "else if (handoverTimer.isPresent()) { awaitHandover(); }", "")),
             Mutant.of(
                     "a handover lasts as long as its parts keep coming",
                     "A former owner that never comes to an end delays a claim by 2 s at most.",

@@ -92,8 +92,8 @@ final class Commit {
     Future<Optional<StoredShard>> run() {
         try {
             attempt();
-        } catch (IllegalStateException unsound) {
-            outcome.fail(unsound);
+        } catch (IllegalStateException invalid) {
+            outcome.fail(invalid);
         }
         return outcome.future();
     }
@@ -108,14 +108,14 @@ final class Commit {
         last = Optional.of(written);
         Future<Boolean> write = write(written.bytes(), extended.isPresent());
         // Accept a success after the timeout too, or a slow register would never make progress.
-        write.onSuccess(stands -> {
-            if (stands) {
+        write.onSuccess(applied -> {
+            if (applied) {
                 resolved(Optional.of(written));
             }
         });
-        context.bounded(write).onComplete(done -> {
+        context.withTimeout(write).onComplete(done -> {
             if (done.failed()) {
-                noteIndeterminate();
+                markIndeterminate();
             }
             if (!isResolved()) {
                 resolve();
@@ -132,14 +132,14 @@ final class Commit {
     }
 
     private void resolve() {
-        context.bounded(register.read()).onComplete(read -> {
+        context.withTimeout(register.read()).onComplete(read -> {
             if (isResolved()) {
                 return;
             }
             if (read.failed()) {
-                noteIndeterminate();
+                markIndeterminate();
                 later(this::resolve);
-            } else if (stillOpen(read.result())) {
+            } else if (isUnchanged(read.result())) {
                 later(this::attempt);
             } else {
                 resolved(ours(read.result()));
@@ -148,14 +148,14 @@ final class Commit {
     }
 
     private void resolved(Optional<StoredShard> found) {
-        noteResolved();
+        clearIndeterminate();
         if (found.isEmpty()) {
             context.observer().commitLost(context.nowNanos() - beganNanos);
         }
         outcome.tryComplete(found);
     }
 
-    private void noteIndeterminate() {
+    private void markIndeterminate() {
         if (!indeterminate && !isResolved()) {
             indeterminate = true;
             onIndeterminate.run();
@@ -163,14 +163,14 @@ final class Commit {
         }
     }
 
-    private void noteResolved() {
+    private void clearIndeterminate() {
         if (indeterminate) {
             indeterminate = false;
             context.observer().indeterminateEnded();
         }
     }
 
-    private boolean stillOpen(@Nullable Buffer found) {
+    private boolean isUnchanged(@Nullable Buffer found) {
         return found == null ? expected == null : found.equals(expected);
     }
 

@@ -20,16 +20,16 @@ import java.util.Optional;
  * has three quarters as many commands as the previous round, but no longer than that round took. A
  * single caller never waits.
  *
- * <p>This only delays batches, each time by at most twice {@link #HOLD_LIMIT}. To the rules of
+ * <p>This only delays batches, each time by at most twice {@link #DELAY_LIMIT}. To the rules of
  * locks, that is the same as commands that arrive later.
  */
 final class GroupCommit {
     /** The longest that a round delays the next, so that one slow shard cannot stop the others. */
-    static final Duration HOLD_LIMIT = Duration.ofMillis(20);
+    static final Duration DELAY_LIMIT = Duration.ofMillis(20);
 
     private static final Logger LOG = System.getLogger(GroupCommit.class.getName());
 
-    private final boolean gathers;
+    private final boolean enabled;
     private final Timers timers;
     private final Ticker ticker;
 
@@ -55,18 +55,18 @@ final class GroupCommit {
         Round(long beganNanos, int commands) {
             this.beganNanos = beganNanos;
             this.commands = commands;
-            this.untilNanos = beganNanos + HOLD_LIMIT.toNanos();
+            this.untilNanos = beganNanos + DELAY_LIMIT.toNanos();
         }
 
         /** Requires less than its own size, or rounds could only grow under a steady load. */
-        boolean makesWayFor(int waiting) {
+        boolean allowsNextRound(int waiting) {
             return unconfirmed == 0 && waiting >= commands * 3 / 4;
         }
     }
 
-    /** @param gathers false lets each lane begin at once */
-    GroupCommit(boolean gathers, Timers timers, Ticker ticker) {
-        this.gathers = gathers;
+    /** @param enabled false lets each lane begin at once */
+    GroupCommit(boolean enabled, Timers timers, Ticker ticker) {
+        this.enabled = enabled;
         this.timers = timers;
         this.ticker = ticker;
         this.last = new Round(ticker.nanoTime(), 0);
@@ -79,13 +79,13 @@ final class GroupCommit {
      * @param lane the same object for each call of one lane
      * @param size how many commands its batch would have
      */
-    boolean admits(Runnable lane, int size) {
-        if (!gathers || beginning) {
+    boolean mayFormBatch(Runnable lane, int size) {
+        if (!enabled || beginning) {
             return true;
         }
         Integer before = lanes.put(lane, size);
         commands += before == null ? size : size - before;
-        look();
+        scheduleRound();
         return false;
     }
 
@@ -102,18 +102,18 @@ final class GroupCommit {
     private void confirmed(Round round) {
         if (--round.unconfirmed == 0 && round == last) {
             long nowNanos = ticker.nanoTime();
-            round.untilNanos = nowNanos + Math.min(nowNanos - round.beganNanos, HOLD_LIMIT.toNanos());
+            round.untilNanos = nowNanos + Math.min(nowNanos - round.beganNanos, DELAY_LIMIT.toNanos());
             cancelAlarm();
-            look();
+            scheduleRound();
         }
     }
 
-    private void look() {
+    private void scheduleRound() {
         if (scheduled || lanes.isEmpty()) {
             return;
         }
         long leftNanos = last.untilNanos - ticker.nanoTime();
-        if (leftNanos <= 0 || last.makesWayFor(commands)) {
+        if (leftNanos <= 0 || last.allowsNextRound(commands)) {
             scheduled = true;
             cancelAlarm();
             // Begin at the end of this iteration, to include all commands that it receives.
@@ -129,14 +129,14 @@ final class GroupCommit {
     }
 
     private void begin() {
-        List<Runnable> admitted = List.copyOf(lanes.keySet());
+        List<Runnable> waiting = List.copyOf(lanes.keySet());
         last = new Round(ticker.nanoTime(), commands);
         lanes.clear();
         commands = 0;
         scheduled = false;
         alarm = Optional.empty();
         beginning = true;
-        for (Runnable lane : admitted) {
+        for (Runnable lane : waiting) {
             try {
                 lane.run();
             } catch (RuntimeException | Error bug) { // Nothing else would run the other lanes.

@@ -31,7 +31,7 @@ final class HandoverInbox {
     }
 
     /** Whether all parts of the same handover have arrived. */
-    boolean isWhole(HandoverState part) {
+    boolean isComplete(HandoverState part) {
         return partsOf(part.commitId()).size() == part.part().count();
     }
 

@@ -5,8 +5,8 @@ import dev.carabiner.internal.values.LeaseKey;
 
 /** Counts the bytes of the commands that wait in all lanes of a member. */
 final class InboxMemory {
-    private static final long LEAST_LIMIT = 16 << 20;
-    private static final long MOST_LIMIT = 128 << 20;
+    private static final long LOWER_LIMIT = 16 << 20;
+    private static final long UPPER_LIMIT = 128 << 20;
 
     /** The approximate heap size of a command without its texts. */
     private static final int COMMAND_BYTES = 250;
@@ -18,7 +18,7 @@ final class InboxMemory {
 
     /** @param waitBytes the limit on waits, whose reclaims fill the inboxes in an outage */
     InboxMemory(long waitBytes) {
-        this.limitBytes = Math.min(MOST_LIMIT, Math.max(LEAST_LIMIT, waitBytes / 4));
+        this.limitBytes = Math.min(UPPER_LIMIT, Math.max(LOWER_LIMIT, waitBytes / 4));
     }
 
     /** The last quarter is reserved for renewals and releases. */
@@ -30,8 +30,8 @@ final class InboxMemory {
         int bytes = COMMAND_BYTES;
         if (command instanceof LockCommand.Acquire acquire) {
             bytes += acquire.request().bytes();
-        } else if (command instanceof LockCommand.Upkeep upkeep) {
-            for (LeaseKey key : upkeep.leases()) {
+        } else if (command instanceof LockCommand.Upkeep renewalOrRelease) {
+            for (LeaseKey key : renewalOrRelease.leases()) {
                 bytes += COMMAND_BYTES + key.lock().value().length();
             }
         } else if (command instanceof LockCommand.Reclaim reclaim) {

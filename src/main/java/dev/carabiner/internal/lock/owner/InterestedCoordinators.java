@@ -26,10 +26,10 @@ public final class InterestedCoordinators {
         this.ticker = ticker;
     }
 
-    private record Coordinator(Interest interest, long saidNanos) {}
+    private record Coordinator(Interest interest, long updatedNanos) {}
 
     /** Replaces the interest of a coordinator, which always sends all of it. */
-    public void heard(String coordinator, Interest interest) {
+    public void update(String coordinator, Interest interest) {
         forgetOld();
         if (interest.isEmpty()) {
             coordinators.remove(coordinator);
@@ -38,7 +38,7 @@ public final class InterestedCoordinators {
         }
     }
 
-    public void gone(String coordinator) {
+    public void remove(String coordinator) {
         coordinators.remove(coordinator);
     }
 
@@ -47,7 +47,7 @@ public final class InterestedCoordinators {
     }
 
     /** Returns the changes to send to each interested coordinator, in their order. */
-    Map<String, List<LockChange>> sort(List<LockChange> changes) {
+    Map<String, List<LockChange>> byCoordinator(List<LockChange> changes) {
         if (coordinators.isEmpty()) {
             return Map.of();
         }
@@ -69,6 +69,6 @@ public final class InterestedCoordinators {
 
     private void forgetOld() {
         long now = ticker.nanoTime();
-        coordinators.values().removeIf(coordinator -> now - coordinator.saidNanos() >= INTEREST_TIMEOUT.toNanos());
+        coordinators.values().removeIf(coordinator -> now - coordinator.updatedNanos() >= INTEREST_TIMEOUT.toNanos());
     }
 }

@@ -52,7 +52,7 @@ public final class LaneContext {
             LockPorts ports,
             SharedRing ring,
             LockSettings settings,
-            AckWatermarks numbers,
+            AckWatermarks ackWatermarks,
             LaneOutput output,
             RequestLogContext logContext) {
         this.memberId = ports.memberId();
@@ -63,7 +63,7 @@ public final class LaneContext {
         this.ring = ring;
         this.limits = settings.limits();
         this.rules = new LockRules(settings.limits());
-        this.ackWatermarks = numbers;
+        this.ackWatermarks = ackWatermarks;
         this.output = output;
         this.logContext = logContext;
         this.memory = new SoftMemory(
@@ -98,7 +98,7 @@ public final class LaneContext {
     }
 
     /** Returns the result of a call of the register, but fails if the call takes too long. */
-    <T> Future<T> bounded(Future<T> call) {
+    <T> Future<T> withTimeout(Future<T> call) {
         return deadlines.within(Commit.REGISTER_TIMEOUT, "register of a shard", call);
     }
 
@@ -107,7 +107,7 @@ public final class LaneContext {
     }
 
     /** Runs work that visits a whole shard. Large shards are spread over several iterations. */
-    void inTurn(@Nullable Buffer shard, Runnable step) {
+    void runPaced(@Nullable Buffer shard, Runnable step) {
         moves.run(shard == null ? 0 : shard.length(), step);
     }
 

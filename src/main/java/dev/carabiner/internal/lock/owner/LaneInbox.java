@@ -28,10 +28,10 @@ final class LaneInbox {
     static final int COMMAND_LIMIT = 20_000;
 
     /** The commands allowed when the memory is full, so that a stuck shard cannot stop others. */
-    private static final int OWN_COMMANDS = 4;
+    private static final int RESERVED_COMMANDS = 4;
 
     /** The number of waits in a reclaim that cost as much work as one command. */
-    private static final int WAITS_A_COMMAND = 4;
+    private static final int WAITS_PER_COMMAND = 4;
 
     /** The age by which the coordinator has given up on a command, unless it is a wait. */
     private static final Duration STALE_TIMEOUT = Duration.ofSeconds(4);
@@ -42,29 +42,29 @@ final class LaneInbox {
 
     // Owned by the coordination context.
     private final ArrayDeque<Slot> slots = new ArrayDeque<>();
-    private final Map<Repeat, Slot> repeats = new HashMap<>();
+    private final Map<RetryKey, Slot> byRetryKey = new HashMap<>();
     private int weight;
     private int reclaims;
     private long sweptNanos;
 
     /** Identifies a command and the later copies that can replace it. */
-    private sealed interface Repeat {}
+    private sealed interface RetryKey {}
 
-    private record SameWait(String coordinator, long invocation) implements Repeat {}
+    private record SameWait(String coordinator, long invocation) implements RetryKey {}
 
-    private record SamePart(String coordinator, int index) implements Repeat {}
+    private record SamePart(String coordinator, int index) implements RetryKey {}
 
     /** A place in the order of arrival. */
     private static final class Slot {
         LockCommand command;
         int bytes;
         boolean seenBySweep;
-        final Optional<Repeat> repeat;
+        final Optional<RetryKey> retryKey;
 
         Slot(LockCommand command) {
             this.command = command;
             this.bytes = InboxMemory.bytesOf(command);
-            this.repeat = repeatOf(command);
+            this.retryKey = retryKeyOf(command);
         }
     }
 
@@ -90,7 +90,7 @@ final class LaneInbox {
             sweep();
         }
         Slot slot = new Slot(command);
-        Slot earlier = slot.repeat.map(repeats::get).orElse(null);
+        Slot earlier = slot.retryKey.map(byRetryKey::get).orElse(null);
         if (earlier != null
                 && earlier.command.origin().number() < command.origin().number()) {
             count(earlier, -1);
@@ -99,7 +99,7 @@ final class LaneInbox {
             count(earlier, 1);
         } else if (slots.size() >= COMMAND_LIMIT) {
             return refusal("requests waiting for this shard", slots.size(), COMMAND_LIMIT);
-        } else if (slots.size() >= OWN_COMMANDS && !memory.hasRoomFor(command)) {
+        } else if (slots.size() >= RESERVED_COMMANDS && !memory.hasRoomFor(command)) {
             return refusal("bytes of requests waiting at the owner", memory.bytes, memory.limitBytes / 4 * 3);
         } else {
             add(slot);
@@ -131,12 +131,12 @@ final class LaneInbox {
         }
     }
 
-    private static Optional<LockReply> refusal(String what, long found, long limit) {
-        String message = what + ": " + found + " (expected: below " + limit + ")";
+    private static Optional<LockReply> refusal(String handover, long found, long limit) {
+        String message = handover + ": " + found + " (expected: below " + limit + ")";
         return Optional.of(new LockReply.Refused(Refusal.UNAVAILABLE, message, Optional.empty()));
     }
 
-    private static Optional<Repeat> repeatOf(LockCommand command) {
+    private static Optional<RetryKey> retryKeyOf(LockCommand command) {
         String coordinator = command.origin().coordinator();
         if (command instanceof LockCommand.Reclaim reclaim) {
             return Optional.of(new SamePart(coordinator, reclaim.part().index()));
@@ -168,12 +168,12 @@ final class LaneInbox {
      * Removes the next batch, in the order of arrival. If not all commands fit, the commands other
      * than renewals and releases get half of the batch.
      */
-    List<LockCommand> next(int most) {
+    List<LockCommand> next(int limit) {
         List<LockCommand> batch = new ArrayList<>();
         ArrayDeque<Slot> passed = new ArrayDeque<>();
         Set<LeaseKey> passedKeys = new HashSet<>();
-        int room = most;
-        int roomOfOthers = weight <= most ? most : Math.max(1, most / 2);
+        int room = limit;
+        int roomOfOthers = weight <= limit ? limit : Math.max(1, limit / 2);
         while (!slots.isEmpty() && room > 0) {
             Slot slot = slots.remove();
             LockCommand command = slot.command;
@@ -194,7 +194,8 @@ final class LaneInbox {
     }
 
     private static boolean mayPass(LockCommand command, Set<LeaseKey> passedKeys) {
-        return command instanceof LockCommand.Upkeep upkeep && Collections.disjoint(passedKeys, upkeep.leases());
+        return command instanceof LockCommand.Upkeep renewalOrRelease
+                && Collections.disjoint(passedKeys, renewalOrRelease.leases());
     }
 
     /** A reclaim needs no order: a command that ends one of its waits leaves a tombstone. */
@@ -202,7 +203,7 @@ final class LaneInbox {
         if (command instanceof LockCommand.Acquire acquire) {
             return List.of(acquire.request().key());
         }
-        return command instanceof LockCommand.Upkeep upkeep ? upkeep.leases() : List.of();
+        return command instanceof LockCommand.Upkeep renewalOrRelease ? renewalOrRelease.leases() : List.of();
     }
 
     private boolean isClosed(LockCommand command) {
@@ -222,12 +223,12 @@ final class LaneInbox {
 
     private void add(Slot slot) {
         slots.add(slot);
-        slot.repeat.ifPresent(same -> repeats.putIfAbsent(same, slot));
+        slot.retryKey.ifPresent(same -> byRetryKey.putIfAbsent(same, slot));
         count(slot, 1);
     }
 
     private void forget(Slot slot) {
-        slot.repeat.ifPresent(same -> repeats.remove(same, slot));
+        slot.retryKey.ifPresent(same -> byRetryKey.remove(same, slot));
         count(slot, -1);
     }
 
@@ -242,7 +243,7 @@ final class LaneInbox {
             return all.grants().size();
         }
         return command instanceof LockCommand.Reclaim reclaim
-                ? 1 + reclaim.waits().size() / WAITS_A_COMMAND
+                ? 1 + reclaim.waits().size() / WAITS_PER_COMMAND
                 : 1;
     }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
 
 /** Sends the messages of a lane. The lane calls it only with outcomes that are confirmed. */
 interface LaneOutput {
-    void answer(AttemptId to, LockReply reply);
+    void reply(AttemptId to, LockReply reply);
 
     void push(Push push);
 
@@ -22,7 +22,7 @@ interface LaneOutput {
     void announceClaim(int shard, long epoch);
 
     /** Requests a handover from the owner that the register names. */
-    void askToHandOver(String owner, int shard, long epoch);
+    void requestHandover(String owner, int shard, long epoch);
 
     /** Replies to a handover request; {@code handed} is empty if there is nothing to hand over. */
     void handOver(String successor, int shard, Optional<HandoverState> handed);

@@ -32,7 +32,7 @@ public final class Outbox implements LaneOutput {
     private final int bulk;
 
     // Owned by the coordination context.
-    private final Map<String, List<MemberMessage.Replies.AttemptReply>> answers = new LinkedHashMap<>();
+    private final Map<String, List<MemberMessage.Replies.AttemptReply>> replies = new LinkedHashMap<>();
     private final Map<String, List<Push>> pushes = new LinkedHashMap<>();
     private final Map<String, List<LockChange>> changes = new LinkedHashMap<>();
     private boolean flushing;
@@ -54,9 +54,9 @@ public final class Outbox implements LaneOutput {
     }
 
     @Override
-    public void answer(AttemptId to, LockReply reply) {
-        logContext.answered(to, reply);
-        answers.computeIfAbsent(to.coordinator(), member -> new ArrayList<>())
+    public void reply(AttemptId to, LockReply reply) {
+        logContext.replied(to, reply);
+        replies.computeIfAbsent(to.coordinator(), member -> new ArrayList<>())
                 .add(new MemberMessage.Replies.AttemptReply(to.number(), reply));
         flushSoon();
     }
@@ -69,13 +69,13 @@ public final class Outbox implements LaneOutput {
 
     @Override
     public void changed(List<LockChange> confirmed) {
-        interested.sort(confirmed).forEach((coordinator, wanted) -> {
+        interested.byCoordinator(confirmed).forEach((coordinator, wanted) -> {
             changes.computeIfAbsent(coordinator, member -> new ArrayList<>()).addAll(wanted);
             flushSoon();
         });
     }
 
-    public void tellEndsTo(EndedLeases listener) {
+    public void reportEndedLeasesTo(EndedLeases listener) {
         ended = listener;
     }
 
@@ -94,10 +94,10 @@ public final class Outbox implements LaneOutput {
     private void flush() {
         flushing = false;
         long version = ring.view().version();
-        Map<String, List<MemberMessage.Replies.AttemptReply>> readyAnswers = takeAll(answers);
+        Map<String, List<MemberMessage.Replies.AttemptReply>> readyReplies = takeAll(replies);
         Map<String, List<Push>> readyPushes = takeAll(pushes);
         Map<String, List<LockChange>> readyChanges = takeAll(changes);
-        readyAnswers.forEach((to, items) -> send.accept(to, new MemberMessage.Replies(version, items)));
+        readyReplies.forEach((to, items) -> send.accept(to, new MemberMessage.Replies(version, items)));
         readyPushes.forEach((to, items) -> send.accept(to, new MemberMessage.Pushed(version, items)));
         // Send changes after the replies. Then a client that reads a lock and later receives a
         // change never mistakes the older state for the newer.
@@ -120,7 +120,7 @@ public final class Outbox implements LaneOutput {
     }
 
     @Override
-    public void askToHandOver(String owner, int shard, long epoch) {
+    public void requestHandover(String owner, int shard, long epoch) {
         send.accept(owner, new MemberMessage.HandOver(ring.view().version(), shard, epoch, ports.memberId()));
     }
 

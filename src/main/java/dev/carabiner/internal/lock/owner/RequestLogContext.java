@@ -31,7 +31,7 @@ public final class RequestLogContext {
     private final String memberId;
 
     // Owned by the coordination context.
-    private final Map<AttemptId, RequestId> underWay = new LinkedHashMap<>() {
+    private final Map<AttemptId, RequestId> pending = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1L;
 
         @Override
@@ -46,7 +46,7 @@ public final class RequestLogContext {
 
     /** Records that a command has reached this owner. */
     public void arrived(RequestId request, int shard, LockCommand command) {
-        underWay.put(command.origin(), request);
+        pending.put(command.origin(), request);
         if (LOG.isLoggable(Level.DEBUG)) {
             LOG.log(
                     Level.DEBUG,
@@ -60,8 +60,8 @@ public final class RequestLogContext {
     }
 
     /** Logs the reply to a command, and forgets the command. */
-    void answered(AttemptId origin, LockReply reply) {
-        RequestId request = underWay.remove(origin);
+    void replied(AttemptId origin, LockReply reply) {
+        RequestId request = pending.remove(origin);
         if (request != null && LOG.isLoggable(Level.DEBUG)) {
             LOG.log(Level.DEBUG, "request {0}: {1} answers {2}", request, memberId, kind(reply));
         }
@@ -70,7 +70,7 @@ public final class RequestLogContext {
     /** The requests that a step replies to, as far as they are known. */
     Requests of(LockStep step) {
         return new Requests(step.answers().stream()
-                .map(answer -> underWay.get(answer.to()))
+                .map(addressed -> pending.get(addressed.to()))
                 .flatMap(Stream::ofNullable)
                 .toList());
     }

@@ -52,30 +52,34 @@ final class ShardClaim {
     private final LaneContext context;
     private final int shard;
     private final Register register;
-    private final Function<String, Optional<HandoverState>> handed;
+    private final Function<String, Optional<HandoverState>> receivedHandover;
     private final Promise<Optional<ShardLane.Serving>> outcome = Promise.promise();
 
     // Owned by the coordination context.
-    private Optional<Ownership.Reign> asked = Optional.empty();
-    private Optional<Timers.Timer> handover = Optional.empty();
+    private Optional<Ownership.Reign> requestedFrom = Optional.empty();
+    private Optional<Timers.Timer> handoverTimer = Optional.empty();
     private long handoverEndNanos;
-    private long lookedNanos;
+    private long ringReadNanos;
     /** Whether the handover request was resent because the connection had closed. */
-    private boolean askedTwice;
+    private boolean requestResent;
 
     private boolean closed;
 
-    /** @param handed returns the soft state that was handed over with a commit id */
-    ShardClaim(LaneContext context, int shard, Register register, Function<String, Optional<HandoverState>> handed) {
+    /** @param receivedHandover returns the soft state that was handed over with a commit id */
+    ShardClaim(
+            LaneContext context,
+            int shard,
+            Register register,
+            Function<String, Optional<HandoverState>> receivedHandover) {
         this.context = context;
         this.shard = shard;
         this.register = register;
-        this.handed = handed;
+        this.receivedHandover = receivedHandover;
     }
 
     /** Starts the claim. Empty if the ring names another owner; never fails. */
     Future<Optional<ShardLane.Serving>> run() {
-        look();
+        readRing();
         return outcome.future();
     }
 
@@ -85,10 +89,10 @@ final class ShardClaim {
     }
 
     /** Receives a reply of the former owner; {@code all} if no more parts are to come. */
-    void heard(boolean all) {
-        if (handover.isPresent() && all) {
-            goOn();
-        } else if (handover.isPresent()) {
+    void onHandoverReply(boolean all) {
+        if (handoverTimer.isPresent() && all) {
+            stopAwaitingHandover();
+        } else if (handoverTimer.isPresent()) {
             awaitHandover();
         }
     }
@@ -100,46 +104,46 @@ final class ShardClaim {
      * one of the two loses the compare-and-set, as after a timeout.
      */
     void connectionClosed(String member) {
-        Optional<Ownership.Reign> former =
-                asked.filter(reign -> handover.isPresent() && reign.owner().equals(member));
-        if (former.isPresent() && askedTwice) {
-            goOn();
+        Optional<Ownership.Reign> former = requestedFrom.filter(
+                ownerEpoch -> handoverTimer.isPresent() && ownerEpoch.owner().equals(member));
+        if (former.isPresent() && requestResent) {
+            stopAwaitingHandover();
         } else if (former.isPresent()) {
-            askedTwice = true;
-            context.output().askToHandOver(member, shard, former.get().epoch());
+            requestResent = true;
+            context.output().requestHandover(member, shard, former.get().epoch());
         }
     }
 
-    private void look() {
+    private void readRing() {
         if (closed) {
             return;
         }
         // Use only a ring that was read after the claim began. An older one may be out of date.
-        lookedNanos = context.now().nanos();
+        ringReadNanos = context.now().nanos();
         context.ring().refresh().onComplete(view -> {
             if (view.failed()) {
-                later(this::look);
+                later(this::readRing);
             } else if (!context.owns(view.result(), shard)) {
                 outcome.complete(Optional.empty());
             } else {
-                read(view.result());
+                readRegister(view.result());
             }
         });
     }
 
-    private void read(RingView view) {
-        context.bounded(register.read()).onComplete(found -> {
+    private void readRegister(RingView view) {
+        context.withTimeout(register.read()).onComplete(found -> {
             if (found.failed()) {
-                later(this::look);
+                later(this::readRing);
                 return;
             }
             Buffer bytes = found.result();
             ifReadable(() -> Optional.ofNullable(bytes).flatMap(ShardStateCodec::ownerEpochOf), owner -> {
-                Optional<Ownership.Reign> living = owner.filter(reign -> isAnother(reign.owner(), view));
-                if (living.isPresent() && !asked.equals(living)) {
-                    askToHandOver(living.get());
+                Optional<Ownership.Reign> living = owner.filter(ownerEpoch -> isAnother(ownerEpoch.owner(), view));
+                if (living.isPresent() && !requestedFrom.equals(living)) {
+                    requestHandover(living.get());
                 } else {
-                    context.inTurn(
+                    context.runPaced(
                             bytes,
                             () -> ifReadable(
                                     () -> Optional.ofNullable(bytes).map(ShardStateCodec::decode),
@@ -155,7 +159,7 @@ final class ShardClaim {
             read = reading.get();
         } catch (IllegalArgumentException | IllegalStateException unreadable) {
             LOG.log(Level.ERROR, "shard " + shard + " cannot be claimed: " + unreadable.getMessage());
-            later(this::look);
+            later(this::readRing);
             return;
         }
         next.accept(read);
@@ -170,63 +174,63 @@ final class ShardClaim {
      * Requests a handover from the former owner. Without a handover, a claim could lose forever to
      * an owner that commits every millisecond.
      */
-    private void askToHandOver(Ownership.Reign reign) {
-        asked = Optional.of(reign);
-        askedTwice = false;
+    private void requestHandover(Ownership.Reign ownerEpoch) {
+        requestedFrom = Optional.of(ownerEpoch);
+        requestResent = false;
         handoverEndNanos = context.now().nanos() + WHOLE_HANDOVER_TIMEOUT.toNanos();
         awaitHandover();
-        context.output().askToHandOver(reign.owner(), shard, reign.epoch());
+        context.output().requestHandover(ownerEpoch.owner(), shard, ownerEpoch.epoch());
     }
 
     private void awaitHandover() {
-        handover.ifPresent(Timers.Timer::cancel);
+        handoverTimer.ifPresent(Timers.Timer::cancel);
         long leftNanos = Math.max(0, handoverEndNanos - context.now().nanos());
         Duration silence = Duration.ofNanos(Math.min(HANDOVER_TIMEOUT.toNanos(), leftNanos));
-        handover = Optional.of(context.timers().after(silence, this::goOn));
+        handoverTimer = Optional.of(context.timers().after(silence, this::stopAwaitingHandover));
     }
 
     /** Reads the ring again: by now it may name another member, which may be serving already. */
-    private void goOn() {
-        handover.ifPresent(Timers.Timer::cancel);
-        handover = Optional.empty();
-        look();
+    private void stopAwaitingHandover() {
+        handoverTimer.ifPresent(Timers.Timer::cancel);
+        handoverTimer = Optional.empty();
+        readRing();
     }
 
     private void claim(@Nullable Buffer bytes, Optional<ShardState> found) {
         if (isRingOld()) {
-            later(this::look);
+            later(this::readRing);
             return;
         }
         ShardState next = Ownership.claim(found, context.memberId(), !context.replicated(), context.now());
         new Commit(context, register, bytes, next)
                 .run()
-                .onComplete(outcomeOfWrite -> context.inTurn(bytes, () -> {
-                    boolean stands = outcomeOfWrite.succeeded()
+                .onComplete(outcomeOfWrite -> context.runPaced(bytes, () -> {
+                    boolean committed = outcomeOfWrite.succeeded()
                             && outcomeOfWrite.result().isPresent();
-                    if (stands && !isRingOld()) {
+                    if (committed && !isRingOld()) {
                         outcome.complete(
                                 Optional.of(begin(found, outcomeOfWrite.result().get())));
                     } else {
                         // Either another member commits to this register, perhaps a former owner
                         // that never received the request. Or the claim is committed, but took so
                         // long that it must be repeated.
-                        asked = Optional.empty();
-                        later(this::look);
+                        requestedFrom = Optional.empty();
+                        later(this::readRing);
                     }
                 }));
     }
 
     private boolean isRingOld() {
-        return context.now().nanos() - lookedNanos > RING_AGE_LIMIT.toNanos();
+        return context.now().nanos() - ringReadNanos > RING_AGE_LIMIT.toNanos();
     }
 
     private ShardLane.Serving begin(Optional<ShardState> found, StoredShard committed) {
         // The soft state belongs to exactly the state that the handover committed, to no later one.
-        Optional<HandoverState> orderly = found.map(ShardState::commitId).flatMap(handed);
+        Optional<HandoverState> orderly = found.map(ShardState::commitId).flatMap(receivedHandover);
         // Use the newest ring: a member that has joined during the claim may have waits already.
         Set<String> coordinators = new HashSet<>();
         context.ring().view().members().forEach(member -> coordinators.add(member.id()));
-        orderly.ifPresent(what -> what.ackedBelow().forEach((coordinator, lowest) -> {
+        orderly.ifPresent(handover -> handover.ackedBelow().forEach((coordinator, lowest) -> {
             if (coordinators.contains(coordinator)) { // A departed member's watermark would never be dropped.
                 context.ackWatermarks().update(coordinator, lowest);
             }

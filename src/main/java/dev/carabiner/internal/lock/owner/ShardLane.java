@@ -55,8 +55,8 @@ public final class ShardLane {
     private boolean closed;
     private boolean wantsCheckpoints;
     private Optional<String> successor = Optional.empty();
-    private final HandoverInbox handed = new HandoverInbox();
-    private Optional<Timers.Timer> due = Optional.empty();
+    private final HandoverInbox handoverInbox = new HandoverInbox();
+    private Optional<Timers.Timer> stepTimer = Optional.empty();
 
     /** Wakes the lane at its next deadline, or before. */
     private Optional<Timers.Timer> alarm = Optional.empty();
@@ -102,13 +102,13 @@ public final class ShardLane {
     /** Queues commands. The lane replies once the register has confirmed their outcome. */
     public void offer(List<LockCommand> commands) {
         for (LockCommand command : commands) {
-            inbox.offer(command).ifPresent(refused -> context.output().answer(command.origin(), refused));
+            inbox.offer(command).ifPresent(refused -> context.output().reply(command.origin(), refused));
         }
         if (isIdle()) {
             ringChanged();
         }
         if (isIdle()) {
-            refuseAll(inbox.drain());
+            replyMoved(inbox.drain());
         }
         pump();
     }
@@ -125,14 +125,14 @@ public final class ShardLane {
     }
 
     private void startClaim() {
-        ShardClaim started = new ShardClaim(context, shard, register, handed::received);
+        ShardClaim started = new ShardClaim(context, shard, register, handoverInbox::received);
         claim = started;
         started.run().onSuccess(outcome -> {
             claim = null;
             if (outcome.isPresent()) {
                 Serving claimed = outcome.get();
                 serving = claimed;
-                handed.clear();
+                handoverInbox.clear();
                 LOG.log(
                         Level.DEBUG,
                         "shard {0} claimed, epoch {1}",
@@ -142,8 +142,8 @@ public final class ShardLane {
                 context.output().announceClaim(shard, claimed.state().epoch());
                 pump();
             } else {
-                refuseAll(inbox.drain());
-                answerSuccessor(Optional.empty());
+                replyMoved(inbox.drain());
+                replyToSuccessor(Optional.empty());
             }
         });
     }
@@ -154,25 +154,25 @@ public final class ShardLane {
      */
     public void claimedByOther(long epoch) {
         if (claim == null) {
-            handed.clear(); // These handovers are obsolete now, and may be large.
+            handoverInbox.clear(); // These handovers are obsolete now, and may be large.
         }
         if (serving != null && serving.state().epoch() < epoch) {
-            look();
+            checkOwnership();
         }
     }
 
     /** Reads the register, in case the shard was lost and the announcement did not arrive. */
-    public void look() {
-        Serving now = serving;
-        if (now != null && !busy && !closed) {
+    public void checkOwnership() {
+        Serving current = serving;
+        if (current != null && !busy && !closed) {
             batchSize = 0;
             batchNanos = context.nowNanos();
-            confirm(now, nothing(now));
+            confirmByRead(current, emptyStep(current));
         }
     }
 
-    private static LockStep nothing(Serving now) {
-        return LockStep.nothing(now.state());
+    private static LockStep emptyStep(Serving current) {
+        return LockStep.nothing(current.state());
     }
 
     /**
@@ -195,11 +195,11 @@ public final class ShardLane {
      */
     public void handedOver(Optional<HandoverState> part) {
         if (serving == null) {
-            part.ifPresent(handed::add);
+            part.ifPresent(handoverInbox::add);
         }
         if (claim != null) {
             // The former owner replies to a resent request too, with an empty handover.
-            claim.heard(part.map(handed::isWhole).orElse(true));
+            claim.onHandoverReply(part.map(handoverInbox::isComplete).orElse(true));
         }
     }
 
@@ -224,7 +224,7 @@ public final class ShardLane {
     /** Stops all batches, timers and claims. The register keeps its state for the next owner. */
     public void close() {
         closed = true;
-        cancelDue();
+        cancelStepTimer();
         cancelAlarm();
         if (claim != null) {
             claim.close();
@@ -233,42 +233,43 @@ public final class ShardLane {
 
     /** Starts the lane's next piece of work, unless one is in progress. Every event ends here. */
     private void pump() {
-        Serving now = serving;
-        if (now == null || busy || closed) {
+        Serving current = serving;
+        if (current == null || busy || closed) {
             return;
         }
-        now.soft().storedIn(now.stored().format(), context.nowNanos());
+        current.soft().storedIn(current.stored().format(), context.nowNanos());
         if (wantsCheckpoints && successor.isEmpty()) {
             wantsCheckpoints = false;
             busy = true;
-            context.inTurn(now.bytes(), () -> {
+            context.runPaced(current.bytes(), () -> {
                 busy = false;
-                now.soft().checkpointAllBy(context.nowNanos());
+                current.soft().checkpointAllBy(context.nowNanos());
                 pump();
             });
-        } else if (successor.isPresent() && !now.soft().awaitsReclaims()) {
-            handOver(now);
-        } else if (!inbox.isEmpty() || isDue(now)) {
+        } else if (successor.isPresent() && !current.soft().awaitsReclaims()) {
+            handOver(current);
+        } else if (!inbox.isEmpty() || isDue(current)) {
             if (context.groupCommit()
-                    .admits(resume, Math.min(inbox.size(), context.limits().batch()))) {
-                runBatch(now);
+                    .mayFormBatch(
+                            resume, Math.min(inbox.size(), context.limits().batch()))) {
+                runBatch(current);
             }
-        } else if (context.ring().view().format() > now.stored().format()) {
+        } else if (context.ring().view().format() > current.stored().format()) {
             // Rewrite the shard in the new format: a later release will not read the old one.
-            commit(now, nothing(now));
+            commit(current, emptyStep(current));
         } else {
-            scheduleDue(now);
+            scheduleAlarm(current);
         }
     }
 
-    private boolean isDue(Serving now) {
-        OptionalLong next = now.soft().nextDueNanos();
+    private boolean isDue(Serving current) {
+        OptionalLong next = current.soft().nextDueNanos();
         return next.isPresent() && context.nowNanos() - next.getAsLong() >= 0;
     }
 
     /** Keeps an alarm that is early enough, because most commits postpone the next deadline. */
-    private void scheduleDue(Serving now) {
-        OptionalLong next = now.soft().nextDueNanos();
+    private void scheduleAlarm(Serving current) {
+        OptionalLong next = current.soft().nextDueNanos();
         if (next.isPresent() && (alarm.isEmpty() || next.getAsLong() - alarmNanos < 0)) {
             cancelAlarm();
             alarmNanos = next.getAsLong();
@@ -286,33 +287,33 @@ public final class ShardLane {
         alarm = Optional.empty();
     }
 
-    private void cancelDue() {
-        due.ifPresent(Timers.Timer::cancel);
-        due = Optional.empty();
+    private void cancelStepTimer() {
+        stepTimer.ifPresent(Timers.Timer::cancel);
+        stepTimer = Optional.empty();
     }
 
     /** Applies the next batch, and has the register confirm its step by a commit or a read. */
-    private void runBatch(Serving now) {
+    private void runBatch(Serving current) {
         List<LockCommand> commands = inbox.next(context.limits().batch());
-        now.soft().unreadReclaims(inbox.reclaims());
+        current.soft().unreadReclaims(inbox.reclaims());
         batchSize = commands.size();
         batchNanos = context.nowNanos();
         LockStep step;
         try {
-            step = context.rules().step(now.state(), now.soft(), commands, context.now());
+            step = context.rules().step(current.state(), current.soft(), commands, context.now());
         } catch (RuntimeException | Error bug) { // Such as an OutOfMemoryError in the middle of a change.
             // The state in memory cannot be trusted any more; the one in the register can.
             LOG.log(Level.ERROR, "shard " + shard + " is being claimed again", bug);
             inbox.putBack(commands);
-            lose(now, nothing(now));
+            lose(current, emptyStep(current));
             return;
         }
         if (step.changed()) {
-            commit(now, step);
+            commit(current, step);
         } else if (step.saysNothing() && commands.stream().noneMatch(ShardLane::reclaimsWaits)) {
-            scheduleOrPump();
+            pumpSoon();
         } else {
-            confirm(now, step);
+            confirmByRead(current, step);
         }
     }
 
@@ -325,30 +326,31 @@ public final class ShardLane {
                 && !reclaim.waits().isEmpty();
     }
 
-    private void scheduleOrPump() {
+    private void pumpSoon() {
         // An empty step needs no confirmation. The next may follow at once, in its own iteration of
         // the event loop.
-        cancelDue();
-        due = Optional.of(context.timers().after(inbox.isEmpty() ? Duration.ofMillis(1) : Duration.ZERO, this::pump));
+        cancelStepTimer();
+        stepTimer =
+                Optional.of(context.timers().after(inbox.isEmpty() ? Duration.ofMillis(1) : Duration.ZERO, this::pump));
     }
 
-    private void commit(Serving now, LockStep step) {
+    private void commit(Serving current, LockStep step) {
         busy = true;
-        cancelDue();
-        Commit commit = new Commit(context, register, now.bytes(), step.next())
+        cancelStepTimer();
+        Commit commit = new Commit(context, register, current.bytes(), step.next())
                 .onIndeterminate(() -> warnOfIndeterminate(step));
-        if (!now.stored().isBloated(now.soft().leaseBytes())) {
-            commit = commit.changing(now.stored(), step.changedGrants());
+        if (!current.stored().isBloated(current.soft().leaseBytes())) {
+            commit = commit.changing(current.stored(), step.changedGrants());
         }
         context.groupCommit().track(commit.run()).onComplete(outcome -> {
             busy = false;
             if (outcome.failed()) {
                 LOG.log(Level.ERROR, "shard " + shard + " is being claimed again", outcome.cause());
-                lose(now, step);
+                lose(current, step);
             } else if (outcome.result().isPresent()) {
-                confirmed(new Serving(outcome.result().get(), now.soft()), step);
+                confirmed(new Serving(outcome.result().get(), current.soft()), step);
             } else {
-                lose(now, step);
+                lose(current, step);
             }
         });
     }
@@ -362,30 +364,30 @@ public final class ShardLane {
     }
 
     /** Confirms a step that changed nothing: the register must still hold the last commit. */
-    private void confirm(Serving now, LockStep step) {
+    private void confirmByRead(Serving current, LockStep step) {
         busy = true;
-        cancelDue();
-        context.groupCommit().track(context.bounded(register.read())).onComplete(read -> {
+        cancelStepTimer();
+        context.groupCommit().track(context.withTimeout(register.read())).onComplete(read -> {
             if (read.failed()) {
-                due = Optional.of(context.timers().after(Commit.RETRY_DELAY, () -> confirm(now, step)));
+                stepTimer = Optional.of(context.timers().after(Commit.RETRY_DELAY, () -> confirmByRead(current, step)));
                 return;
             }
             busy = false;
-            if (now.bytes().equals(read.result())) {
-                confirmed(now, step);
+            if (current.bytes().equals(read.result())) {
+                confirmed(current, step);
             } else {
-                lose(now, step);
+                lose(current, step);
             }
         });
     }
 
     /** Starts the terms of a confirmed step, and sends its replies, pushes and changes. */
-    private void confirmed(Serving now, LockStep step) {
-        serving = now;
-        context.rules().confirmed(now.soft(), step, context.nowNanos());
-        tellObserver(step);
-        for (LockStep.Answer answer : step.answers()) {
-            context.output().answer(answer.to(), answer.reply());
+    private void confirmed(Serving current, LockStep step) {
+        serving = current;
+        context.rules().confirmed(current.soft(), step, context.nowNanos());
+        notifyObserver(step);
+        for (LockStep.Answer addressed : step.answers()) {
+            context.output().reply(addressed.to(), addressed.reply());
         }
         step.pushes().forEach(context.output()::push);
         context.output().changed(step.changes());
@@ -395,7 +397,7 @@ public final class ShardLane {
         pump();
     }
 
-    private void tellObserver(LockStep step) {
+    private void notifyObserver(LockStep step) {
         LockObserver observer = context.observer();
         Confirmation by = step.changed() ? Confirmation.COMMIT : Confirmation.READ;
         observer.confirmed(by, batchSize, context.nowNanos() - batchNanos);
@@ -403,15 +405,19 @@ public final class ShardLane {
     }
 
     /** Gives up the shard and the step. Claims again if the ring still names this member. */
-    private void lose(Serving now, LockStep step) {
+    private void lose(Serving current, LockStep step) {
         context.observer().shardLost();
         if (!step.ended().isEmpty()) {
             context.output().ended().missed();
         }
-        LOG.log(Level.DEBUG, "shard {0} lost at epoch {1}", shard, now.state().epoch());
-        List<AttemptId> unanswered = new ArrayList<>(now.soft().unanswered());
-        step.answers().forEach(answer -> unanswered.add(answer.to()));
-        leave(unanswered);
+        LOG.log(
+                Level.DEBUG,
+                "shard {0} lost at epoch {1}",
+                shard,
+                current.state().epoch());
+        List<AttemptId> pending = new ArrayList<>(current.soft().unanswered());
+        step.answers().forEach(addressed -> pending.add(addressed.to()));
+        stopServing(pending);
         claimIfOwner();
     }
 
@@ -419,55 +425,55 @@ public final class ShardLane {
         context.ring().refresh().onComplete(view -> ringChanged());
     }
 
-    private void handOver(Serving now) {
+    private void handOver(Serving current) {
         busy = true;
-        cancelDue();
-        context.inTurn(now.bytes(), () -> commitHandover(now));
+        cancelStepTimer();
+        context.runPaced(current.bytes(), () -> commitHandover(current));
     }
 
-    private void commitHandover(Serving now) {
-        Now moment = context.now();
-        ShardState next = Ownership.handOver(now.state(), now.soft(), moment);
-        new Commit(context, register, now.bytes(), next)
+    private void commitHandover(Serving current) {
+        Now now = context.now();
+        ShardState next = Ownership.handOver(current.state(), current.soft(), now);
+        new Commit(context, register, current.bytes(), next)
                 .run()
                 .otherwise(Optional.empty())
                 .onSuccess(outcome -> {
                     busy = false;
                     Optional<HandoverState> left = outcome.map(committed -> HandoverState.whole(
                             committed.state().commitId(),
-                            Ownership.transfer(now.state(), now.soft(), context.now()),
+                            Ownership.transfer(current.state(), current.soft(), context.now()),
                             context.ackWatermarks().snapshot()));
-                    left.ifPresent(what -> context.observer().shardHandedOver());
-                    answerSuccessor(left);
-                    left.ifPresent(handed::add); // The ring may give the shard back before another claim.
-                    leave(now.soft().unanswered());
+                    left.ifPresent(handover -> context.observer().shardHandedOver());
+                    replyToSuccessor(left);
+                    left.ifPresent(handoverInbox::add); // The ring may give the shard back before another claim.
+                    stopServing(current.soft().unanswered());
                     // If the ring gave the shard back meanwhile, this lane was still serving and
                     // ignored that. No other event would start the claim.
                     claimIfOwner();
                 });
     }
 
-    private void answerSuccessor(Optional<HandoverState> handed) {
+    private void replyToSuccessor(Optional<HandoverState> handed) {
         Optional<String> member = successor;
         successor = Optional.empty();
         member.ifPresent(id -> context.output().handOver(id, shard, handed));
     }
 
-    private void leave(List<AttemptId> unanswered) {
+    private void stopServing(List<AttemptId> pending) {
         if (serving != null) {
             serving.soft().discard();
             serving = null;
         }
-        cancelDue();
+        cancelStepTimer();
         cancelAlarm();
-        answerSuccessor(Optional.empty());
-        List<AttemptId> all = new ArrayList<>(unanswered);
+        replyToSuccessor(Optional.empty());
+        List<AttemptId> all = new ArrayList<>(pending);
         all.addAll(inbox.drain());
-        refuseAll(all);
+        replyMoved(all);
     }
 
-    private void refuseAll(List<AttemptId> origins) {
+    private void replyMoved(List<AttemptId> origins) {
         LockReply moved = new LockReply.Moved(context.ring().view().version());
-        origins.forEach(origin -> context.output().answer(origin, moved));
+        origins.forEach(origin -> context.output().reply(origin, moved));
     }
 }

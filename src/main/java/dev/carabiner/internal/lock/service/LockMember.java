@@ -111,7 +111,7 @@ public final class LockMember {
         this.coordinator = new LockCoordinator(ports, router, shards, settings, context.waits());
         this.closedConnections = new ClosedConnections(ports, router, coordinator.reclaimer(), watches);
         this.diagnosis = Diagnosis.of(ports, new Surveys(ports, ring, this::send), settings.historyBytes(), this::read);
-        outbox.tellEndsTo(diagnosis.history());
+        outbox.reportEndedLeasesTo(diagnosis.history());
     }
 
     /** Claims the shards that the ring gives to this member, now and with every new ring. */
@@ -177,7 +177,7 @@ public final class LockMember {
         view.members().stream()
                 .filter(member -> !member.id().equals(ports.memberId()))
                 .forEach(member -> send(member.id(), look));
-        lanes.forEach(ShardLane::look);
+        lanes.forEach(ShardLane::checkOwnership);
     }
 
     /**
@@ -306,7 +306,7 @@ public final class LockMember {
 
     private void memberGone(String id) {
         ackWatermarks.forget(id);
-        interested.gone(id);
+        interested.remove(id);
         diagnosis.history().missed();
         if (leavers.contains(id)) {
             // The member drained, and has sent its callers to other coordinators. Their waits keep
@@ -391,7 +391,7 @@ public final class LockMember {
 
         @Override
         public Boolean watching(MemberMessage.Watching message) {
-            interested.heard(message.coordinator(), message.interest());
+            interested.update(message.coordinator(), message.interest());
             return true;
         }
 

@@ -192,7 +192,7 @@ final class CommitTest {
         }
 
         @Override
-        public void answer(AttemptId to, LockReply reply) {}
+        public void reply(AttemptId to, LockReply reply) {}
 
         @Override
         public void push(Push push) {}
@@ -204,7 +204,7 @@ final class CommitTest {
         public void announceClaim(int shard, long epoch) {}
 
         @Override
-        public void askToHandOver(String owner, int shard, long epoch) {}
+        public void requestHandover(String owner, int shard, long epoch) {}
 
         @Override
         public void handOver(String successor, int shard, Optional<HandoverState> handed) {}

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Tests when lanes may form their batches. */
 final class GroupCommitTest {
-    private static final long HOLD_MILLIS = GroupCommit.HOLD_LIMIT.toMillis();
+    private static final long HOLD_MILLIS = GroupCommit.DELAY_LIMIT.toMillis();
 
     private final ManualTime time = new ManualTime();
     private final long startNanos = time.nanoTime();
@@ -38,7 +38,7 @@ final class GroupCommitTest {
 
         @Override
         public void run() {
-            if (!busy && inbox > 0 && group.admits(this, inbox)) {
+            if (!busy && inbox > 0 && group.mayFormBatch(this, inbox)) {
                 batches.add(name + inbox + " at " + (time.nanoTime() - startNanos) / 1_000_000);
                 inbox = 0;
                 busy = true;
@@ -168,7 +168,7 @@ final class GroupCommitTest {
 
     @Test
     void roundWithoutACommit_holdsNoLaneBack() {
-        assertThat(group.admits(() -> {}, 8)).isFalse();
+        assertThat(group.mayFormBatch(() -> {}, 8)).isFalse();
         time.settle();
         a.offer(1);
         time.settle();
@@ -180,7 +180,7 @@ final class GroupCommitTest {
         Runnable broken = () -> {
             throw new IllegalStateException("expected by this test");
         };
-        assertThat(group.admits(broken, 1)).isFalse();
+        assertThat(group.mayFormBatch(broken, 1)).isFalse();
         a.offer(1);
         time.passMillis(1);
         b.offer(1);

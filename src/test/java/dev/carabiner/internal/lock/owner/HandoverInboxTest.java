@@ -48,7 +48,7 @@ final class HandoverInboxTest {
     }
 
     private boolean isWhole() {
-        return inbox.isWhole(
+        return inbox.isComplete(
                 HandoverState.whole("m1:1", TRANSFER, Map.of()).inParts(1).get(0));
     }
 

@@ -28,38 +28,39 @@ final class InterestedCoordinatorsTest {
 
     @Test
     void sort_givesEachCoordinatorWhatItWants_inOrder() {
-        coordinators.heard("m1", Interest.ALL);
-        coordinators.heard("m2", Interest.of(List.of(new LockName("b")), List.of()));
-        coordinators.heard("m3", Interest.of(List.of(), List.of("c")));
-        assertThat(coordinators.sort(List.of(B, A, B))).isEqualTo(Map.of("m1", List.of(B, A, B), "m2", List.of(B, B)));
+        coordinators.update("m1", Interest.ALL);
+        coordinators.update("m2", Interest.of(List.of(new LockName("b")), List.of()));
+        coordinators.update("m3", Interest.of(List.of(), List.of("c")));
+        assertThat(coordinators.byCoordinator(List.of(B, A, B)))
+                .isEqualTo(Map.of("m1", List.of(B, A, B), "m2", List.of(B, B)));
     }
 
     @Test
     void sort_aNewInterest_replacesTheFormer() {
-        coordinators.heard("m1", Interest.of(List.of(new LockName("a")), List.of()));
-        coordinators.heard("m1", Interest.of(List.of(new LockName("b")), List.of()));
-        assertThat(coordinators.sort(List.of(A, B))).isEqualTo(Map.of("m1", List.of(B)));
-        coordinators.heard("m1", Interest.NONE);
-        assertThat(coordinators.sort(List.of(A, B))).isEmpty();
+        coordinators.update("m1", Interest.of(List.of(new LockName("a")), List.of()));
+        coordinators.update("m1", Interest.of(List.of(new LockName("b")), List.of()));
+        assertThat(coordinators.byCoordinator(List.of(A, B))).isEqualTo(Map.of("m1", List.of(B)));
+        coordinators.update("m1", Interest.NONE);
+        assertThat(coordinators.byCoordinator(List.of(A, B))).isEmpty();
         assertThat(coordinators.size()).isZero();
     }
 
     @Test
     void sort_whatWasNotSaidAgainForSixSeconds_isForgotten() {
-        coordinators.heard("m1", Interest.ALL);
+        coordinators.update("m1", Interest.ALL);
         time.passMillis(4_000);
-        coordinators.heard("m2", Interest.ALL);
+        coordinators.update("m2", Interest.ALL);
         time.passMillis(1_999);
-        assertThat(coordinators.sort(List.of(A))).containsOnlyKeys("m1", "m2");
+        assertThat(coordinators.byCoordinator(List.of(A))).containsOnlyKeys("m1", "m2");
         time.passMillis(1);
-        assertThat(coordinators.sort(List.of(A))).containsOnlyKeys("m2");
+        assertThat(coordinators.byCoordinator(List.of(A))).containsOnlyKeys("m2");
         assertThat(coordinators.size()).isEqualTo(1);
     }
 
     @Test
     void gone_isForgottenAtOnce() {
-        coordinators.heard("m1", Interest.ALL);
-        coordinators.gone("m1");
-        assertThat(coordinators.sort(List.of(A))).isEmpty();
+        coordinators.update("m1", Interest.ALL);
+        coordinators.remove("m1");
+        assertThat(coordinators.byCoordinator(List.of(A))).isEmpty();
     }
 }

@@ -64,7 +64,7 @@ final class RequestLogContextTest {
         arrive(1);
         arrive(2);
         assertThat(logContext.of(answering(1, 2, 3)).ids()).containsExactly(id(1), id(2));
-        logContext.answered(origin(1), new LockReply.Moved(1));
+        logContext.replied(origin(1), new LockReply.Moved(1));
         assertThat(logContext.of(answering(1, 2)).ids()).containsExactly(id(2));
     }
 
