@@ -58,7 +58,7 @@ public final class HotLocks {
         }
 
         @Override
-        public Boolean keep(LockCommand.Keep command) {
+        public Boolean releaseAfter(LockCommand.ReleaseAfter command) {
             return count(command.key().lock().value());
         }
 

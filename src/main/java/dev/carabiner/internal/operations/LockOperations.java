@@ -118,7 +118,8 @@ public final class LockOperations {
                                 args,
                                 principal,
                                 origin -> afterMillis > 0
-                                        ? new LockCommand.Keep(origin, key, args.token(), afterMillis, principal)
+                                        ? new LockCommand.ReleaseAfter(
+                                                origin, key, args.token(), afterMillis, principal)
                                         : new LockCommand.Release(origin, key, args.token(), principal))
                         .map(answered -> unlessInDoubt(key, answered)),
                 LockReply.Released.class,
@@ -137,7 +138,7 @@ public final class LockOperations {
     private static Call.Result unlessInDoubt(LeaseKey key, Call.Result answered) {
         if (answered.retried()
                 && answered.reply() instanceof LockReply.Refused refused
-                && refused.knowsNothingOf(key)) {
+                && refused.isUnknownLease(key)) {
             throw new OperationFailure(ErrorCode.LOST, refused.message(), JsonObject.of(LockLink.REPEATED, true));
         }
         return answered;

@@ -42,7 +42,7 @@ public final class DowngradeCheck implements LockCheck {
 
     private static boolean isDowngrade(LockHistory history, HeldLease before, HeldLease after, Stand stand) {
         return before.request().mode() == LockMode.EXCLUSIVE
-                && !before.isKept()
+                && !before.isInMinimumHold()
                 && after.request().equals(Hold.shared(before.request()))
                 && history.wasAsked(
                         stand,

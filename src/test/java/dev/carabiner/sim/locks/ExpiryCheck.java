@@ -88,7 +88,8 @@ public final class ExpiryCheck implements LockCheck {
         return commands.stream()
                 .filter(asked -> asked.reached(end.writer(), end.formedNanos() + 1))
                 .anyMatch(asked -> end.same(lease).isPresent()
-                        ? asked.command instanceof LockCommand.Keep keep && GrantAnswers.means(keep.token(), lease)
+                        ? asked.command instanceof LockCommand.ReleaseAfter keep
+                                && GrantAnswers.means(keep.token(), lease)
                         : answers.mayEnd(lease, asked.command, arrived, end.formedNanos()));
     }
 }

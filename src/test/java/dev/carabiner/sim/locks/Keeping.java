@@ -19,7 +19,7 @@ record Keeping(HeldLease lease, Stand before, List<Stand> stands, Optional<Stand
         for (List<Stand> stands : history.stands()) {
             for (int i = 1; i < stands.size(); i++) {
                 for (HeldLease lease : stands.get(i).all()) {
-                    if (lease.isKept() && !keeps(stands.get(i - 1), lease)) {
+                    if (lease.isInMinimumHold() && !keeps(stands.get(i - 1), lease)) {
                         all.add(from(stands, i, lease));
                     }
                 }
@@ -42,7 +42,7 @@ record Keeping(HeldLease lease, Stand before, List<Stand> stands, Optional<Stand
     }
 
     private static boolean keeps(Stand stand, HeldLease lease) {
-        return stand.same(lease).filter(HeldLease::isKept).isPresent();
+        return stand.same(lease).filter(HeldLease::isInMinimumHold).isPresent();
     }
 
     Stand first() {
@@ -60,12 +60,12 @@ record Keeping(HeldLease lease, Stand before, List<Stand> stands, Optional<Stand
 
     /** The time that one of its values has written down. */
     long millisIn(Stand stand) {
-        return stand.same(lease).orElseThrow().keptMillis();
+        return stand.same(lease).orElseThrow().minimumHoldMillis();
     }
 
     @Override
     public String toString() {
-        return lease.key() + " token " + lease.token() + ", kept for " + lease.keptMillis() + " ms from " + first()
-                + ",";
+        return lease.key() + " token " + lease.token() + ", kept for " + lease.minimumHoldMillis() + " ms from "
+                + first() + ",";
     }
 }

@@ -44,19 +44,19 @@ public final class MinimumHoldCheck implements LockCheck {
         boolean asked = kept.isInherited()
                 || history.wasAsked(
                         kept.first(),
-                        command -> command instanceof LockCommand.Keep keep
+                        command -> command instanceof LockCommand.ReleaseAfter keep
                                 && isFor(keep, kept)
-                                && keep.afterMillis() == kept.lease().keptMillis());
+                                && keep.afterMillis() == kept.lease().minimumHoldMillis());
         return asked ? Optional.empty() : Optional.of("though no release asked for that");
     }
 
-    private static boolean isFor(LockCommand.Keep keep, Keeping kept) {
+    private static boolean isFor(LockCommand.ReleaseAfter keep, Keeping kept) {
         return keep.key().equals(kept.lease().key()) && GrantAnswers.means(keep.token(), kept.lease());
     }
 
     private static Optional<String> endsEarly(LockHistory history, Keeping kept) {
         long earliest = kept.first().formedNanos()
-                + (long) (kept.lease().keptMillis() * 1e6 * (1 - history.drift()))
+                + (long) (kept.lease().minimumHoldMillis() * 1e6 * (1 - history.drift()))
                 - ROUNDING_NANOS;
         return kept.end()
                 .filter(end -> end.same(kept.lease()).isPresent()
@@ -65,7 +65,7 @@ public final class MinimumHoldCheck implements LockCheck {
     }
 
     private static Optional<String> rewritten(Keeping kept) {
-        long millis = kept.lease().keptMillis();
+        long millis = kept.lease().minimumHoldMillis();
         for (Stand stand : kept.stands()) {
             long next = kept.millisIn(stand);
             if (next != millis && next != millis - TERM_MILLIS) {
@@ -113,8 +113,8 @@ public final class MinimumHoldCheck implements LockCheck {
     /** What a handover leaves of the current term: all of it, unless it names less. Empty for other values. */
     private static Optional<Long> handedMillis(Stand stand, Keeping kept) {
         return stand.state().filter(state -> state.owner().isEmpty()).flatMap(state -> stand.same(kept.lease())
-                .map(lease ->
-                        state.remainingMillis().getOrDefault(lease.key(), Math.min(TERM_MILLIS, lease.keptMillis()))));
+                .map(lease -> state.remainingMillis()
+                        .getOrDefault(lease.key(), Math.min(TERM_MILLIS, lease.minimumHoldMillis()))));
     }
 
     private static Optional<String> reportedLost(LockHistory history, Keeping kept) {
@@ -133,7 +133,7 @@ public final class MinimumHoldCheck implements LockCheck {
         return lost.loss() == Push.Loss.RELEASED
                 && history.wasAsked(
                         kept.first(),
-                        command -> command instanceof LockCommand.Keep keep
+                        command -> command instanceof LockCommand.ReleaseAfter keep
                                 && isFor(keep, kept)
                                 && !keep.origin().coordinator().equals(lost.coordinator()));
     }

@@ -32,7 +32,7 @@ public final class OverdueCheck implements LockCheck {
                 Stand earlier = stands.get(i - 2);
                 for (HeldLease lease : stand.all()) {
                     long spent = spentNanos.getOrDefault(lease.id(), 0L);
-                    boolean extended = !lease.isKept() && isBetween(spoken.get(lease.key()), before, stand);
+                    boolean extended = !lease.isInMinimumHold() && isBetween(spoken.get(lease.key()), before, stand);
                     if (extended
                             || !hasSameTerm(earlier, lease)
                             || !hasSameTerm(before, lease)
@@ -45,7 +45,8 @@ public final class OverdueCheck implements LockCheck {
                                 : Math.max(0, spent - (long) (boundMillis(lease) * 1e6 * (1 + history.drift())));
                     } else if (isStep(earlier, before) && isStep(before, stand)) {
                         spent += stand.formedNanos() - before.formedNanos();
-                        long most = (lease.isKept() ? lease.keptMillis() : lease.ttlMillis()) + ROUNDING_MILLIS;
+                        long most = (lease.isInMinimumHold() ? lease.minimumHoldMillis() : lease.ttlMillis())
+                                + ROUNDING_MILLIS;
                         if (spent * (1 - history.drift()) > most * 1e6) {
                             return Optional.of(lease + " has run for " + LockHistory.seconds(spent) + " in " + stand);
                         }
@@ -58,14 +59,14 @@ public final class OverdueCheck implements LockCheck {
     }
 
     private static long boundMillis(HeldLease lease) {
-        return lease.isKept()
-                ? Math.max(1_000, Math.min(30_000, lease.keptMillis() / 20))
+        return lease.isInMinimumHold()
+                ? Math.max(1_000, Math.min(30_000, lease.minimumHoldMillis() / 20))
                 : Math.max(10_000, Math.min(30_000, lease.ttlMillis() / 2));
     }
 
     private static boolean hasSameTerm(Stand stand, HeldLease lease) {
         return stand.same(lease)
-                .filter(there -> there.keptMillis() == lease.keptMillis())
+                .filter(there -> there.minimumHoldMillis() == lease.minimumHoldMillis())
                 .isPresent();
     }
 

@@ -106,7 +106,7 @@ public final class Situations {
                 !handedOver && kept.first().epoch() != kept.last().epoch());
         count(
                 Situation.KEPT_FOR_SEVERAL_TERMS,
-                kept.millisIn(kept.last()) < kept.lease().keptMillis());
+                kept.millisIn(kept.last()) < kept.lease().minimumHoldMillis());
         kept.end().ifPresent(end -> {
             count(Situation.KEPT_UNTIL_A_BREAK, history.isBroken(kept.lease(), end));
             count(

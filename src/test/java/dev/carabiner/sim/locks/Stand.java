@@ -35,11 +35,11 @@ public record Stand(int shard, int life, long atNanos, long formedNanos, String 
 
     /** The leases of this lock that their holders have not released. */
     List<HeldLease> inUse(LockName lock) {
-        return held(lock).stream().filter(lease -> !lease.isKept()).toList();
+        return held(lock).stream().filter(lease -> !lease.isInMinimumHold()).toList();
     }
 
     Optional<HeldLease> findInUse(LeaseKey key) {
-        return find(key).filter(lease -> !lease.isKept());
+        return find(key).filter(lease -> !lease.isInMinimumHold());
     }
 
     /** Whether this grant stands, and its holder has not released it. */
@@ -55,8 +55,8 @@ public record Stand(int shard, int life, long atNanos, long formedNanos, String 
     /** The leases that were in use in {@code before}, and are gone or only kept in this value. */
     List<HeldLease> endedSince(Stand before) {
         return before.all().stream()
-                .filter(lease ->
-                        !lease.isKept() && !isInUse(lease.key(), lease.token().value()))
+                .filter(lease -> !lease.isInMinimumHold()
+                        && !isInUse(lease.key(), lease.token().value()))
                 .toList();
     }
 

@@ -19,7 +19,7 @@ final class CommitMutants {
                     edit(
                             LANE,
                             WRITE,
-                            "step.answers().forEach(addressed -> context.output().reply(addressed.to(), addressed.reply()));"
+                            "step.replies().forEach(addressed -> context.output().reply(addressed.to(), addressed.reply()));"
                                     + WRITE)),
             Mutant.of(
                     "answer from memory",
@@ -50,7 +50,7 @@ final class CommitMutants {
                                 LockStep late = context.rules().step(current.state(), current.soft(),
                                         inbox.next(context.limits().batch()), context.now());
                                 context.rules().confirmed(current.soft(), step, context.now().nanos());
-                                step.answers().forEach(addressed -> context.output().reply(addressed.to(), addressed.reply()));
+                                step.replies().forEach(addressed -> context.output().reply(addressed.to(), addressed.reply()));
                                 step.pushes().forEach(context.output()::push);
                                 if (late.changed()) {
                                     commit(current, late);
@@ -69,7 +69,7 @@ final class CommitMutants {
                     edit(LANE, "current.soft()), step); } else { lose(current, step); }", """
                             current.soft()), step); } else {
                                 LockReply no = new LockReply.Moved(context.ring().view().version());
-                                step.answers().forEach(addressed -> context.output().reply(addressed.to(), no));
+                                step.replies().forEach(addressed -> context.output().reply(addressed.to(), no));
                                 pump();
                             }""")),
             Mutant.of(

@@ -20,7 +20,7 @@ final class DowngradeMutants {
             Mutant.of(
                     "downgrade: of permits",
                     "Only an exclusive lease becomes a shared one.",
-                    edit(GRANTS, "return Refusing.notExclusive(lease.key());", "batch.replace(lease.shared());")));
+                    edit(GRANTS, "return Refusals.notExclusive(lease.key());", "batch.replace(lease.shared());")));
 
     private DowngradeMutants() {}
 }

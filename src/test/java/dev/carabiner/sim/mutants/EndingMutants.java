@@ -7,22 +7,22 @@ import java.util.List;
 
 /** Mutants of how leases and waits end, and stay ended. */
 final class EndingMutants {
-    private static final String ENDINGS = "Endings";
+    private static final String ENDINGS = "Terminations";
 
     static final List<Mutant> ALL = List.of(
             Mutant.of(
                     "expire half a second early",
                     "A lease never expires before its ttl has passed.",
                     edit(ENDINGS, "first().dueNanos >= 0", "first().dueNanos >= -500_000_000L"),
-                    edit("Endings", "timer.deadlineNanos >= 0", "timer.deadlineNanos >= -500_000_000L")),
+                    edit("Terminations", "timer.deadlineNanos >= 0", "timer.deadlineNanos >= -500_000_000L")),
             Mutant.of(
                     "a release frees any holder",
                     "A release by a stale holder ends no other lease.",
                     edit(
                             ENDINGS,
-                            "Optional<HeldLease> held = batch.find(command.key()); if (held.isEmpty()) { return releaseAgain",
+                            "Optional<HeldLease> held = batch.find(command.key()); if (held.isEmpty()) { return retriedRelease",
                             "Optional<HeldLease> held = batch.held(command.key().lock()).stream().findFirst();"
-                                    + " if (held.isEmpty()) { return releaseAgain")),
+                                    + " if (held.isEmpty()) { return retriedRelease")),
             Mutant.of(
                     "no tombstones",
                     "A late copy of a request whose lease has ended revives nothing.",
@@ -38,12 +38,12 @@ final class EndingMutants {
                     "expired leases leave no tombstone",
                     "A late copy of a request whose lease has expired revives nothing.",
                     failing("LockRulesEndTest#ended_expired_isRefusedForAMinuteAndForgottenAfter"),
-                    edit(ENDINGS, "remember(lease, LeaseTombstone.End.EXPIRED);", "")),
+                    edit(ENDINGS, "addTombstone(lease, LeaseTombstone.End.EXPIRED);", "")),
             Mutant.of(
                     "broken leases leave no tombstone",
                     "A late copy of a request whose lease was broken revives nothing.",
                     failing("LockRulesEndTest#breakLeases_repeated_isAnsweredTheSameAndSparesTheSuccessor"),
-                    edit(ENDINGS, "remember(lease, LeaseTombstone.End.BROKEN);", "")),
+                    edit(ENDINGS, "addTombstone(lease, LeaseTombstone.End.BROKEN);", "")),
             Mutant.of(
                     "a cancel ends only what is there",
                     "The cancel of an acquire that is still under way finds it refused when it arrives.",
@@ -71,7 +71,7 @@ final class EndingMutants {
                     "a withdrawal is forgotten",
                     "A lease ends with the last of the invocations that were told of it.",
                     failing("LockRulesWaitTest#withdraw_ofAllInvocationsThatWereToldOfTheGrant_endsIt"),
-                    edit(ENDINGS, "batch.undoableBy(lease, rest);", "rest.size();")),
+                    edit(ENDINGS, "batch.setUndoableBy(lease, rest);", "rest.size();")),
             Mutant.of(
                     "a break ends whatever stands",
                     "A break ends the grants that it names, and not their successors.",
@@ -92,7 +92,7 @@ final class EndingMutants {
                     "a closed socket ends what the next one of its coordinator holds",
                     "Attempts sent after a socket was closed belong to other sockets.",
                     failing("LockRulesEndTest#close_thatComesAgainBehindTheNextSocketOfItsCoordinator_isRefused"),
-                    edit("LeaseTimer", "&& word.number() <= last.number()", "")),
+                    edit("LeaseTimer", "&& use.number() <= last.number()", "")),
             Mutant.of(
                     "an overtaken renewal takes the lease back",
                     "The last attempt of a coordinator is the one with the greatest number.",
@@ -144,7 +144,10 @@ final class EndingMutants {
                     "drop waits before reading their reclaims",
                     "The owner keeps a wait that was reclaimed in time, however slow the owner was.",
                     failing("LockRulesWaitTest#reclaim_thatASlowOwnerReadsLate_findsItsWait"),
-                    edit("LockRules", "endings.expireDue();", "endings.expireDue(); endings.forgetUnreclaimed();")));
+                    edit(
+                            "LockRules",
+                            "terminations.expireDue();",
+                            "terminations.expireDue(); terminations.dropUnreclaimed();")));
 
     private EndingMutants() {}
 }

@@ -10,7 +10,7 @@ final class GraceMutants {
     private static final String RENEWALS = "Renewals";
     private static final String OWNERSHIP = "Ownership";
     private static final String TEST = "LockRulesGraceTest#";
-    private static final String REFUSAL = "if (soft.isInGrace()) { return Refusing.inGrace(); } ";
+    private static final String REFUSAL = "if (soft.isInGrace()) { return Refusals.inGrace(); } ";
 
     static final List<Mutant> ALL = List.of(
             Mutant.of(
@@ -22,12 +22,18 @@ final class GraceMutants {
                     "grace: a grant is confirmed",
                     "A lease that may have ended is not confirmed during the grace.",
                     failing(TEST + "confirm_isConfirmedOnlyAfterTheGrace"),
-                    edit(RENEWALS, REFUSAL + "HeldLease lease = askedFor(found", "HeldLease lease = askedFor(found")),
+                    edit(
+                            RENEWALS,
+                            REFUSAL + "HeldLease lease = addInvocation(found",
+                            "HeldLease lease = addInvocation(found")),
             Mutant.of(
                     "grace: an acquire is repeated",
                     "A lease that may have ended is not confirmed during the grace.",
                     failing(TEST + "repeatedAcquire_isConfirmedOnlyAfterTheGrace"),
-                    edit(RENEWALS, REFUSAL + "HeldLease lease = askedFor(held", "HeldLease lease = askedFor(held")),
+                    edit(
+                            RENEWALS,
+                            REFUSAL + "HeldLease lease = addInvocation(held",
+                            "HeldLease lease = addInvocation(held")),
             Mutant.of(
                     "grace: a token is current",
                     "A lease that may have ended is not confirmed during the grace.",

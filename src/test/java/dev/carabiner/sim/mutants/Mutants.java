@@ -18,7 +18,7 @@ final class Mutants {
                         CoordinatorMutants.ALL,
                         HolderMutants.ALL,
                         SetMutants.ALL,
-                        KeepingMutants.ALL,
+                        MinimumHoldMutants.ALL,
                         DowngradeMutants.ALL,
                         LoadMutants.ALL,
                         RestartMutants.ALL,

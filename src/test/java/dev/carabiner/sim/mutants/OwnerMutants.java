@@ -31,8 +31,8 @@ final class OwnerMutants {
                     "All leases found at a claim start a full ttl anew.",
                     edit(
                             OWNERSHIP,
-                            "remaining.getOrDefault(lease.key(), lease.claimedMillis())",
-                            "remaining.getOrDefault(lease.key(), lease.claimedMillis() / 2)")),
+                            "remaining.getOrDefault(lease.key(), lease.termAfterClaimMillis())",
+                            "remaining.getOrDefault(lease.key(), lease.termAfterClaimMillis() / 2)")),
             Mutant.of(
                     "count from before the claim",
                     "That ttl counts from the confirmation of the claim.",
@@ -43,8 +43,8 @@ final class OwnerMutants {
                             "Future<Optional<ShardLane.Serving>> run() { startedNanos = context.now().nanos(); readRing();"),
                     edit(
                             CLAIM,
-                            "Now now = context.now();",
-                            "Now now = new Now(startedNanos, context.now().wallMillis());")),
+                            "ClockReading now = context.now();",
+                            "ClockReading now = new ClockReading(startedNanos, context.now().wallMillis());")),
             Mutant.of(
                     "remaining times are used twice",
                     "The next claim uses the remaining times and removes them in the same commit.",

@@ -12,12 +12,12 @@ final class RestartMutants {
                     "a renewal leaves the checkpoint",
                     "What extends a lease beyond its checkpoint is committed.",
                     failing("CheckpointsTest#extension_afterACheckpoint_isCommitted"),
-                    edit("Batch", "lease.leftMillis() < termMillis", "false")),
+                    edit("Batch", "lease.checkpointMillis() < termMillis", "false")),
             Mutant.of(
                     "a claim ignores checkpoints",
                     "A new owner goes on from the checkpoint.",
                     failing("CheckpointsTest#owners_thatEachLastTenSeconds_letALeaseEnd"),
-                    edit("Ownership", "lease.claimedMillis()", "lease.termMillis()")),
+                    edit("Ownership", "lease.termAfterClaimMillis()", "lease.termMillis()")),
             Mutant.of(
                     "checkpoints outlast a new beginning",
                     "A register that lacks commits may lack a renewal.",
@@ -32,7 +32,7 @@ final class RestartMutants {
                     "a cancel tells no coordinator",
                     "A wait ends with its cancel.",
                     failing("OwnerCrashTest#wait_cancelledThroughAnotherMember_isNotGrantedByTheNextOwner"),
-                    edit("Endings", "waiting.ifPresent(this::tellCancelled);", "")),
+                    edit("Terminations", "waiting.ifPresent(this::notifyCancelled);", "")),
             Mutant.of(
                     "all voters may stop with their seats",
                     "The group parks where no quorum would stay.",

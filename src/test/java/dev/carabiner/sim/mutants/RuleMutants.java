@@ -8,7 +8,7 @@ import java.util.List;
 /** Mutants of the rules that decide which request is granted, in which order and for how long. */
 final class RuleMutants {
     private static final String GRANTS = "Grants";
-    private static final String ADMISSION = "Admission";
+    private static final String ADMISSION = "Acquires";
     private static final String RENEWALS = "Renewals";
     private static final String RULES = "LockRules";
     private static final String IS_NEXT = "return soft.waits.size(request.key().lock()) == 0 && fits(request);";
@@ -53,14 +53,14 @@ final class RuleMutants {
                     "A repeated acquire of a live lease counts as a renewal.",
                     edit(
                             RENEWALS,
-                            "renewed(lease, command.origin()); batch.mustStand(lease); return new LockReply.Granted",
+                            "renewed(lease, command.origin()); batch.requireLiveAtEnd(lease); return new LockReply.Granted",
                             "timerOf(lease).unconfirmed = false; return new LockReply.Granted")),
             Mutant.of(
                     "a repeat leaves the lease with the first coordinator",
                     "A coordinator undoes a grant only if no other invocation has asked for it since.",
                     edit(
                             RENEWALS,
-                            "batch.undoableBy(lease, timerOf(lease).undoableAfterTelling(invocation));",
+                            "batch.setUndoableBy(lease, timerOf(lease).undoableAfterGrantTo(invocation));",
                             "lease;")),
             Mutant.of(
                     "a renewal restarts no time",
@@ -74,13 +74,13 @@ final class RuleMutants {
                     "The holder counts from the sending of the confirmation.",
                     edit(
                             RENEWALS,
-                            "speaks(timer, command.origin()); batch.arm(lease, timer.ttlMillis);",
-                            "speaks(timer, command.origin());")),
+                            "recordUse(timer, command.origin()); batch.arm(lease, timer.ttlMillis);",
+                            "recordUse(timer, command.origin());")),
             Mutant.of(
                     "a renewal is confirmed though its lease has ended",
                     "A renewal is confirmed only if its lease stands in what was committed.",
                     failing("LockRulesBatchTest#renew_thenReleaseInTheSameBatch_isNotConfirmed"),
-                    edit("Batch", "answers.replaceAll(this::unlessItHasEnded);", "")),
+                    edit("Batch", "replies.replaceAll(this::refuseIfEnded);", "")),
             Mutant.of(
                     "the register does not record who was told",
                     "The register names who may undo a lease before a caller is told that it is held.",
@@ -90,7 +90,7 @@ final class RuleMutants {
                     "a claim forgets who may undo a grant",
                     "A grant whose owner died before the coordinator had it can be undone at the next owner.",
                     failing("LockRulesWaitTest#withdraw_grantWhoseOwnerDiedBeforeTheConfirmation_endsIt"),
-                    edit("Ownership", "timer.claimed(lease.grantedTo());", "")),
+                    edit("Ownership", "timer.restoreInvocations(lease.grantedTo());", "")),
             Mutant.of(
                     "the first part of a reclaim is taken for all",
                     "A new owner waits for all parts of a coordinator's reclaim.",
@@ -113,8 +113,8 @@ final class RuleMutants {
                     "No wall clock decides anything but the token base.",
                     edit(
                             "LaneContext",
-                            "new Now(ticker.nanoTime(), ticker.wallMillis())",
-                            "new Now(ticker.wallMillis() * 1_000_000, ticker.wallMillis())")),
+                            "new ClockReading(ticker.nanoTime(), ticker.wallMillis())",
+                            "new ClockReading(ticker.wallMillis() * 1_000_000, ticker.wallMillis())")),
             Mutant.of(
                     "unconfirmed grants last their ttl",
                     "A waiter that is gone delays the next one by 3 s at most.",
@@ -154,15 +154,15 @@ final class RuleMutants {
                     failing("LockRulesBatchTest#acquire_withAnOlderTicketThanItsWaitHasHere_movesUpToIt"),
                     edit(
                             ADMISSION,
-                            "place.filter(older -> older.compareTo(waiter.ticket) < 0 && isFree(waiter, older))",
-                            "place.filter(older -> false)")),
+                            "ticket.filter(older -> older.compareTo(waiter.ticket) < 0 && isFree(waiter, older))",
+                            "ticket.filter(older -> false)")),
             Mutant.of(
                     "tries do not wait for the end of the reclaim period",
                     "The answer held is given only for a lock that is held.",
                     edit(
                             ADMISSION,
-                            "if (soft.isReclaiming() && !command.mayWait())",
-                            "if (soft.isReclaiming() && !command.mayWait() && command.invocation() < 0)")),
+                            "if (soft.areGrantsPaused() && !command.mayWait())",
+                            "if (soft.areGrantsPaused() && !command.mayWait() && command.invocation() < 0)")),
             Mutant.of(
                     "tokens of short-lived leases are not burned",
                     "A batch in which a lease came and went has changed the shard.",

@@ -180,7 +180,7 @@ public final class Call {
         lastSentNanos = now;
         sends++;
         LockCommand command = plan.command().apply(attempt);
-        probe = command instanceof LockCommand.Upkeep ? route.leaseCommands : route.otherCommands;
+        probe = command instanceof LockCommand.RenewalOrRelease ? route.leaseCommands : route.otherCommands;
         route.outbox.send(owner, new Commands.ShardCommand(target().shard(), command, request));
     }
 

@@ -303,7 +303,7 @@ public final class LockCoordinator {
 
     private Optional<PendingAcquire> inBacklog(LeaseKey key, Principal principal) {
         return Optional.ofNullable(backlog.size() == 0 ? null : entries.get(key))
-                .filter(entry -> entry.isIn(AcquirePhase.BACKLOG) && principal.speaksFor(entry.request.subject()));
+                .filter(entry -> entry.isIn(AcquirePhase.BACKLOG) && principal.mayActFor(entry.request.subject()));
     }
 
     /**
@@ -560,7 +560,7 @@ public final class LockCoordinator {
         entry.takeNext().ifPresent(next -> begin(next, Optional.of(entry.connection.orElse(entry))));
         fail(
                 entry,
-                cancelled.stands()
+                cancelled.stillExists()
                         ? LockFailures.unavailable("the same leaseId is in use by another caller")
                         : new OperationFailure(ErrorCode.TIMEOUT, "the lock was not granted in time"));
     }
@@ -568,7 +568,7 @@ public final class LockCoordinator {
     /** Fails a pending acquire after the owner has acknowledged its caller's cancel. */
     public void onCancelled(LeaseKey key, Principal principal) {
         PendingAcquire entry = entries.get(key);
-        if (entry != null && !entry.isIn(AcquirePhase.WITHDRAWING) && principal.speaksFor(entry.request.subject())) {
+        if (entry != null && !entry.isIn(AcquirePhase.WITHDRAWING) && principal.mayActFor(entry.request.subject())) {
             end(entry, new OperationFailure(ErrorCode.LOST, "leaseId: " + key.leaseId() + " has ended: cancelled"));
         }
     }

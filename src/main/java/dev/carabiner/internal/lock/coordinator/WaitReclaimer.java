@@ -3,7 +3,7 @@ package dev.carabiner.internal.lock.coordinator;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockCommand;
-import dev.carabiner.internal.lock.rules.Part;
+import dev.carabiner.internal.lock.rules.MessagePart;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import java.time.Duration;
@@ -136,13 +136,13 @@ public final class WaitReclaimer {
          * @param owner the recipient; if empty, the member that owns the shard when the
          *     message is sent
          */
-        private record Message(int shard, Optional<String> owner, Part part, List<PendingAcquire> entries) {}
+        private record Message(int shard, Optional<String> owner, MessagePart part, List<PendingAcquire> entries) {}
 
         void add(int shard, Optional<String> owner, List<PendingAcquire> waits) {
             int count = Math.max(1, (waits.size() + bulk - 1) / bulk);
             for (int i = 0; i < count; i++) {
                 List<PendingAcquire> some = waits.subList(i * bulk, Math.min(waits.size(), (i + 1) * bulk));
-                left.add(new Message(shard, owner, new Part(i, count), some));
+                left.add(new Message(shard, owner, new MessagePart(i, count), some));
             }
         }
 

@@ -126,7 +126,7 @@ final class WaitGraph {
         Map<LeaseKey, Blocked> found = new LinkedHashMap<>();
         for (LockView.Waiter waiter : lock.waiters()) {
             LeaseRequest request = waiter.request();
-            if (found.isEmpty() && !Holders.admit(pinned, request)) {
+            if (found.isEmpty() && !Holders.haveRoomFor(pinned, request)) {
                 found.put(request.key(), new Blocked(request, waiter.waitedMillis(), pinned, pinning));
             } else if (!found.isEmpty() && stuck.containsKey(request.key())) {
                 found.put(
@@ -142,7 +142,7 @@ final class WaitGraph {
         // is among the holders is not blocked: its grant is in flight.
         Set<LeaseKey> granted = held.stream().map(HeldLease::key).collect(Collectors.toSet());
         for (NestedWait wait : byLock.getOrDefault(lock.lock(), List.of())) {
-            if (!granted.contains(wait.request().key()) && !Holders.admit(pinned, wait.request())) {
+            if (!granted.contains(wait.request().key()) && !Holders.haveRoomFor(pinned, wait.request())) {
                 found.put(wait.request().key(), new Blocked(wait.request(), wait.waitedMillis(), pinned, pinning));
             }
         }
@@ -151,7 +151,7 @@ final class WaitGraph {
 
     /** The stuck waits that pin a lease. A wait can pin only leases of its own subject. */
     private Stream<LeaseKey> waitsPinning(HeldLease lease) {
-        return lease.isKept() || broken.contains(lease.id())
+        return lease.isInMinimumHold() || broken.contains(lease.id())
                 ? Stream.empty()
                 : pinnedBy
                         .getOrDefault(

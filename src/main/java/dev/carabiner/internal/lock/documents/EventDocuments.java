@@ -17,7 +17,7 @@ public final class EventDocuments {
     public static JsonObject changed(LockChange change, Principal reader) {
         JsonObject event =
                 new JsonObject().put("lock", change.key().lock().value()).put("state", change.held() ? "held" : "free");
-        if (reader.speaksFor(change.subject())) {
+        if (reader.mayActFor(change.subject())) {
             event.put("leaseId", change.key().leaseId().value());
         }
         event.put("holder", change.holder()).put("token", change.token().value());

@@ -49,7 +49,7 @@ public final class LockDocuments {
                 lease.acquiredMillis() / 1000,
                 holder.renewals(),
                 new JsonObject(request.metadata()),
-                lease.isKept());
+                lease.isInMinimumHold());
     }
 
     private static List<LockDocument.Waiter> waiters(List<LockView.Waiter> waiters, Principal reader) {
@@ -67,6 +67,6 @@ public final class LockDocuments {
     }
 
     private static Optional<LeaseId> visibleLeaseId(LeaseRequest request, Principal reader) {
-        return reader.speaksFor(request.subject()) ? Optional.of(request.key().leaseId()) : Optional.empty();
+        return reader.mayActFor(request.subject()) ? Optional.of(request.key().leaseId()) : Optional.empty();
     }
 }

@@ -5,7 +5,7 @@ import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockCommand;
-import dev.carabiner.internal.lock.rules.Part;
+import dev.carabiner.internal.lock.rules.MessagePart;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.GrantId;
@@ -75,7 +75,7 @@ final class BinaryCommands {
                 new LockCommand.Release(
                         origin, BinaryLocks.readKey(in), in.optional(BinaryLocks::readToken), readPrincipal(in));
             case RELEASE_AFTER ->
-                new LockCommand.Keep(
+                new LockCommand.ReleaseAfter(
                         origin,
                         BinaryLocks.readKey(in),
                         in.optional(BinaryLocks::readToken),
@@ -100,12 +100,12 @@ final class BinaryCommands {
         };
     }
 
-    static void writePart(BinaryWriter out, Part part) {
+    static void writePart(BinaryWriter out, MessagePart part) {
         out.number(part.index()).number(part.count());
     }
 
-    static Part readPart(BinaryReader in) {
-        return new Part(in.smallNumber(), in.smallNumber());
+    static MessagePart readPart(BinaryReader in) {
+        return new MessagePart(in.smallNumber(), in.smallNumber());
     }
 
     private static BinaryWriter writePrincipal(BinaryWriter out, Principal principal) {
@@ -173,7 +173,7 @@ final class BinaryCommands {
         }
 
         @Override
-        public BinaryWriter keep(LockCommand.Keep command) {
+        public BinaryWriter releaseAfter(LockCommand.ReleaseAfter command) {
             BinaryLocks.writeKey(head(RELEASE_AFTER, command), command.key());
             out.optional(command.token(), BinaryLocks::writeToken).number(command.afterMillis());
             return writePrincipal(out, command.principal());

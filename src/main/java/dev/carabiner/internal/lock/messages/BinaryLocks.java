@@ -57,12 +57,12 @@ final class BinaryLocks {
 
     static void writeLease(BinaryWriter out, HeldLease lease) {
         writeRequest(out, lease.request());
-        if (lease.leftMillis() > 0 && out.format() >= Checkpoints.FORMAT) {
+        if (lease.checkpointMillis() > 0 && out.format() >= Checkpoints.FORMAT) {
             // A minimum hold (below) is never 0, so a second 0 marks a checkpoint and a hold.
-            out.number(0).number(0).number(lease.leftMillis()).number(lease.keptMillis());
-        } else if (lease.isKept()) {
+            out.number(0).number(0).number(lease.checkpointMillis()).number(lease.minimumHoldMillis());
+        } else if (lease.isInMinimumHold()) {
             // From format 4 on. No token is 0, so a 0 in its place marks a minimum hold.
-            out.number(0).number(lease.keptMillis());
+            out.number(0).number(lease.minimumHoldMillis());
         }
         // 0 means the time to live of the request, which few renewals exceed.
         boolean same = lease.ttlMillis() == lease.request().ttlMillis();

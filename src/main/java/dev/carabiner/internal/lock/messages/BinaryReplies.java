@@ -176,7 +176,7 @@ final class BinaryReplies {
         public BinaryWriter cancelled(LockReply.Cancelled reply) {
             return out.tag(CANCELLED)
                     .flag(reply.ended())
-                    .flag(reply.stands())
+                    .flag(reply.stillExists())
                     .optional(reply.token(), BinaryLocks::writeToken);
         }
 

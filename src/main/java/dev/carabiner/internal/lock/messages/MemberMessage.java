@@ -5,7 +5,7 @@ import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.lock.rules.LockChange;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
-import dev.carabiner.internal.lock.rules.Part;
+import dev.carabiner.internal.lock.rules.MessagePart;
 import dev.carabiner.internal.lock.rules.Push;
 import dev.carabiner.internal.lock.rules.SoftTransfer;
 import java.util.ArrayList;
@@ -149,13 +149,13 @@ public sealed interface MemberMessage {
          * @param waitParts how many parts contain waits; they come first
          */
         public record HandoverState(
-                String commitId, SoftTransfer transfer, Map<String, Long> ackedBelow, Part part, int waitParts) {
+                String commitId, SoftTransfer transfer, Map<String, Long> ackedBelow, MessagePart part, int waitParts) {
             public HandoverState {
                 ackedBelow = Map.copyOf(ackedBelow);
             }
 
             public static HandoverState whole(String commitId, SoftTransfer transfer, Map<String, Long> ackedBelow) {
-                return new HandoverState(commitId, transfer, ackedBelow, Part.WHOLE, 1);
+                return new HandoverState(commitId, transfer, ackedBelow, MessagePart.WHOLE, 1);
             }
 
             /** Splits this into messages of at most {@code limit} waits or tombstones. */
@@ -165,7 +165,7 @@ public sealed interface MemberMessage {
                         parts.stream().filter(part -> !part.waits().isEmpty()).count();
                 List<HandoverState> handed = new ArrayList<>();
                 for (SoftTransfer part : parts) {
-                    Part which = new Part(handed.size(), parts.size());
+                    MessagePart which = new MessagePart(handed.size(), parts.size());
                     handed.add(new HandoverState(commitId, part, ackedBelow, which, withWaits));
                 }
                 return handed;

@@ -98,7 +98,7 @@ public final class MemberMessageCodec {
         String commitId = BinaryLocks.readCommitId(in);
         SoftTransfer transfer = new SoftTransfer(
                 in.list(r -> new SoftTransfer.MovedWait(BinaryCommands.readWait(r), r.id())),
-                in.list(r -> new SoftTransfer.MovedEnd(
+                in.list(r -> new SoftTransfer.MovedTombstone(
                         BinaryLocks.readKey(r),
                         r.text(),
                         BinaryLocks.readConstant(r, LeaseTombstone.End.class),
@@ -196,10 +196,10 @@ public final class MemberMessageCodec {
     private static void writeHandoverState(BinaryWriter out, MemberMessage.HandedOver.HandoverState handed) {
         out.item(handed.commitId(), BinaryLocks::writeCommitId)
                 .list(handed.transfer().waits(), (w, moved) -> {
-                    BinaryCommands.writeWait(w, moved.what());
+                    BinaryCommands.writeWait(w, moved.waiting());
                     w.id(moved.coordinator());
                 })
-                .list(handed.transfer().ended(), (w, moved) -> {
+                .list(handed.transfer().tombstones(), (w, moved) -> {
                     BinaryLocks.writeKey(w, moved.key());
                     BinaryLocks.writeConstant(w.text(moved.subject()), moved.end());
                     w.optional(moved.token(), BinaryLocks::writeToken)

@@ -80,11 +80,11 @@ public final class ShardStateCodec {
      *
      * @throws IllegalArgumentException if the bytes do not begin as a shard of a known format
      */
-    public static Optional<Ownership.Reign> ownerEpochOf(Buffer bytes) {
+    public static Optional<Ownership.OwnerEpoch> ownerEpochOf(Buffer bytes) {
         BinaryReader in = new BinaryReader(bytes);
         in.readFormat("shard");
         long epoch = in.number();
-        return in.optional(BinaryReader::id).map(owner -> new Ownership.Reign(owner, epoch));
+        return in.optional(BinaryReader::id).map(owner -> new Ownership.OwnerEpoch(owner, epoch));
     }
 
     private static InvocationId readInvocation(BinaryReader in, List<String> coordinators) {

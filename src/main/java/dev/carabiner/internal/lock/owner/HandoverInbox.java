@@ -1,7 +1,7 @@
 package dev.carabiner.internal.lock.owner;
 
 import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.HandoverState;
-import dev.carabiner.internal.lock.rules.Part;
+import dev.carabiner.internal.lock.rules.MessagePart;
 import dev.carabiner.internal.lock.rules.SoftTransfer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -56,8 +56,8 @@ final class HandoverInbox {
         }
         List<SoftTransfer> transfers =
                 parts.values().stream().map(HandoverState::transfer).toList();
-        return Optional.of(
-                new HandoverState(any.commitId(), SoftTransfer.ofParts(transfers), any.ackedBelow(), Part.WHOLE, 1));
+        return Optional.of(new HandoverState(
+                any.commitId(), SoftTransfer.ofParts(transfers), any.ackedBelow(), MessagePart.WHOLE, 1));
     }
 
     void clear() {

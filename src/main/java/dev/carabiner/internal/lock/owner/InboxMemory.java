@@ -23,14 +23,14 @@ final class InboxMemory {
 
     /** The last quarter is reserved for renewals and releases. */
     boolean hasRoomFor(LockCommand command) {
-        return bytes < (command instanceof LockCommand.Upkeep ? limitBytes : limitBytes / 4 * 3);
+        return bytes < (command instanceof LockCommand.RenewalOrRelease ? limitBytes : limitBytes / 4 * 3);
     }
 
     static int bytesOf(LockCommand command) {
         int bytes = COMMAND_BYTES;
         if (command instanceof LockCommand.Acquire acquire) {
             bytes += acquire.request().bytes();
-        } else if (command instanceof LockCommand.Upkeep renewalOrRelease) {
+        } else if (command instanceof LockCommand.RenewalOrRelease renewalOrRelease) {
             for (LeaseKey key : renewalOrRelease.leases()) {
                 bytes += COMMAND_BYTES + key.lock().value().length();
             }

@@ -6,9 +6,9 @@ import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.Shards;
+import dev.carabiner.internal.lock.rules.ClockReading;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.LockRules;
-import dev.carabiner.internal.lock.rules.Now;
 import dev.carabiner.internal.lock.rules.SoftMemory;
 import dev.carabiner.internal.lock.rules.TombstoneMemory;
 import dev.carabiner.internal.lock.rules.WaitMemory;
@@ -85,8 +85,8 @@ public final class LaneContext {
         return commitPrefix.concat(Long.toString(++commits));
     }
 
-    Now now() {
-        return new Now(ticker.nanoTime(), ticker.wallMillis());
+    ClockReading now() {
+        return new ClockReading(ticker.nanoTime(), ticker.wallMillis());
     }
 
     long nowNanos() {

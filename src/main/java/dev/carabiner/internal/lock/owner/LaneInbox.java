@@ -183,7 +183,7 @@ final class LaneInbox {
                 forget(slot);
                 batch.add(command);
                 room -= weightOf(command);
-                roomOfOthers -= command instanceof LockCommand.Upkeep ? 0 : weightOf(command);
+                roomOfOthers -= command instanceof LockCommand.RenewalOrRelease ? 0 : weightOf(command);
             } else {
                 passed.push(slot);
                 passedKeys.addAll(keysOf(command));
@@ -194,7 +194,7 @@ final class LaneInbox {
     }
 
     private static boolean mayPass(LockCommand command, Set<LeaseKey> passedKeys) {
-        return command instanceof LockCommand.Upkeep renewalOrRelease
+        return command instanceof LockCommand.RenewalOrRelease renewalOrRelease
                 && Collections.disjoint(passedKeys, renewalOrRelease.leases());
     }
 
@@ -203,7 +203,7 @@ final class LaneInbox {
         if (command instanceof LockCommand.Acquire acquire) {
             return List.of(acquire.request().key());
         }
-        return command instanceof LockCommand.Upkeep renewalOrRelease ? renewalOrRelease.leases() : List.of();
+        return command instanceof LockCommand.RenewalOrRelease renewalOrRelease ? renewalOrRelease.leases() : List.of();
     }
 
     private boolean isClosed(LockCommand command) {

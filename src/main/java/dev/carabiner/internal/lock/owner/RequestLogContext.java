@@ -69,7 +69,7 @@ public final class RequestLogContext {
 
     /** The requests that a step replies to, as far as they are known. */
     Requests of(LockStep step) {
-        return new Requests(step.answers().stream()
+        return new Requests(step.replies().stream()
                 .map(addressed -> pending.get(addressed.to()))
                 .flatMap(Stream::ofNullable)
                 .toList());

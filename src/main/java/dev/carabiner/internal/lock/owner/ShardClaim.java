@@ -3,7 +3,7 @@ package dev.carabiner.internal.lock.owner;
 import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.HandoverState;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
 import dev.carabiner.internal.lock.messages.StoredShard;
-import dev.carabiner.internal.lock.rules.Now;
+import dev.carabiner.internal.lock.rules.ClockReading;
 import dev.carabiner.internal.lock.rules.Ownership;
 import dev.carabiner.internal.lock.rules.ShardState;
 import dev.carabiner.internal.lock.rules.SoftState;
@@ -56,7 +56,7 @@ final class ShardClaim {
     private final Promise<Optional<ShardLane.Serving>> outcome = Promise.promise();
 
     // Owned by the coordination context.
-    private Optional<Ownership.Reign> requestedFrom = Optional.empty();
+    private Optional<Ownership.OwnerEpoch> requestedFrom = Optional.empty();
     private Optional<Timers.Timer> handoverTimer = Optional.empty();
     private long handoverEndNanos;
     private long ringReadNanos;
@@ -104,7 +104,7 @@ final class ShardClaim {
      * one of the two loses the compare-and-set, as after a timeout.
      */
     void connectionClosed(String member) {
-        Optional<Ownership.Reign> former = requestedFrom.filter(
+        Optional<Ownership.OwnerEpoch> former = requestedFrom.filter(
                 ownerEpoch -> handoverTimer.isPresent() && ownerEpoch.owner().equals(member));
         if (former.isPresent() && requestResent) {
             stopAwaitingHandover();
@@ -139,7 +139,7 @@ final class ShardClaim {
             }
             Buffer bytes = found.result();
             ifReadable(() -> Optional.ofNullable(bytes).flatMap(ShardStateCodec::ownerEpochOf), owner -> {
-                Optional<Ownership.Reign> living = owner.filter(ownerEpoch -> isAnother(ownerEpoch.owner(), view));
+                Optional<Ownership.OwnerEpoch> living = owner.filter(ownerEpoch -> isAnother(ownerEpoch.owner(), view));
                 if (living.isPresent() && !requestedFrom.equals(living)) {
                     requestHandover(living.get());
                 } else {
@@ -174,7 +174,7 @@ final class ShardClaim {
      * Requests a handover from the former owner. Without a handover, a claim could lose forever to
      * an owner that commits every millisecond.
      */
-    private void requestHandover(Ownership.Reign ownerEpoch) {
+    private void requestHandover(Ownership.OwnerEpoch ownerEpoch) {
         requestedFrom = Optional.of(ownerEpoch);
         requestResent = false;
         handoverEndNanos = context.now().nanos() + WHOLE_HANDOVER_TIMEOUT.toNanos();
@@ -235,7 +235,7 @@ final class ShardClaim {
                 context.ackWatermarks().update(coordinator, lowest);
             }
         }));
-        Now now = context.now();
+        ClockReading now = context.now();
         SoftState soft = Ownership.begin(
                 found,
                 committed.state(),

@@ -5,10 +5,10 @@ import dev.carabiner.internal.lock.LockObserver.Confirmation;
 import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.HandoverState;
 import dev.carabiner.internal.lock.messages.StoredShard;
 import dev.carabiner.internal.lock.rules.AttemptId;
+import dev.carabiner.internal.lock.rules.ClockReading;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.LockStep;
-import dev.carabiner.internal.lock.rules.Now;
 import dev.carabiner.internal.lock.rules.Ownership;
 import dev.carabiner.internal.lock.rules.ShardState;
 import dev.carabiner.internal.lock.rules.SoftState;
@@ -172,7 +172,7 @@ public final class ShardLane {
     }
 
     private static LockStep emptyStep(Serving current) {
-        return LockStep.nothing(current.state());
+        return LockStep.empty(current.state());
     }
 
     /**
@@ -310,7 +310,7 @@ public final class ShardLane {
         }
         if (step.changed()) {
             commit(current, step);
-        } else if (step.saysNothing() && commands.stream().noneMatch(ShardLane::reclaimsWaits)) {
+        } else if (step.isEmpty() && commands.stream().noneMatch(ShardLane::reclaimsWaits)) {
             pumpSoon();
         } else {
             confirmByRead(current, step);
@@ -386,7 +386,7 @@ public final class ShardLane {
         serving = current;
         context.rules().confirmed(current.soft(), step, context.nowNanos());
         notifyObserver(step);
-        for (LockStep.Answer addressed : step.answers()) {
+        for (LockStep.AddressedReply addressed : step.replies()) {
             context.output().reply(addressed.to(), addressed.reply());
         }
         step.pushes().forEach(context.output()::push);
@@ -415,8 +415,8 @@ public final class ShardLane {
                 "shard {0} lost at epoch {1}",
                 shard,
                 current.state().epoch());
-        List<AttemptId> pending = new ArrayList<>(current.soft().unanswered());
-        step.answers().forEach(addressed -> pending.add(addressed.to()));
+        List<AttemptId> pending = new ArrayList<>(current.soft().pendingTries());
+        step.replies().forEach(addressed -> pending.add(addressed.to()));
         stopServing(pending);
         claimIfOwner();
     }
@@ -432,7 +432,7 @@ public final class ShardLane {
     }
 
     private void commitHandover(Serving current) {
-        Now now = context.now();
+        ClockReading now = context.now();
         ShardState next = Ownership.handOver(current.state(), current.soft(), now);
         new Commit(context, register, current.bytes(), next)
                 .run()
@@ -446,7 +446,7 @@ public final class ShardLane {
                     left.ifPresent(handover -> context.observer().shardHandedOver());
                     replyToSuccessor(left);
                     left.ifPresent(handoverInbox::add); // The ring may give the shard back before another claim.
-                    stopServing(current.soft().unanswered());
+                    stopServing(current.soft().pendingTries());
                     // If the ring gave the shard back meanwhile, this lane was still serving and
                     // ignored that. No other event would start the claim.
                     claimIfOwner();

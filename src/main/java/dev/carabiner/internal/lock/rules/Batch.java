@@ -25,7 +25,7 @@ import org.pcollections.PSortedMap;
 final class Batch {
     final SoftState soft;
     final LockLimits limits;
-    final Now now;
+    final ClockReading now;
 
     private final ShardState before;
     private PSortedMap<LockName, List<HeldLease>> leases;
@@ -35,18 +35,18 @@ final class Batch {
     private boolean changed;
     private boolean someEnded;
 
-    private final List<LockStep.Answer> answers = new ArrayList<>();
+    private final List<LockStep.AddressedReply> replies = new ArrayList<>();
     private final Map<FencingToken, LeaseKey> promised = new HashMap<>();
     private final List<Push> pushes = new ArrayList<>();
     private final List<LockStep.Armed> armed = new ArrayList<>();
 
     /** The terms of the minimum holds that this step starts. Each replaces its lease's term. */
-    private final Map<FencingToken, LockStep.Armed> holds = new LinkedHashMap<>();
+    private final Map<FencingToken, LockStep.Armed> minimumHolds = new LinkedHashMap<>();
 
     private final List<LockChange> changes = new ArrayList<>();
-    private final List<LockStep.Ended> endings = new ArrayList<>();
+    private final List<LockStep.Ended> endedLeases = new ArrayList<>();
 
-    Batch(ShardState before, SoftState soft, LockLimits limits, Now now) {
+    Batch(ShardState before, SoftState soft, LockLimits limits, ClockReading now) {
         this.before = before;
         this.soft = soft;
         this.limits = limits;
@@ -61,16 +61,16 @@ final class Batch {
                 ? new ShardState(
                         before.epoch(), before.owner(), before.commitId(), lastToken, leases, before.remainingMillis())
                 : before;
-        answers.replaceAll(this::unlessItHasEnded);
-        if (!holds.isEmpty()) {
-            armed.removeIf(earlier -> holds.containsKey(earlier.token()));
-            armed.addAll(holds.values());
+        replies.replaceAll(this::refuseIfEnded);
+        if (!minimumHolds.isEmpty()) {
+            armed.removeIf(earlier -> minimumHolds.containsKey(earlier.token()));
+            armed.addAll(minimumHolds.values());
         }
-        return new LockStep(next, changed, changedGrants, answers, pushes, armed, changes, endings);
+        return new LockStep(next, changed, changedGrants, replies, pushes, armed, changes, endedLeases);
     }
 
     /** Lets replies report this lease as held only if it is still live when the batch ends. */
-    void mustStand(HeldLease lease) {
+    void requireLiveAtEnd(HeldLease lease) {
         promised.put(lease.token(), lease.key());
     }
 
@@ -79,36 +79,36 @@ final class Batch {
      * lease. A holder that receives such a reply continues its work. So the lease must be in the
      * state that is committed, not only live between two commands of the batch.
      */
-    private LockStep.Answer unlessItHasEnded(LockStep.Answer answer) {
+    private LockStep.AddressedReply refuseIfEnded(LockStep.AddressedReply addressed) {
         if (!someEnded) {
-            return answer;
+            return addressed;
         }
-        if (answer.reply() instanceof LockReply.Each each) {
-            return new LockStep.Answer(
-                    answer.to(),
+        if (addressed.reply() instanceof LockReply.Each each) {
+            return new LockStep.AddressedReply(
+                    addressed.to(),
                     new LockReply.Each(each.replies().stream()
-                            .map(reply -> unlessItHasEnded(new LockStep.Answer(answer.to(), reply))
+                            .map(reply -> refuseIfEnded(new LockStep.AddressedReply(addressed.to(), reply))
                                     .reply())
                             .toList()));
         }
         FencingToken token = FencingToken.NONE;
-        if (answer.reply() instanceof LockReply.Granted granted) {
+        if (addressed.reply() instanceof LockReply.Granted granted) {
             token = granted.token();
-        } else if (answer.reply() instanceof LockReply.Renewed renewed) {
+        } else if (addressed.reply() instanceof LockReply.Renewed renewed) {
             token = renewed.token();
-        } else if (answer.reply() instanceof LockReply.Downgraded downgraded) {
+        } else if (addressed.reply() instanceof LockReply.Downgraded downgraded) {
             token = downgraded.token();
         }
         LeaseKey key = promised.get(token);
         if (key == null || find(key).filter(isOf(token)).isPresent()) {
-            return answer;
+            return addressed;
         }
-        return new LockStep.Answer(
-                answer.to(),
+        return new LockStep.AddressedReply(
+                addressed.to(),
                 soft.tombstones
                         .findEnd(key)
-                        .map(ended -> Refusing.lost(key, ended.end()))
-                        .orElseGet(() -> Refusing.notHeld(key)));
+                        .map(ended -> Refusals.lost(key, ended.end()))
+                        .orElseGet(() -> Refusals.notHeld(key)));
     }
 
     private static Predicate<HeldLease> isOf(FencingToken token) {
@@ -123,8 +123,8 @@ final class Batch {
         return token.compareTo(before.lastToken()) <= 0;
     }
 
-    void answer(AttemptId to, LockReply reply) {
-        answers.add(new LockStep.Answer(to, reply));
+    void reply(AttemptId to, LockReply reply) {
+        replies.add(new LockStep.AddressedReply(to, reply));
     }
 
     void push(Push push) {
@@ -133,9 +133,9 @@ final class Batch {
 
     /** Starts or restarts the term of the lease when this step is confirmed. */
     void arm(HeldLease lease, long termMillis) {
-        if (lease.leftMillis() > 0 && lease.leftMillis() < termMillis) {
+        if (lease.checkpointMillis() > 0 && lease.checkpointMillis() < termMillis) {
             // The next owner would end the lease at its checkpoint, before this term is over.
-            replace(lease.withLeftMillis(termMillis < lease.ttlMillis() ? termMillis : 0));
+            replace(lease.withCheckpointMillis(termMillis < lease.ttlMillis() ? termMillis : 0));
         }
         armed.add(new LockStep.Armed(lease.key(), lease.token(), termMillis));
     }
@@ -147,7 +147,7 @@ final class Batch {
     /** Returns the live lease. A lease in its minimum hold counts as released, and is absent. */
     Optional<HeldLease> find(LeaseKey key) {
         LeaseTimer timer = soft.timers.get(key);
-        return timer == null || timer.lease.isKept() ? Optional.empty() : Optional.of(timer.lease);
+        return timer == null || timer.lease.isInMinimumHold() ? Optional.empty() : Optional.of(timer.lease);
     }
 
     boolean isFull() {
@@ -169,7 +169,7 @@ final class Batch {
         HeldLease lease = new HeldLease(request, lastToken, request.ttlMillis(), now.wallMillis(), List.of(invocation));
         put(lease, Holders.with(held(request.key().lock()), lease));
         size++;
-        happened(lease, LockChange.Cause.GRANTED);
+        recordChange(lease, LockChange.Cause.GRANTED);
         return lease;
     }
 
@@ -191,7 +191,7 @@ final class Batch {
      * are reads, unless they raise the time to live or extend the lease beyond its checkpoint.
      */
     @CanIgnoreReturnValue
-    HeldLease undoableBy(HeldLease lease, List<InvocationId> invocations) {
+    HeldLease setUndoableBy(HeldLease lease, List<InvocationId> invocations) {
         LeaseTimer timer = soft.timers.get(lease.key());
         if (timer != null) {
             timer.undoableBy = invocations;
@@ -210,13 +210,15 @@ final class Batch {
     }
 
     /** Replaces the lease's term with a minimum hold of {@code millis} from this commit. */
-    void keep(HeldLease lease, long millis) {
-        HeldLease kept = lease.keptFor(millis);
-        replace(kept);
+    void startMinimumHold(HeldLease lease, long millis) {
+        HeldLease inMinimumHold = lease.withMinimumHold(millis);
+        replace(inMinimumHold);
         someEnded = true;
-        soft.removeTimer(kept.key());
-        LeaseTimer unused = soft.addTimer(kept);
-        holds.put(kept.token(), new LockStep.Armed(kept.key(), kept.token(), kept.termMillis()));
+        soft.removeTimer(inMinimumHold.key());
+        LeaseTimer unused = soft.addTimer(inMinimumHold);
+        minimumHolds.put(
+                inMinimumHold.token(),
+                new LockStep.Armed(inMinimumHold.key(), inMinimumHold.token(), inMinimumHold.termMillis()));
     }
 
     void remove(HeldLease lease, LockChange.Cause cause) {
@@ -224,12 +226,12 @@ final class Batch {
         someEnded = true;
         size--;
         soft.removeTimer(lease.key());
-        happened(lease, cause);
-        endings.add(new LockStep.Ended(lease, cause, now.wallMillis()));
+        recordChange(lease, cause);
+        endedLeases.add(new LockStep.Ended(lease, cause, now.wallMillis()));
     }
 
     /** Records what happened to a lease, for the clients that watch its lock. */
-    void happened(HeldLease lease, LockChange.Cause cause) {
+    void recordChange(HeldLease lease, LockChange.Cause cause) {
         boolean held =
                 cause == LockChange.Cause.RENEWED || !held(lease.key().lock()).isEmpty();
         changes.add(LockChange.of(lease, cause, held));
@@ -242,8 +244,8 @@ final class Batch {
         leases = held.isEmpty() ? leases.minus(lock) : leases.plus(lock, held);
     }
 
-    LockReply.Names names(LockCommand.Names asked) {
-        return NamePage.of(asked, leases.navigableKeySet(), soft.waits.lockNames());
+    LockReply.Names names(LockCommand.Names query) {
+        return NamePage.of(query, leases.navigableKeySet(), soft.waits.lockNames());
     }
 
     LockView view(LockName lock) {
@@ -274,9 +276,9 @@ final class Batch {
         if (timer == null) {
             return new LockView.Holder(lease, lease.ttlMillis(), 0);
         }
-        if (lease.isKept()) {
+        if (lease.isInMinimumHold()) {
             long term = timer.armed ? millisUntil(timer.deadlineNanos) : lease.termMillis();
-            return new LockView.Holder(lease, term + lease.laterMillis(), 0);
+            return new LockView.Holder(lease, term + lease.holdAfterTermMillis(), 0);
         }
         long remaining = timer.armed ? millisUntil(timer.deadlineNanos) : timer.ttlMillis;
         return new LockView.Holder(lease.withTtlMillis(timer.ttlMillis), remaining, timer.renewals);

@@ -21,25 +21,27 @@ public final class Checkpoints {
     static final long AFTER_CLAIM_NANOS = 10_000_000_000L - COMMIT_NANOS;
 
     /** Due times are rounded down to this many slots per interval, so that they share commits. */
-    private static final int SHARED_PART = 16;
+    private static final int SLOTS_PER_INTERVAL = 16;
 
     private Checkpoints() {}
 
     /** Returns when the lease's next checkpoint is due, or its deadline if it needs none. */
     static long dueNanos(HeldLease lease, long deadlineNanos) {
         long interval = intervalMillis(lease);
-        if (lease.claimedMillis() <= interval) {
+        if (lease.termAfterClaimMillis() <= interval) {
             return deadlineNanos;
         }
-        long due = deadlineNanos - (lease.claimedMillis() - interval) * 1_000_000 - COMMIT_NANOS;
-        return due - Math.floorMod(due, interval * 1_000_000 / SHARED_PART);
+        long due = deadlineNanos - (lease.termAfterClaimMillis() - interval) * 1_000_000 - COMMIT_NANOS;
+        return due - Math.floorMod(due, interval * 1_000_000 / SLOTS_PER_INTERVAL);
     }
 
     /** The most that a crash may add. With a ttl up to a minute, the holder renews sooner. */
     private static long intervalMillis(HeldLease lease) {
         return Math.min(
                 30_000,
-                lease.isKept() ? Math.max(1_000, lease.keptMillis() / 20) : Math.max(10_000, lease.ttlMillis() / 2));
+                lease.isInMinimumHold()
+                        ? Math.max(1_000, lease.minimumHoldMillis() / 20)
+                        : Math.max(10_000, lease.ttlMillis() / 2));
     }
 
     /** Writes the due checkpoint of a lease that has not expired, and schedules the next. */
@@ -47,12 +49,12 @@ public final class Checkpoints {
         long leftMillis = (timer.deadlineNanos - batch.now.nanos() + 999_999) / 1_000_000;
         // An unconfirmed grant needs no checkpoint: it lapses within the confirmation timeout.
         if (!batch.soft.writesCheckpoints || timer.unconfirmed) {
-            batch.soft.lookAt(timer, timer.deadlineNanos);
+            batch.soft.reschedule(timer, timer.deadlineNanos);
             return;
         }
-        if (leftMillis < timer.lease.claimedMillis()) {
-            batch.replace(timer.lease.withLeftMillis(leftMillis));
+        if (leftMillis < timer.lease.termAfterClaimMillis()) {
+            batch.replace(timer.lease.withCheckpointMillis(leftMillis));
         }
-        batch.soft.lookAt(timer, dueNanos(timer.lease, timer.deadlineNanos));
+        batch.soft.reschedule(timer, dueNanos(timer.lease, timer.deadlineNanos));
     }
 }

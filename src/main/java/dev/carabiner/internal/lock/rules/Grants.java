@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 final class Grants {
     private final Batch batch;
     private final SoftState soft;
-    private final Now now;
+    private final ClockReading now;
     private boolean suspended;
     private int grantsFromQueue;
 
@@ -33,11 +33,11 @@ final class Grants {
     }
 
     @CanIgnoreReturnValue
-    Ticket enqueue(LeaseRequest request, Ticket asked, long waitedMillis, InvocationId invocation) {
+    Ticket enqueue(LeaseRequest request, Ticket requested, long waitedMillis, InvocationId invocation) {
         // Two waits share a ticket only if a register rolled back and so used an epoch twice, or if
         // a coordinator made up a ticket. Then the later wait gets a new ticket, and the loop skips
         // those that are taken.
-        Ticket ticket = asked;
+        Ticket ticket = requested;
         while (soft.waits.holds(request.key().lock(), ticket)) {
             ticket = soft.nextTicket();
         }
@@ -47,22 +47,22 @@ final class Grants {
     }
 
     /** Whether a new request fits beside the holders, and would overtake no waiter. */
-    boolean isNext(LeaseRequest request) {
+    boolean canGrantAtOnce(LeaseRequest request) {
         return soft.waits.size(request.key().lock()) == 0 && fits(request);
     }
 
     private boolean fits(LeaseRequest request) {
-        return Holders.admit(batch.held(request.key().lock()), request);
+        return Holders.haveRoomFor(batch.held(request.key().lock()), request);
     }
 
     /** Grants to the waiters in the order of the queue, for as long as the next one fits. */
     void grantNext(LockName lock) {
-        while (!soft.isReclaiming()) {
+        while (!soft.areGrantsPaused()) {
             Optional<Waiter> head = soft.waits.head(lock);
             if (head.isEmpty() || !fits(head.get().request)) {
                 return;
             }
-            if (suspended || batch.isFull() || isSpent() || awaitsConfirmations(lock)) {
+            if (suspended || batch.isFull() || isAtGrantLimit() || awaitsConfirmations(lock)) {
                 soft.deferred.add(lock);
                 return;
             }
@@ -71,7 +71,7 @@ final class Grants {
     }
 
     /** Whether this step has reached its limit of grants from the queues. */
-    boolean isSpent() {
+    boolean isAtGrantLimit() {
         return grantsFromQueue >= batch.limits.batch();
     }
 
@@ -81,14 +81,14 @@ final class Grants {
      */
     private boolean awaitsConfirmations(LockName lock) {
         List<HeldLease> held = batch.held(lock);
-        int oldest = held.size() - batch.limits.piece();
+        int oldest = held.size() - batch.limits.chunkSize();
         return oldest >= 0
                 && Objects.requireNonNull(soft.timers.get(held.get(oldest).key())).unconfirmed;
     }
 
     /** Makes the grants that {@link #grantNext} has deferred, if the shard has room. */
     void grantDeferred() {
-        if (!soft.deferred.isEmpty() && !batch.isFull() && !isSpent()) {
+        if (!soft.deferred.isEmpty() && !batch.isFull() && !isAtGrantLimit()) {
             List<LockName> deferred = List.copyOf(soft.deferred);
             soft.deferred.clear();
             deferred.forEach(this::grantNext);
@@ -114,9 +114,9 @@ final class Grants {
         HeldLease lease = batch.grant(command.request(), invocation);
         LeaseTimer timer = soft.addTimer(lease);
         timer.grantedTo(invocation);
-        timer.spokenForBy(command.origin(), now.nanos());
+        timer.recordUse(command.origin(), now.nanos());
         batch.arm(lease, lease.ttlMillis());
-        batch.mustStand(lease);
+        batch.requireLiveAtEnd(lease);
         return new LockReply.Granted(lease.token(), lease.ttlMillis());
     }
 
@@ -125,17 +125,17 @@ final class Grants {
         LeaseTimer timer = soft.timers.get(lease.key());
         if (timer == null || timer.unconfirmed) {
             // Its coordinator is about to deliver this grant as an exclusive one.
-            return Refusing.notHeld(lease.key());
+            return Refusals.notHeld(lease.key());
         }
         if (lease.request().mode() == LockMode.PERMIT) {
-            return Refusing.notExclusive(lease.key());
+            return Refusals.notExclusive(lease.key());
         }
         if (lease.request().mode() == LockMode.EXCLUSIVE) {
-            batch.replace(batch.undoableBy(lease, List.of()).shared());
-            batch.happened(lease, LockChange.Cause.DOWNGRADED);
+            batch.replace(batch.setUndoableBy(lease, List.of()).shared());
+            batch.recordChange(lease, LockChange.Cause.DOWNGRADED);
             grantNext(lease.key().lock());
         }
-        batch.mustStand(lease);
+        batch.requireLiveAtEnd(lease);
         return new LockReply.Downgraded(lease.token());
     }
 

@@ -18,9 +18,9 @@ import java.util.Optional;
  *     coordinators withdraw those that they do not deliver, and the last withdrawal ends the lease.
  *     Empty once its holder has renewed it. The register stores them, so that a later owner can
  *     undo a grant whose owner died before the reply reached the coordinator
- * @param keptMillis the minimum hold: how long the released lease still blocks its lock, counted
+ * @param minimumHoldMillis the minimum hold: how long the released lease still blocks its lock, counted
  *     from the commit that wrote this number; 0 until the holder releases it
- * @param leftMillis the remaining time of its term at its last {@linkplain Checkpoints checkpoint};
+ * @param checkpointMillis the remaining time of its term at its last {@linkplain Checkpoints checkpoint};
  *     0 if it has none
  */
 public record HeldLease(
@@ -29,8 +29,8 @@ public record HeldLease(
         long ttlMillis,
         long acquiredMillis,
         List<InvocationId> grantedTo,
-        long keptMillis,
-        long leftMillis) {
+        long minimumHoldMillis,
+        long checkpointMillis) {
     public HeldLease {
         grantedTo = List.copyOf(grantedTo);
     }
@@ -46,35 +46,38 @@ public record HeldLease(
     }
 
     /** Whether the holder has released the lease, and it only blocks the lock. */
-    public boolean isKept() {
-        return keptMillis > 0;
+    public boolean isInMinimumHold() {
+        return minimumHoldMillis > 0;
     }
 
     /** The length of a full term: the time to live, or the next stretch of a minimum hold. */
     long termMillis() {
-        return isKept() ? Math.min(keptMillis, LockLimits.KEEPING_INTERVAL.toMillis()) : ttlMillis;
+        return isInMinimumHold()
+                ? Math.min(minimumHoldMillis, LockLimits.MINIMUM_HOLD_TERM_LIMIT.toMillis())
+                : ttlMillis;
     }
 
     /** The term that the lease gets from an owner that claims the shard without a handover. */
-    long claimedMillis() {
-        return leftMillis > 0 ? leftMillis : termMillis();
+    long termAfterClaimMillis() {
+        return checkpointMillis > 0 ? checkpointMillis : termMillis();
     }
 
-    HeldLease withLeftMillis(long next) {
-        return new HeldLease(request, token, ttlMillis, acquiredMillis, grantedTo, keptMillis, next);
+    HeldLease withCheckpointMillis(long next) {
+        return new HeldLease(request, token, ttlMillis, acquiredMillis, grantedTo, minimumHoldMillis, next);
     }
 
     /** How much of the minimum hold remains after the present term. */
-    long laterMillis() {
-        return isKept() ? keptMillis - termMillis() : 0;
+    long holdAfterTermMillis() {
+        return isInMinimumHold() ? minimumHoldMillis - termMillis() : 0;
     }
 
-    HeldLease keptFor(long millis) {
+    HeldLease withMinimumHold(long millis) {
         return new HeldLease(request, token, ttlMillis, acquiredMillis, List.of(), millis, 0);
     }
 
     HeldLease shared() {
-        return new HeldLease(request.shared(), token, ttlMillis, acquiredMillis, grantedTo, keptMillis, leftMillis);
+        return new HeldLease(
+                request.shared(), token, ttlMillis, acquiredMillis, grantedTo, minimumHoldMillis, checkpointMillis);
     }
 
     public LeaseKey key() {
@@ -86,15 +89,15 @@ public record HeldLease(
     }
 
     HeldLease withTtlMillis(long next) {
-        return new HeldLease(request, token, next, acquiredMillis, grantedTo, keptMillis, leftMillis);
+        return new HeldLease(request, token, next, acquiredMillis, grantedTo, minimumHoldMillis, checkpointMillis);
     }
 
     HeldLease withGrantedTo(List<InvocationId> next) {
-        return new HeldLease(request, token, ttlMillis, acquiredMillis, next, keptMillis, leftMillis);
+        return new HeldLease(request, token, ttlMillis, acquiredMillis, next, minimumHoldMillis, checkpointMillis);
     }
 
     /** Whether a command's token names this grant. No token names the lease id's newest grant. */
-    boolean isMeantBy(Optional<FencingToken> named) {
+    boolean matches(Optional<FencingToken> named) {
         return named.isEmpty() || named.get().equals(token);
     }
 }

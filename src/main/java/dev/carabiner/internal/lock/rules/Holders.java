@@ -73,7 +73,7 @@ public final class Holders extends AbstractList<HeldLease> {
     }
 
     /** Whether a request can be granted beside these leases. */
-    public static boolean admit(List<HeldLease> held, LeaseRequest request) {
+    public static boolean haveRoomFor(List<HeldLease> held, LeaseRequest request) {
         return switch (request.mode()) {
             case EXCLUSIVE -> held.isEmpty();
             case SHARED -> held.isEmpty() || held.get(0).request().mode() == LockMode.SHARED;

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
  */
 final class LeaseTimer {
     /** A lease granted to more invocations than this counts as in use: none can undo it. */
-    private static final int MAX_TOLD = 8;
+    private static final int UNDOABLE_LIMIT = 8;
 
     final LeaseKey key;
     final FencingToken token;
@@ -44,14 +44,14 @@ final class LeaseTimer {
      */
     List<InvocationId> undoableBy = List.of();
     // The fields of lastUse(). An object for each renewal would burden the garbage collector.
-    private Optional<String> speaker = Optional.empty();
+    private Optional<String> lastCoordinator = Optional.empty();
     private long lastAttempt;
-    /** When that coordinator last used the lease, if {@link #hasSpoken}. */
-    private long spokeNanos;
+    /** When that coordinator last used the lease, if {@link #hasBeenUsed}. */
+    private long lastUseNanos;
 
-    private boolean hasSpoken;
+    private boolean hasBeenUsed;
     /** When any other coordinator last used the lease. */
-    private OptionalLong spokeElsewhereNanos = OptionalLong.empty();
+    private OptionalLong usedElsewhereNanos = OptionalLong.empty();
 
     LeaseTimer(HeldLease lease, long serial) {
         this.lease = lease;
@@ -65,25 +65,25 @@ final class LeaseTimer {
     /** Records the invocation that receives the grant. No client knows of the lease yet. */
     void grantedTo(InvocationId invocation) {
         undoableBy = List.of(invocation);
-        noteLast(invocation.toAttemptId());
+        setLastUse(invocation.toAttemptId());
     }
 
     /** The last attempt that used the lease, as far as this owner knows. */
-    Optional<AttemptId> spokeLast() {
-        return speaker.map(coordinator -> new AttemptId(coordinator, lastAttempt));
+    Optional<AttemptId> lastUse() {
+        return lastCoordinator.map(coordinator -> new AttemptId(coordinator, lastAttempt));
     }
 
-    private void noteLast(AttemptId attempt) {
-        speaker = Optional.of(attempt.coordinator());
+    private void setLastUse(AttemptId attempt) {
+        lastCoordinator = Optional.of(attempt.coordinator());
         lastAttempt = attempt.number();
     }
 
     /** Restores the invocations from the register, after this owner has claimed the shard. */
-    void claimed(List<InvocationId> grantedTo) {
+    void restoreInvocations(List<InvocationId> grantedTo) {
         undoableBy = grantedTo;
         // With several invocations, the client may be at any of their coordinators.
         if (grantedTo.size() == 1) {
-            noteLast(grantedTo.get(0).toAttemptId());
+            setLastUse(grantedTo.get(0).toAttemptId());
         }
     }
 
@@ -91,7 +91,7 @@ final class LeaseTimer {
      * Returns the invocations that may undo the lease once {@code invocation} has received the
      * grant too. Its coordinator does not deliver the lease before the reply arrives.
      */
-    List<InvocationId> undoableAfterTelling(InvocationId invocation) {
+    List<InvocationId> undoableAfterGrantTo(InvocationId invocation) {
         if (undoableBy.isEmpty() || undoableBy.contains(invocation)) {
             return undoableBy;
         }
@@ -102,7 +102,7 @@ final class LeaseTimer {
                     ? undoableBy
                     : List.of(invocation);
         }
-        return undoableBy.size() < MAX_TOLD
+        return undoableBy.size() < UNDOABLE_LIMIT
                 ? Stream.concat(undoableBy.stream(), Stream.of(invocation)).toList()
                 : List.of();
     }
@@ -120,29 +120,29 @@ final class LeaseTimer {
      * Records that an attempt has used the lease. A late attempt does not replace a newer one of
      * its coordinator as the last use: it may belong to a socket that has been replaced.
      */
-    void spokenForBy(AttemptId attempt, long nowNanos) {
-        if (speaker.isPresent() && speaker.get().equals(attempt.coordinator())) {
+    void recordUse(AttemptId attempt, long nowNanos) {
+        if (lastCoordinator.isPresent() && lastCoordinator.get().equals(attempt.coordinator())) {
             lastAttempt = Math.max(lastAttempt, attempt.number());
         } else {
-            if (hasSpoken) {
-                spokeElsewhereNanos = OptionalLong.of(spokeNanos);
+            if (hasBeenUsed) {
+                usedElsewhereNanos = OptionalLong.of(lastUseNanos);
             }
-            noteLast(attempt);
+            setLastUse(attempt);
         }
-        spokeNanos = nowNanos;
-        hasSpoken = true;
+        lastUseNanos = nowNanos;
+        hasBeenUsed = true;
     }
 
     /**
      * Counts the claim of the shard as a use. For a renewed lease, the register names no
      * coordinator, so the use counts as one by another coordinator.
      */
-    void tookOver(long nowNanos) {
-        if (speaker.isPresent()) {
-            spokeNanos = nowNanos;
-            hasSpoken = true;
+    void recordClaim(long nowNanos) {
+        if (lastCoordinator.isPresent()) {
+            lastUseNanos = nowNanos;
+            hasBeenUsed = true;
         } else {
-            spokeElsewhereNanos = OptionalLong.of(nowNanos);
+            usedElsewhereNanos = OptionalLong.of(nowNanos);
         }
     }
 
@@ -156,11 +156,11 @@ final class LeaseTimer {
      * @param longestTtlMillis the longest time to live that any attempt has asked for
      */
     boolean isClosableBy(AttemptId last, long longestTtlMillis, long nowNanos) {
-        boolean countedOnElsewhere = spokeElsewhereNanos.isPresent()
-                && nowNanos - spokeElsewhereNanos.getAsLong() < longestTtlMillis * 1_000_000;
+        boolean countedOnElsewhere = usedElsewhereNanos.isPresent()
+                && nowNanos - usedElsewhereNanos.getAsLong() < longestTtlMillis * 1_000_000;
         return !countedOnElsewhere
-                && spokeLast()
-                        .filter(word -> word.coordinator().equals(last.coordinator()) && word.number() <= last.number())
+                && lastUse()
+                        .filter(use -> use.coordinator().equals(last.coordinator()) && use.number() <= last.number())
                         .isPresent();
     }
 

@@ -28,7 +28,7 @@ public record LeaseTombstone(
         List<InvocationId> invocations,
         long atNanos) {
     /** The most coordinators in a tombstone. No client reconnects through more in a minute. */
-    private static final int COORDINATORS = 16;
+    private static final int COORDINATOR_LIMIT = 16;
 
     /** The heap size without texts, measured with compressed pointers and rounded up. */
     private static final int OBJECTS_BYTES = 320;
@@ -77,12 +77,12 @@ public record LeaseTombstone(
         List<InvocationId> all = new ArrayList<>(invocations);
         all.removeIf(earlier -> earlier.isSameCoordinatorNoLaterThan(withdrawn));
         all.add(withdrawn);
-        return all.subList(Math.max(0, all.size() - COORDINATORS), all.size());
+        return all.subList(Math.max(0, all.size() - COORDINATOR_LIMIT), all.size());
     }
 
     /** Whether the lease id still belongs to a subject that the principal may not act for. */
     boolean belongsToAnother(Principal principal) {
-        return invocations.isEmpty() && !principal.speaksFor(subject);
+        return invocations.isEmpty() && !principal.mayActFor(subject);
     }
 
     boolean refuses(InvocationId late) {
@@ -90,7 +90,7 @@ public record LeaseTombstone(
     }
 
     /** Whether a command's token names the ended grant. No token names the newest grant. */
-    boolean isMeantBy(Optional<FencingToken> named) {
+    boolean matches(Optional<FencingToken> named) {
         return named.isEmpty() || named.equals(token);
     }
 }

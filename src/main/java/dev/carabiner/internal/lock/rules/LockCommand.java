@@ -26,12 +26,12 @@ public sealed interface LockCommand {
      * A command that extends, downgrades or ends leases. The ordering rule lets it pass acquires
      * (see the page Architecture).
      */
-    sealed interface Upkeep extends LockCommand {
+    sealed interface RenewalOrRelease extends LockCommand {
         List<LeaseKey> leases();
     }
 
     /** A renewal or release that concerns a single lease. */
-    sealed interface OfLease extends Upkeep {
+    sealed interface OfLease extends RenewalOrRelease {
         LeaseKey key();
 
         @Override
@@ -52,7 +52,7 @@ public sealed interface LockCommand {
 
         R release(Release command);
 
-        R keep(Keep command);
+        R releaseAfter(ReleaseAfter command);
 
         R downgrade(Downgrade command);
 
@@ -120,7 +120,7 @@ public sealed interface LockCommand {
     }
 
     /** Renews several leases of the shard, each as {@link Renew} would. Needs format 5. */
-    record RenewAll(AttemptId origin, List<GrantId> grants, Principal principal) implements Upkeep {
+    record RenewAll(AttemptId origin, List<GrantId> grants, Principal principal) implements RenewalOrRelease {
         public RenewAll {
             grants = List.copyOf(grants);
         }
@@ -184,9 +184,10 @@ public sealed interface LockCommand {
      * @param token the grant to release; empty for the newest of that lease id
      * @param afterMillis the minimum hold; at least 1
      */
-    record Keep(AttemptId origin, LeaseKey key, Optional<FencingToken> token, long afterMillis, Principal principal)
+    record ReleaseAfter(
+            AttemptId origin, LeaseKey key, Optional<FencingToken> token, long afterMillis, Principal principal)
             implements OfLease {
-        public Keep {
+        public ReleaseAfter {
             if (afterMillis < 1) {
                 throw new IllegalArgumentException("after: " + afterMillis + " ms (expected: at least 1)");
             }
@@ -194,7 +195,7 @@ public sealed interface LockCommand {
 
         @Override
         public <R> R match(Cases<R> cases) {
-            return cases.keep(this);
+            return cases.releaseAfter(this);
         }
     }
 
@@ -317,7 +318,7 @@ public sealed interface LockCommand {
      * @param origin the same for all parts of one reclaim
      * @param part which part of the list this is; a coordinator with many waits sends several
      */
-    record Reclaim(AttemptId origin, Part part, List<Wait> waits) implements LockCommand {
+    record Reclaim(AttemptId origin, MessagePart part, List<Wait> waits) implements LockCommand {
         public Reclaim {
             waits = List.copyOf(waits);
         }

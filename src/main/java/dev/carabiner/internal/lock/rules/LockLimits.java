@@ -46,7 +46,7 @@ public record LockLimits(
      * The longest term of a minimum hold. After each term, the owner commits how much of the hold
      * remains. Remaining times and checkpoints count within a term.
      */
-    public static final Duration KEEPING_INTERVAL = Duration.ofSeconds(30);
+    public static final Duration MINIMUM_HOLD_TERM_LIMIT = Duration.ofSeconds(30);
 
     /** The most bytes of leases in a shard. Some commits write the whole shard. */
     public static final int SHARD_BYTES_LIMIT = 16 << 20;
@@ -59,7 +59,7 @@ public record LockLimits(
     }
 
     /** Returns the limit on the expiries in one step, and on a lock's unconfirmed grants. */
-    int piece() {
+    int chunkSize() {
         return Math.max(1, batch / 4);
     }
 

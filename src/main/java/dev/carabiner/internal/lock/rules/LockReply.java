@@ -102,11 +102,11 @@ public sealed interface LockReply {
      * The outcome of a cancel or a withdrawal.
      *
      * @param ended whether it ended anything
-     * @param stands whether a lease or wait still exists under that lease id, because another
+     * @param stillExists whether a lease or wait still exists under that lease id, because another
      *     invocation has reclaimed it or a client may hold it
      * @param token the token of the grant that a cancel ended, if there was one
      */
-    record Cancelled(boolean ended, boolean stands, Optional<FencingToken> token) implements LockReply {
+    record Cancelled(boolean ended, boolean stillExists, Optional<FencingToken> token) implements LockReply {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.cancelled(this);
@@ -170,8 +170,8 @@ public sealed interface LockReply {
      */
     record Refused(Refusal reason, String message, Optional<LockView> view) implements LockReply {
         /** Whether the owner has neither this lease nor its tombstone. */
-        public boolean knowsNothingOf(LeaseKey key) {
-            return equals(Refusing.notHeld(key));
+        public boolean isUnknownLease(LeaseKey key) {
+            return equals(Refusals.notHeld(key));
         }
 
         @Override

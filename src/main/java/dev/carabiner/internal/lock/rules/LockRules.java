@@ -24,13 +24,13 @@ public final class LockRules {
      * Takes one step: first breaks, then expiries and checkpoints, then reclaims, then the other
      * commands in their order, and reads last.
      */
-    public LockStep step(ShardState state, SoftState soft, List<LockCommand> commands, Now now) {
+    public LockStep step(ShardState state, SoftState soft, List<LockCommand> commands, ClockReading now) {
         Batch batch = new Batch(state, soft, limits, now);
         Grants grants = new Grants(batch);
         Renewals renewals = new Renewals(batch);
-        Admission admission = new Admission(batch, grants, renewals);
-        Endings endings = new Endings(batch, grants);
-        Commands cases = new Commands(batch, admission, grants, renewals, endings);
+        Acquires acquires = new Acquires(batch, grants, renewals);
+        Terminations terminations = new Terminations(batch, grants);
+        Dispatcher cases = new Dispatcher(batch, acquires, grants, renewals, terminations);
         // A reclaim can bring a wait that is older than all in the queue. So the queues grant
         // nothing, and the reclaim period does not end, until all reclaims of this batch are
         // applied.
@@ -39,37 +39,37 @@ public final class LockRules {
         // batch. Commands that arrived together may be applied in any order.
         for (LockCommand command : commands) {
             if (isBreak(command)) {
-                carryOut(command, cases, batch);
+                apply(command, cases, batch);
             }
         }
         soft.tombstones.dropOld(now.nanos());
-        endings.expireDue();
+        terminations.expireDue();
         for (LockCommand command : commands) {
             if (isReclaim(command)) {
-                carryOut(command, cases, batch);
+                apply(command, cases, batch);
             }
         }
         grants.resume();
-        endReclaimPeriod(batch, admission);
+        endReclaimPeriod(batch, acquires);
         grants.grantDeferred();
-        List<LockCommand> looks = new ArrayList<>();
+        List<LockCommand> reads = new ArrayList<>();
         for (LockCommand command : commands) {
-            if (isLook(command)) {
-                looks.add(command);
+            if (isRead(command)) {
+                reads.add(command);
             } else if (!isBreak(command) && !isReclaim(command)) {
-                carryOut(command, cases, batch);
+                apply(command, cases, batch);
                 // Do this at once: a later command in the batch must not take the room from a
                 // deferred grant.
                 grants.grantDeferred();
             }
         }
-        endings.forgetUnreclaimed();
-        endReclaimPeriod(batch, admission);
+        terminations.dropUnreclaimed();
+        endReclaimPeriod(batch, acquires);
         grants.grantDeferred();
-        soft.unfinishedNanos = grants.isSpent() ? OptionalLong.of(now.nanos()) : OptionalLong.empty();
+        soft.unfinishedNanos = grants.isAtGrantLimit() ? OptionalLong.of(now.nanos()) : OptionalLong.empty();
         // Reads come last: only now is the state what the register will hold. It never holds a
         // state between two commands.
-        looks.forEach(look -> carryOut(look, cases, batch));
+        reads.forEach(read -> apply(read, cases, batch));
         return batch.toStep();
     }
 
@@ -81,20 +81,20 @@ public final class LockRules {
         return command instanceof LockCommand.Reclaim;
     }
 
-    private static boolean isLook(LockCommand command) {
+    private static boolean isRead(LockCommand command) {
         return command instanceof LockCommand.Get
                 || command instanceof LockCommand.Check
                 || command instanceof LockCommand.Names;
     }
 
-    private static void carryOut(LockCommand command, Commands cases, Batch batch) {
-        command.match(cases).ifPresent(reply -> batch.answer(command.origin(), reply));
+    private static void apply(LockCommand command, Dispatcher cases, Batch batch) {
+        command.match(cases).ifPresent(reply -> batch.reply(command.origin(), reply));
     }
 
-    private static void endReclaimPeriod(Batch batch, Admission admission) {
+    private static void endReclaimPeriod(Batch batch, Acquires acquires) {
         boolean grace = batch.soft.isInGrace();
-        if (batch.soft.endReclaiming(batch.now.nanos())) {
-            admission.afterReclaimPeriod();
+        if (batch.soft.resumeGrantsIfDue(batch.now.nanos())) {
+            acquires.afterReclaimPeriod();
         }
         if (grace && !batch.soft.isInGrace()) {
             batch.recordEndOfGrace();
@@ -120,11 +120,12 @@ public final class LockRules {
      * One handler per command. The reply is empty for a try that must wait for the end of the
      * reclaim period, and for commands that have none.
      */
-    private record Commands(Batch batch, Admission admission, Grants grants, Renewals renewals, Endings endings)
+    private record Dispatcher(
+            Batch batch, Acquires acquires, Grants grants, Renewals renewals, Terminations terminations)
             implements LockCommand.Cases<Optional<LockReply>> {
         @Override
         public Optional<LockReply> acquire(LockCommand.Acquire command) {
-            return admission.acquire(command);
+            return acquires.acquire(command);
         }
 
         @Override
@@ -145,12 +146,12 @@ public final class LockRules {
 
         @Override
         public Optional<LockReply> release(LockCommand.Release command) {
-            return Optional.of(endings.release(command));
+            return Optional.of(terminations.release(command));
         }
 
         @Override
-        public Optional<LockReply> keep(LockCommand.Keep command) {
-            return Optional.of(endings.keep(command));
+        public Optional<LockReply> releaseAfter(LockCommand.ReleaseAfter command) {
+            return Optional.of(terminations.releaseAfter(command));
         }
 
         @Override
@@ -160,22 +161,22 @@ public final class LockRules {
 
         @Override
         public Optional<LockReply> close(LockCommand.Close command) {
-            return Optional.of(endings.close(command));
+            return Optional.of(terminations.close(command));
         }
 
         @Override
         public Optional<LockReply> cancel(LockCommand.Cancel command) {
-            return Optional.of(endings.cancel(command));
+            return Optional.of(terminations.cancel(command));
         }
 
         @Override
         public Optional<LockReply> withdraw(LockCommand.Withdraw command) {
-            return Optional.of(endings.withdraw(command));
+            return Optional.of(terminations.withdraw(command));
         }
 
         @Override
         public Optional<LockReply> breakLeases(LockCommand.Break command) {
-            return Optional.of(endings.breakLeases(command));
+            return Optional.of(terminations.breakLeases(command));
         }
 
         @Override
@@ -187,10 +188,10 @@ public final class LockRules {
         public Optional<LockReply> check(LockCommand.Check command) {
             LockView view = batch.view(command.lock(), 0);
             boolean current = Holders.find(batch.held(command.lock()), command.token())
-                    .filter(lease -> !lease.isKept())
+                    .filter(lease -> !lease.isInMinimumHold())
                     .isPresent();
             if (current && batch.soft.isInGrace()) {
-                return Optional.of(Refusing.inGrace());
+                return Optional.of(Refusals.inGrace());
             }
             return Optional.of(new LockReply.Checked(current, view.newestToken()));
         }
@@ -202,13 +203,13 @@ public final class LockRules {
 
         @Override
         public Optional<LockReply> reclaim(LockCommand.Reclaim command) {
-            admission.reclaim(command);
+            acquires.reclaim(command);
             return Optional.empty();
         }
 
         @Override
         public Optional<LockReply> forget(LockCommand.Forget command) {
-            endings.forgetCoordinator(command.origin().coordinator());
+            terminations.forgetCoordinator(command.origin().coordinator());
             return Optional.empty();
         }
     }

@@ -23,7 +23,7 @@ public record LockStep(
         ShardState next,
         boolean changed,
         Set<GrantId> changedGrants,
-        List<Answer> answers,
+        List<AddressedReply> replies,
         List<Push> pushes,
         List<Armed> armed,
         List<LockChange> changes,
@@ -31,7 +31,7 @@ public record LockStep(
     public LockStep {
         // Not Set.copyOf: its order differs from run to run.
         changedGrants = Collections.unmodifiableSet(changedGrants);
-        answers = List.copyOf(answers);
+        replies = List.copyOf(replies);
         pushes = List.copyOf(pushes);
         armed = List.copyOf(armed);
         changes = List.copyOf(changes);
@@ -39,13 +39,13 @@ public record LockStep(
     }
 
     /** A step that leaves this state as it is and sends nothing. */
-    public static LockStep nothing(ShardState state) {
+    public static LockStep empty(ShardState state) {
         return new LockStep(state, false, Set.of(), List.of(), List.of(), List.of(), List.of(), List.of());
     }
 
     /** Whether the step has no change, no reply, no push, and no term to start. */
-    public boolean saysNothing() {
-        return !changed && answers.isEmpty() && pushes.isEmpty() && armed.isEmpty();
+    public boolean isEmpty() {
+        return !changed && replies.isEmpty() && pushes.isEmpty() && armed.isEmpty();
     }
 
     /** A lease whose term starts or restarts with the confirmation, and the term's length. */
@@ -55,5 +55,5 @@ public record LockStep(
     public record Ended(HeldLease lease, LockChange.Cause cause, long wallMillis) {}
 
     /** One reply, and the attempt that it is for. */
-    public record Answer(AttemptId to, LockReply reply) {}
+    public record AddressedReply(AttemptId to, LockReply reply) {}
 }

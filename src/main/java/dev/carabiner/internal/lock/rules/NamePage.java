@@ -11,20 +11,20 @@ import java.util.TreeSet;
  * has room for. Locks with waiters come in no order, so it checks the name of each.
  */
 final class NamePage {
-    private final LockCommand.Names asked;
+    private final LockCommand.Names query;
     // Holds one name more than requested, which shows that there are more.
     private final TreeSet<LockName> least = new TreeSet<>();
 
-    private NamePage(LockCommand.Names asked) {
-        this.asked = asked;
+    private NamePage(LockCommand.Names query) {
+        this.query = query;
     }
 
-    static LockReply.Names of(LockCommand.Names asked, NavigableSet<LockName> held, Set<LockName> waitedFor) {
-        NamePage page = new NamePage(asked);
-        String start = asked.after().compareTo(asked.prefix()) > 0 ? asked.after() : asked.prefix();
+    static LockReply.Names of(LockCommand.Names query, NavigableSet<LockName> held, Set<LockName> waitedFor) {
+        NamePage page = new NamePage(query);
+        String start = query.after().compareTo(query.prefix()) > 0 ? query.after() : query.prefix();
         for (LockName name : from(start, held)) {
             if (page.isFull()
-                    || (name.value().compareTo(start) > 0 && !name.value().startsWith(asked.prefix()))) {
+                    || (name.value().compareTo(start) > 0 && !name.value().startsWith(query.prefix()))) {
                 break;
             }
             page.offer(name);
@@ -43,23 +43,23 @@ final class NamePage {
     }
 
     private boolean isFull() {
-        return least.size() > asked.count();
+        return least.size() > query.count();
     }
 
     private void offer(LockName name) {
-        if (!name.value().startsWith(asked.prefix())
-                || name.value().compareTo(asked.after()) <= 0
+        if (!name.value().startsWith(query.prefix())
+                || name.value().compareTo(query.after()) <= 0
                 || (isFull() && name.compareTo(least.last()) >= 0)) {
             return;
         }
         least.add(name);
-        if (least.size() > asked.count() + 1) {
+        if (least.size() > query.count() + 1) {
             least.remove(least.last());
         }
     }
 
     private LockReply.Names toReply() {
         List<LockName> names = List.copyOf(least);
-        return new LockReply.Names(isFull() ? names.subList(0, asked.count()) : names, isFull());
+        return new LockReply.Names(isFull() ? names.subList(0, query.count()) : names, isFull());
     }
 }

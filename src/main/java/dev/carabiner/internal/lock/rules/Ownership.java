@@ -20,22 +20,23 @@ public final class Ownership {
     private Ownership() {}
 
     /** One ownership of a shard: the owner, and the epoch that its claim began. */
-    public record Reign(String owner, long epoch) {}
+    public record OwnerEpoch(String owner, long epoch) {}
 
     /**
      * The state that a claim commits.
      *
      * @param found what the register holds; empty if it was never written
-     * @param raised whether tokens start at least at the base for the present time; required where
+     * @param raiseTokens whether tokens start at least at the base for the present time; required where
      *     a register can roll back to an older value
      */
-    public static ShardState claim(Optional<ShardState> found, String owner, boolean raised, Now now) {
+    public static ShardState claim(Optional<ShardState> found, String owner, boolean raiseTokens, ClockReading now) {
         FencingToken base = FencingToken.baseAt(now.wallMillis());
         if (found.isEmpty()) {
             return new ShardState(1, Optional.of(owner), "", base, Map.of(), Map.of());
         }
         ShardState last = found.get();
-        FencingToken token = raised ? last.lastToken().atLeast(last.lastToken().movedTo(base)) : last.lastToken();
+        FencingToken token =
+                raiseTokens ? last.lastToken().atLeast(last.lastToken().movedTo(base)) : last.lastToken();
         // Drop the remaining times with this very commit: the next owner to claim must not use them
         // a second time.
         return new ShardState(last.epoch() + 1, Optional.of(owner), "", token, last.leases(), Map.of());
@@ -61,7 +62,7 @@ public final class Ownership {
             Set<String> coordinators,
             Duration grace,
             SoftMemory memory,
-            Now now) {
+            ClockReading now) {
         SoftState soft = new SoftState(claimed.epoch(), memory);
         Map<LeaseKey, Long> remaining = found.map(ShardState::remainingMillis).orElse(Map.of());
         Duration graceLeft = graceLeft(found, transfer, grace);
@@ -69,7 +70,7 @@ public final class Ownership {
             for (HeldLease lease : held) {
                 // Never end a lease early: use the time left if the former owner recorded it, else
                 // its checkpoint or a full time to live.
-                long termMillis = remaining.getOrDefault(lease.key(), lease.claimedMillis());
+                long termMillis = remaining.getOrDefault(lease.key(), lease.termAfterClaimMillis());
                 if (!graceLeft.isZero()) {
                     // The holder cannot renew during the grace period, so its term starts after it.
                     termMillis = graceLeft.toMillis() + lease.termMillis();
@@ -77,8 +78,8 @@ public final class Ownership {
                 LeaseTimer timer = soft.addTimer(lease);
                 soft.arm(timer, termMillis, now.nanos(), Checkpoints.AFTER_CLAIM_NANOS);
                 // Lets a withdrawal end the lease early if its coordinator never delivered it.
-                timer.claimed(lease.grantedTo());
-                timer.tookOver(now.nanos());
+                timer.restoreInvocations(lease.grantedTo());
+                timer.recordClaim(now.nanos());
             }
         }
         transfer.ifPresent(moved -> install(soft, moved, now));
@@ -102,29 +103,29 @@ public final class Ownership {
      * no clock, so its period restarts unless the former owner has sent the remaining time.
      */
     private static Duration graceLeft(Optional<ShardState> found, Optional<SoftTransfer> transfer, Duration grace) {
-        boolean mayBeYoung = found.map(state -> state.lastToken().isBase()).orElse(true);
-        if (!mayBeYoung) {
+        boolean mayBeNew = found.map(state -> state.lastToken().isBase()).orElse(true);
+        if (!mayBeNew) {
             return Duration.ZERO;
         }
         return transfer.map(moved -> Duration.ofMillis(moved.graceMillis())).orElse(grace);
     }
 
-    private static void install(SoftState soft, SoftTransfer moved, Now now) {
-        List<SoftTransfer.MovedEnd> newestFirst = moved.ended();
+    private static void install(SoftState soft, SoftTransfer moved, ClockReading now) {
+        List<SoftTransfer.MovedTombstone> newestFirst = moved.tombstones();
         for (int i = newestFirst.size() - 1; i >= 0; i--) {
-            soft.tombstones.add(newestFirst.get(i).toEnded(now.nanos()));
+            soft.tombstones.add(newestFirst.get(i).toTombstone(now.nanos()));
         }
         for (SoftTransfer.MovedWait wait : moved.waits()) {
-            LockCommand.Wait what = wait.what();
-            InvocationId invocation = new InvocationId(wait.coordinator(), what.invocation());
-            LeaseTimer granted = soft.timers.get(what.request().key());
+            LockCommand.Wait waiting = wait.waiting();
+            InvocationId invocation = new InvocationId(wait.coordinator(), waiting.invocation());
+            LeaseTimer granted = soft.timers.get(waiting.request().key());
             if (granted != null) {
                 granted.unconfirmed = true;
                 granted.grantedTo(invocation);
                 continue;
             }
-            long sinceNanos = now.nanos() - what.waitedMillis() * 1_000_000;
-            soft.waits.add(new Waiter(what.request(), what.ticket(), sinceNanos, invocation, now.nanos()));
+            long sinceNanos = now.nanos() - waiting.waitedMillis() * 1_000_000;
+            soft.waits.add(new Waiter(waiting.request(), waiting.ticket(), sinceNanos, invocation, now.nanos()));
         }
     }
 
@@ -132,7 +133,7 @@ public final class Ownership {
      * The state that an orderly handover commits: it has no owner, and the time that each lease has
      * left, rounded up.
      */
-    public static ShardState handOver(ShardState state, SoftState soft, Now now) {
+    public static ShardState handOver(ShardState state, SoftState soft, ClockReading now) {
         Map<LeaseKey, Long> remaining = new LinkedHashMap<>();
         for (List<HeldLease> held : state.leases().values()) {
             for (HeldLease lease : held) {
@@ -152,7 +153,7 @@ public final class Ownership {
      * coordinator has confirmed yet are sent as the waits that they were; the successor finds their
      * leases in the register. Tries are not included: their coordinators retry them.
      */
-    public static SoftTransfer transfer(ShardState state, SoftState soft, Now now) {
+    public static SoftTransfer transfer(ShardState state, SoftState soft, ClockReading now) {
         List<SoftTransfer.MovedWait> waits = new ArrayList<>();
         soft.waits.forEach(waiter -> waits.add(new SoftTransfer.MovedWait(
                 new LockCommand.Wait(
@@ -170,8 +171,8 @@ public final class Ownership {
                 }
             }
         }
-        List<SoftTransfer.MovedEnd> ended = new ArrayList<>();
-        soft.tombstones.all().forEach(end -> ended.add(SoftTransfer.MovedEnd.of(end, now.nanos())));
+        List<SoftTransfer.MovedTombstone> ended = new ArrayList<>();
+        soft.tombstones.all().forEach(end -> ended.add(SoftTransfer.MovedTombstone.of(end, now.nanos())));
         Collections.reverse(ended);
         return new SoftTransfer(waits, ended, soft.graceMillis(now.nanos()));
     }

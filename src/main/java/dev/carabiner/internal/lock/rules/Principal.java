@@ -12,7 +12,7 @@ public record Principal(String subject, boolean admin) {
     public static final Principal ANYBODY = new Principal("", false);
 
     /** Whether this principal may see and change what belongs to that subject. */
-    public boolean speaksFor(String other) {
+    public boolean mayActFor(String other) {
         return admin || subject.equals(other);
     }
 }

@@ -31,27 +31,27 @@ final class Renewals {
             LeaseKey key, Optional<FencingToken> token, Principal principal, Function<HeldLease, LockReply> act) {
         Optional<HeldLease> found = batch.find(key);
         if (found.isEmpty()) {
-            boolean anothers = soft.tombstones
+            boolean ofAnotherSubject = soft.tombstones
                     .findEnd(key)
                     .filter(ended -> ended.belongsToAnother(principal))
                     .isPresent();
-            return anothers ? Refusing.forbidden(key) : gone(key);
+            return ofAnotherSubject ? Refusals.forbidden(key) : refuseMissing(key);
         }
-        if (!principal.speaksFor(found.get().request().subject())) {
-            return Refusing.forbidden(key);
+        if (!principal.mayActFor(found.get().request().subject())) {
+            return Refusals.forbidden(key);
         }
-        if (!found.get().isMeantBy(token)) {
-            return Refusing.replaced(found.get(), token);
+        if (!found.get().matches(token)) {
+            return Refusals.replaced(found.get(), token);
         }
         if (soft.isInGrace()) {
-            return Refusing.inGrace();
+            return Refusals.inGrace();
         }
         return act.apply(found.get());
     }
 
     /** A renewal proves that the holder has the lease, so no invocation may undo it any more. */
     private LockReply renew(HeldLease found, LockCommand.Renew command) {
-        HeldLease lease = batch.undoableBy(found, List.of());
+        HeldLease lease = batch.setUndoableBy(found, List.of());
         LeaseTimer timer = timerOf(lease);
         timer.ttlMillis = command.ttlMillis().orElse(timer.ttlMillis);
         if (timer.ttlMillis > lease.ttlMillis()) {
@@ -62,7 +62,7 @@ final class Renewals {
             batch.replace(lease);
         }
         renewed(lease, command.origin());
-        batch.mustStand(lease);
+        batch.requireLiveAtEnd(lease);
         return new LockReply.Renewed(lease.token(), timer.ttlMillis);
     }
 
@@ -74,24 +74,24 @@ final class Renewals {
     LockReply confirm(LockCommand.Confirm command) {
         Optional<HeldLease> found = batch.find(command.key());
         if (found.isEmpty()) {
-            return gone(command.key());
+            return refuseMissing(command.key());
         }
         if (command.token().equals(FencingToken.NONE)) {
             if (!timerOf(found.get()).undoableBy.contains(command.invocationId())) {
-                return Refusing.notHeld(command.key());
+                return Refusals.notHeld(command.key());
             }
         } else if (!found.get().token().equals(command.token())) {
-            return Refusing.replaced(found.get(), Optional.of(command.token()));
+            return Refusals.replaced(found.get(), Optional.of(command.token()));
         }
         if (soft.isInGrace()) {
-            return Refusing.inGrace();
+            return Refusals.inGrace();
         }
-        HeldLease lease = askedFor(found.get(), command.invocationId());
+        HeldLease lease = addInvocation(found.get(), command.invocationId());
         LeaseTimer timer = timerOf(lease);
         timer.unconfirmed = false;
-        speaks(timer, command.origin());
+        recordUse(timer, command.origin());
         batch.arm(lease, timer.ttlMillis);
-        batch.mustStand(lease);
+        batch.requireLiveAtEnd(lease);
         return new LockReply.Renewed(lease.token(), timer.ttlMillis);
     }
 
@@ -99,13 +99,13 @@ final class Renewals {
      * Replies to a retried acquire of a live lease, which counts as a renewal. It must: if this is
      * the reply that reaches the holder, the holder counts its time to live from sending the retry.
      */
-    LockReply repeat(HeldLease held, LockCommand.Acquire command) {
+    LockReply retriedAcquire(HeldLease held, LockCommand.Acquire command) {
         if (soft.isInGrace()) {
-            return Refusing.inGrace();
+            return Refusals.inGrace();
         }
-        HeldLease lease = askedFor(held, command.invocationId());
+        HeldLease lease = addInvocation(held, command.invocationId());
         renewed(lease, command.origin());
-        batch.mustStand(lease);
+        batch.requireLiveAtEnd(lease);
         return new LockReply.Granted(lease.token(), timerOf(lease).ttlMillis);
     }
 
@@ -114,36 +114,36 @@ final class Renewals {
      * it now. A confirmed grant may have been delivered, so it stays with its own invocation until
      * another one acquires it again.
      */
-    void takeUp(LeaseKey key, InvocationId invocation) {
+    void reassignIfUnconfirmed(LeaseKey key, InvocationId invocation) {
         LeaseTimer timer = soft.timers.get(key);
         if (timer != null
                 && timer.unconfirmed
-                && !timer.undoableAfterTelling(invocation).equals(timer.undoableBy)) {
+                && !timer.undoableAfterGrantTo(invocation).equals(timer.undoableBy)) {
             timer.grantedTo(invocation);
         }
     }
 
     /** Records that this invocation receives the grant too, and so may undo it. */
-    private HeldLease askedFor(HeldLease lease, InvocationId invocation) {
+    private HeldLease addInvocation(HeldLease lease, InvocationId invocation) {
         boolean withdrawn = soft.tombstones
                 .find(lease.key())
                 .filter(ended -> ended.refuses(invocation))
                 .isPresent();
         // The coordinator ignores the reply to a late copy of an invocation that it has withdrawn.
-        return withdrawn ? lease : batch.undoableBy(lease, timerOf(lease).undoableAfterTelling(invocation));
+        return withdrawn ? lease : batch.setUndoableBy(lease, timerOf(lease).undoableAfterGrantTo(invocation));
     }
 
     private void renewed(HeldLease lease, AttemptId by) {
         LeaseTimer timer = timerOf(lease);
         timer.unconfirmed = false;
-        speaks(timer, by);
+        recordUse(timer, by);
         timer.renewals++;
-        batch.happened(lease, LockChange.Cause.RENEWED);
+        batch.recordChange(lease, LockChange.Cause.RENEWED);
         batch.arm(lease, timer.ttlMillis);
     }
 
-    private void speaks(LeaseTimer timer, AttemptId attempt) {
-        timer.spokenForBy(attempt, batch.now.nanos());
+    private void recordUse(LeaseTimer timer, AttemptId attempt) {
+        timer.recordUse(attempt, batch.now.nanos());
     }
 
     private LeaseTimer timerOf(HeldLease lease) {
@@ -154,10 +154,10 @@ final class Renewals {
         return timer;
     }
 
-    private LockReply gone(LeaseKey key) {
+    private LockReply refuseMissing(LeaseKey key) {
         return soft.tombstones
                 .findEnd(key)
-                .map(ended -> Refusing.lost(key, ended.end()))
-                .orElseGet(() -> Refusing.notHeld(key));
+                .map(ended -> Refusals.lost(key, ended.end()))
+                .orElseGet(() -> Refusals.notHeld(key));
     }
 }

@@ -84,7 +84,9 @@ public record ShardState(
         Map<LockName, List<HeldLease>> plain = new LinkedHashMap<>();
         leases.forEach((lock, held) -> plain.put(
                 lock,
-                Holders.of(held.stream().map(lease -> lease.withLeftMillis(0)).toList())));
+                Holders.of(held.stream()
+                        .map(lease -> lease.withCheckpointMillis(0))
+                        .toList())));
         return new ShardState(epoch, owner, commitId, lastToken, plain, Map.of());
     }
 

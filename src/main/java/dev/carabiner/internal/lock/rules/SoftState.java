@@ -50,7 +50,7 @@ public final class SoftState {
      * Coordinators that have not reclaimed all their waits yet, with the parts that have arrived of
      * their newest reclaim.
      */
-    private final Map<String, PartsHeard> awaitedCoordinators = new HashMap<>();
+    private final Map<String, ReceivedParts> awaitedCoordinators = new HashMap<>();
 
     private OptionalLong reclaimEndNanos = OptionalLong.empty();
     private OptionalLong graceEndNanos = OptionalLong.empty();
@@ -75,7 +75,7 @@ public final class SoftState {
         LeaseTimer timer = new LeaseTimer(lease, ++serial);
         timers.put(lease.key(), timer);
         leaseBytes += timer.bytes;
-        if (lease.isKept()) {
+        if (lease.isInMinimumHold()) {
             tombstones.pin(lease);
         }
         return timer;
@@ -123,7 +123,7 @@ public final class SoftState {
     }
 
     /** Sets when the owner next checks the lease. Its deadline does not change. */
-    void lookAt(LeaseTimer timer, long nanos) {
+    void reschedule(LeaseTimer timer, long nanos) {
         deadlines.remove(timer);
         timer.dueNanos = nanos;
         deadlines.add(timer);
@@ -133,7 +133,7 @@ public final class SoftState {
     public void checkpointAllBy(long nanos) {
         List<LeaseTimer> later =
                 deadlines.stream().filter(timer -> timer.dueNanos - nanos > 0).toList();
-        later.forEach(timer -> lookAt(timer, nanos));
+        later.forEach(timer -> reschedule(timer, nanos));
     }
 
     /** Records the shard's stored format. Checkpoints start once the format supports them. */
@@ -163,13 +163,13 @@ public final class SoftState {
      * {@code untilNanos}.
      */
     void startReclaimPeriod(Set<String> coordinators, long untilNanos) {
-        coordinators.forEach(coordinator -> awaitedCoordinators.put(coordinator, new PartsHeard()));
+        coordinators.forEach(coordinator -> awaitedCoordinators.put(coordinator, new ReceivedParts()));
         reclaimEndNanos = OptionalLong.of(untilNanos);
     }
 
-    void coordinatorReclaimed(AttemptId reclaim, Part part) {
-        PartsHeard heard = awaitedCoordinators.get(reclaim.coordinator());
-        if (heard != null && heard.isWholeWith(reclaim.number(), part)) {
+    void coordinatorReclaimed(AttemptId reclaim, MessagePart part) {
+        ReceivedParts received = awaitedCoordinators.get(reclaim.coordinator());
+        if (received != null && received.isCompleteWith(reclaim.number(), part)) {
             awaitedCoordinators.remove(reclaim.coordinator());
         }
     }
@@ -188,11 +188,11 @@ public final class SoftState {
     }
 
     /** The parts that have arrived of a coordinator's newest reclaim. */
-    private static final class PartsHeard {
+    private static final class ReceivedParts {
         private final Set<Integer> parts = new HashSet<>();
         private long newest = Long.MIN_VALUE;
 
-        boolean isWholeWith(long reclaim, Part part) {
+        boolean isCompleteWith(long reclaim, MessagePart part) {
             if (reclaim > newest) {
                 newest = reclaim;
                 parts.clear();
@@ -210,7 +210,7 @@ public final class SoftState {
     }
 
     /** Whether the shard grants nothing now, because of the reclaim or grace period. */
-    boolean isReclaiming() {
+    boolean areGrantsPaused() {
         return reclaimEndNanos.isPresent() || graceEndNanos.isPresent();
     }
 
@@ -218,8 +218,8 @@ public final class SoftState {
      * Ends the reclaim period and the grace period, each if it is over. Returns whether grants
      * resume with this call.
      */
-    boolean endReclaiming(long nowNanos) {
-        boolean before = isReclaiming();
+    boolean resumeGrantsIfDue(long nowNanos) {
+        boolean before = areGrantsPaused();
         if (reclaimEndNanos.isPresent()
                 && (awaitedCoordinators.isEmpty()
                         || (nowNanos - reclaimEndNanos.getAsLong() >= 0 && !hasUnreadReclaims))) {
@@ -228,7 +228,7 @@ public final class SoftState {
         if (graceEndNanos.isPresent() && nowNanos - graceEndNanos.getAsLong() >= 0) {
             graceEndNanos = OptionalLong.empty();
         }
-        return before && !isReclaiming();
+        return before && !areGrantsPaused();
     }
 
     /** When the lane must take a step even if no command arrives. */
@@ -275,7 +275,7 @@ public final class SoftState {
     }
 
     /** The attempts that will get no reply if this state is thrown away. */
-    public List<AttemptId> unanswered() {
+    public List<AttemptId> pendingTries() {
         return tries.values().stream().map(LockCommand.Acquire::origin).toList();
     }
 }

@@ -11,21 +11,21 @@ import java.util.Optional;
  * orderly change of owner.
  *
  * @param waits the waits, each with the coordinator that reclaimed it last
- * @param ended the tombstones, newest first, with their age instead of a time, since no two members
+ * @param tombstones the tombstones, newest first, with their age instead of a time, since no two members
  *     share a clock
  * @param graceMillis the rest of the grace period; 0 if there is none
  */
-public record SoftTransfer(List<MovedWait> waits, List<MovedEnd> ended, long graceMillis) {
+public record SoftTransfer(List<MovedWait> waits, List<MovedTombstone> tombstones, long graceMillis) {
     public SoftTransfer {
         waits = List.copyOf(waits);
-        ended = List.copyOf(ended);
+        tombstones = List.copyOf(tombstones);
     }
 
     /** One wait. */
-    public record MovedWait(LockCommand.Wait what, String coordinator) {}
+    public record MovedWait(LockCommand.Wait waiting, String coordinator) {}
 
     /** One tombstone. */
-    public record MovedEnd(
+    public record MovedTombstone(
             LeaseKey key,
             String subject,
             LeaseTombstone.End end,
@@ -33,12 +33,12 @@ public record SoftTransfer(List<MovedWait> waits, List<MovedEnd> ended, long gra
             String holder,
             List<InvocationId> invocations,
             long ageMillis) {
-        public MovedEnd {
+        public MovedTombstone {
             invocations = List.copyOf(invocations);
         }
 
-        static MovedEnd of(LeaseTombstone ended, long nowNanos) {
-            return new MovedEnd(
+        static MovedTombstone of(LeaseTombstone ended, long nowNanos) {
+            return new MovedTombstone(
                     ended.key(),
                     ended.subject(),
                     ended.end(),
@@ -48,7 +48,7 @@ public record SoftTransfer(List<MovedWait> waits, List<MovedEnd> ended, long gra
                     (nowNanos - ended.atNanos()) / 1_000_000);
         }
 
-        LeaseTombstone toEnded(long nowNanos) {
+        LeaseTombstone toTombstone(long nowNanos) {
             return new LeaseTombstone(key, subject, end, token, holder, invocations, nowNanos - ageMillis * 1_000_000);
         }
     }
@@ -57,14 +57,14 @@ public record SoftTransfer(List<MovedWait> waits, List<MovedEnd> ended, long gra
      * Splits this into parts of at most {@code limit} elements. The waits come first: no grant may
      * overtake them, whereas a lost tombstone matters only to a late copy of a request.
      */
-    public List<SoftTransfer> inParts(int most) {
+    public List<SoftTransfer> inParts(int limit) {
         List<SoftTransfer> parts = new ArrayList<>();
-        for (int from = 0; from < waits.size(); from += most) {
-            List<MovedWait> some = waits.subList(from, Math.min(waits.size(), from + most));
+        for (int from = 0; from < waits.size(); from += limit) {
+            List<MovedWait> some = waits.subList(from, Math.min(waits.size(), from + limit));
             parts.add(new SoftTransfer(some, List.of(), graceMillis));
         }
-        for (int from = 0; from < ended.size(); from += most) {
-            List<MovedEnd> some = ended.subList(from, Math.min(ended.size(), from + most));
+        for (int from = 0; from < tombstones.size(); from += limit) {
+            List<MovedTombstone> some = tombstones.subList(from, Math.min(tombstones.size(), from + limit));
             parts.add(new SoftTransfer(List.of(), some, graceMillis));
         }
         return parts.isEmpty() ? List.of(this) : parts;
@@ -73,10 +73,10 @@ public record SoftTransfer(List<MovedWait> waits, List<MovedEnd> ended, long gra
     /** Joins the parts again, in their order. */
     public static SoftTransfer ofParts(List<SoftTransfer> parts) {
         List<MovedWait> waits = new ArrayList<>();
-        List<MovedEnd> ended = new ArrayList<>();
+        List<MovedTombstone> ended = new ArrayList<>();
         parts.forEach(part -> {
             waits.addAll(part.waits());
-            ended.addAll(part.ended());
+            ended.addAll(part.tombstones());
         });
         return new SoftTransfer(waits, ended, parts.get(0).graceMillis());
     }

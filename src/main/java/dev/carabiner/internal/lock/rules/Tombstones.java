@@ -85,9 +85,9 @@ final class Tombstones {
     }
 
     Optional<LeaseTombstone> find(LeaseKey key) {
-        HeldLease kept = pinned.get(key);
-        if (kept != null) {
-            return Optional.of(LeaseTombstone.of(kept, LeaseTombstone.End.RELEASED, 0)); // It does not age.
+        HeldLease inMinimumHold = pinned.get(key);
+        if (inMinimumHold != null) {
+            return Optional.of(LeaseTombstone.of(inMinimumHold, LeaseTombstone.End.RELEASED, 0)); // It does not age.
         }
         return Optional.ofNullable(byKey.get(Flat.keyOf(key))).map(Flat::toTombstone);
     }

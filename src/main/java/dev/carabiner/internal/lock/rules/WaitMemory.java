@@ -33,7 +33,7 @@ public final class WaitMemory {
 
     /** Returns the reply to a request that finds the memory full. */
     public LockReply.Refused refusal() {
-        return Refusing.tooMany("bytes of waits at one member, a quarter of its heap", limitBytes);
+        return Refusals.tooMany("bytes of waits at one member, a quarter of its heap", limitBytes);
     }
 
     /** Counts a request that this member keeps as its coordinator. */

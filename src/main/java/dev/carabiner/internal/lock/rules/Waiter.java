@@ -30,8 +30,8 @@ final class Waiter {
     }
 
     /** Returns the same wait with another ticket. */
-    Waiter at(Ticket place) {
-        Waiter moved = new Waiter(request, place, sinceNanos, reclaimedBy, reclaimedNanos);
+    Waiter withTicket(Ticket newTicket) {
+        Waiter moved = new Waiter(request, newTicket, sinceNanos, reclaimedBy, reclaimedNanos);
         moved.other = other;
         return moved;
     }

@@ -2,12 +2,12 @@
  * The rules of locks: how a batch of commands changes one shard of the lock table.
  *
  * <p>May use {@code values}, the JDK, PCollections and annotations. The rules are deterministic,
- * with no Vert.x, clock, thread, log or randomness: time comes in as {@link Now}, and replies and
+ * with no Vert.x, clock, thread, log or randomness: time comes in as {@link ClockReading}, and replies and
  * pushes go out as values. They are not pure: a step changes {@link SoftState} in place.
  *
  * <p>Entry class: {@link LockRules}. One <b>step</b> applies one batch to a working copy
- * ({@link Batch}). {@link Admission} decides about acquires and reclaims, {@link Grants} issues
- * leases, {@link Renewals} extends them, and {@link Endings} ends them. The step's outcome
+ * ({@link Batch}). {@link Acquires} decides about acquires and reclaims, {@link Grants} issues
+ * leases, {@link Renewals} extends them, and {@link Terminations} ends them. The step's outcome
  * ({@link LockStep}) takes effect when the register has confirmed it. {@link Ownership} passes a
  * shard from owner to owner. The state in the register ({@link ShardState}) is the authority. The
  * owner's {@link SoftState} (waits, deadlines, tombstones) lasts for one epoch.

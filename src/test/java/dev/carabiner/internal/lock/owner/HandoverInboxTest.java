@@ -6,7 +6,7 @@ import dev.carabiner.internal.lock.messages.MemberMessage.HandedOver.HandoverSta
 import dev.carabiner.internal.lock.rules.LeaseTombstone;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.SoftTransfer;
-import dev.carabiner.internal.lock.rules.SoftTransfer.MovedEnd;
+import dev.carabiner.internal.lock.rules.SoftTransfer.MovedTombstone;
 import dev.carabiner.internal.lock.rules.SoftTransfer.MovedWait;
 import dev.carabiner.internal.lock.rules.Ticket;
 import dev.carabiner.internal.lock.service.LockTestCluster;
@@ -30,8 +30,8 @@ final class HandoverInboxTest {
                 new LockCommand.Wait(1, LockTestCluster.request(id), new Ticket(1, sequence), 0), "coordinator");
     }
 
-    private static MovedEnd ended(String id) {
-        return new MovedEnd(
+    private static MovedTombstone ended(String id) {
+        return new MovedTombstone(
                 LockTestCluster.key(id), "", LeaseTombstone.End.EXPIRED, Optional.empty(), "", List.of(), 0);
     }
 

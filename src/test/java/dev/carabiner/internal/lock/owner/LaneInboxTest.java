@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockCommand;
-import dev.carabiner.internal.lock.rules.Part;
+import dev.carabiner.internal.lock.rules.MessagePart;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.ports.ManualTime;
@@ -60,8 +60,8 @@ final class LaneInboxTest {
         for (int second = 1; second <= 100; second++) {
             AttemptId origin = next();
             round = List.of(
-                    new LockCommand.Reclaim(origin, new Part(0, 2), List.of()),
-                    new LockCommand.Reclaim(origin, new Part(1, 2), List.of()),
+                    new LockCommand.Reclaim(origin, new MessagePart(0, 2), List.of()),
+                    new LockCommand.Reclaim(origin, new MessagePart(1, 2), List.of()),
                     acquire(1, second * 1_000L));
             round.forEach(this::offer);
         }

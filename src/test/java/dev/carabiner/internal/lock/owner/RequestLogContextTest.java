@@ -40,9 +40,9 @@ final class RequestLogContextTest {
     }
 
     private static LockStep answering(long... numbers) {
-        List<LockStep.Answer> answers = new ArrayList<>();
+        List<LockStep.AddressedReply> answers = new ArrayList<>();
         for (long number : numbers) {
-            answers.add(new LockStep.Answer(origin(number), new LockReply.Moved(1)));
+            answers.add(new LockStep.AddressedReply(origin(number), new LockReply.Moved(1)));
         }
         return new LockStep(
                 LockTestCluster.served().register.state(),

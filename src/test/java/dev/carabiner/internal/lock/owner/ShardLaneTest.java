@@ -9,7 +9,7 @@ import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.LockReply;
-import dev.carabiner.internal.lock.rules.Part;
+import dev.carabiner.internal.lock.rules.MessagePart;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.rules.Refusal;
 import dev.carabiner.internal.lock.rules.ShardState;
@@ -556,7 +556,8 @@ final class ShardLaneTest {
                 from -> new LockCommand.Release(from, LockTestCluster.key("a"), Optional.empty(), Principal.ANYBODY));
         cluster.time.passMillis(5);
         LockCommand.Wait waiting = new LockCommand.Wait(1, LockTestCluster.request("b"), new Ticket(1, 1), 0);
-        cluster.replay("m1", ask(10, new LockCommand.Reclaim(new AttemptId("m2", 10), Part.WHOLE, List.of(waiting))));
+        cluster.replay(
+                "m1", ask(10, new LockCommand.Reclaim(new AttemptId("m2", 10), MessagePart.WHOLE, List.of(waiting))));
         cluster.replay("m1", ask(11, new LockCommand.Get(new AttemptId("m2", 11), LockTestCluster.LOCK)));
         cluster.time.passMillis(1_500);
         assertThat(cluster.holders()).containsExactly("b");
@@ -567,7 +568,8 @@ final class ShardLaneTest {
         LockTestCluster cluster = LockTestCluster.served("m2");
         LockCommand.Wait waiting = new LockCommand.Wait(1, LockTestCluster.request("b"), new Ticket(1, 1), 0);
         cluster.replay("m1", ask(11, new LockCommand.Get(new AttemptId("m2", 11), LockTestCluster.LOCK)));
-        cluster.replay("m1", ask(10, new LockCommand.Reclaim(new AttemptId("m2", 10), Part.WHOLE, List.of(waiting))));
+        cluster.replay(
+                "m1", ask(10, new LockCommand.Reclaim(new AttemptId("m2", 10), MessagePart.WHOLE, List.of(waiting))));
         cluster.time.passMillis(100);
         assertThat(cluster.holders()).isEmpty();
     }

@@ -32,7 +32,7 @@ final class ChangesReplay {
         }
         assertThat(live).isEqualTo(leases(step.next()));
         if (!step.changes().isEmpty()) {
-            assertThat(step.saysNothing()).isFalse();
+            assertThat(step.isEmpty()).isFalse();
         }
     }
 

@@ -133,7 +133,7 @@ final class CheckpointsTest {
 
         assertThat(state.leases().values())
                 .hasSize(2)
-                .allMatch(held -> held.get(0).leftMillis() > 0);
+                .allMatch(held -> held.get(0).checkpointMillis() > 0);
         assertThat(ShardStateCodec.decode(bytes)).isEqualTo(state);
         assertThat(StoredTokens.last(bytes)).isEqualTo(state.lastToken());
     }

@@ -120,7 +120,8 @@ final class Commands {
     }
 
     static LockCommand keep(String id, long afterMillis) {
-        return new LockCommand.Keep(from(COORDINATOR), key(id), Optional.empty(), afterMillis, Principal.ANYBODY);
+        return new LockCommand.ReleaseAfter(
+                from(COORDINATOR), key(id), Optional.empty(), afterMillis, Principal.ANYBODY);
     }
 
     static LockCommand downgrade(String id) {
@@ -158,7 +159,7 @@ final class Commands {
     }
 
     static LockCommand reclaim(String coordinator, LockCommand.Wait... waits) {
-        return new LockCommand.Reclaim(from(coordinator), Part.WHOLE, List.of(waits));
+        return new LockCommand.Reclaim(from(coordinator), MessagePart.WHOLE, List.of(waits));
     }
 
     static LockCommand.Wait waiting(LeaseRequest request, long invocation, Ticket ticket) {

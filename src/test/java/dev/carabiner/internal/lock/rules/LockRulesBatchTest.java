@@ -31,7 +31,7 @@ class LockRulesBatchTest {
     private final ShardBench bench = ShardBench.open();
 
     private static LockReply reply(LockStep step, int index) {
-        return step.answers().get(index).reply();
+        return step.replies().get(index).reply();
     }
 
     @Test
@@ -85,8 +85,8 @@ class LockRulesBatchTest {
     void breakLeases_behindAnAcquire_sparesWhatIsAboutToBeGranted() {
         bench.say(tryFor(exclusive("a")));
         LockStep step = bench.step(tryFor(exclusive("b")), breaking(1));
-        assertThat(step.answers())
-                .extracting(LockStep.Answer::reply)
+        assertThat(step.replies())
+                .extracting(LockStep.AddressedReply::reply)
                 .containsExactly(bench.broken(1), bench.granted(2));
         assertThat(bench.holders()).containsExactly("b");
     }
@@ -94,11 +94,11 @@ class LockRulesBatchTest {
     @Test
     void breakLeases_asATryIsGrantedAtTheEndOfTheGrace_sparesIt() {
         ShardBench young = ShardBench.cold(LockLimits.DEFAULT, Duration.ofSeconds(2), Set.of());
-        assertThat(young.step(tryFor(exclusive("a"))).answers()).isEmpty();
+        assertThat(young.step(tryFor(exclusive("a"))).replies()).isEmpty();
         young.after(Duration.ofSeconds(2));
         LockStep step = young.step(breaking(1));
-        assertThat(step.answers())
-                .extracting(LockStep.Answer::reply)
+        assertThat(step.replies())
+                .extracting(LockStep.AddressedReply::reply)
                 .containsExactlyInAnyOrder(young.broken(), young.granted(1));
         assertThat(young.holders()).containsExactly("a");
     }
@@ -108,8 +108,8 @@ class LockRulesBatchTest {
         bench.say(tryFor(exclusive("a")));
         bench.say(waitFor(exclusive("b")));
         LockStep step = bench.step(breaking(1), breaking(1), breaking(2));
-        assertThat(step.answers())
-                .extracting(LockStep.Answer::reply)
+        assertThat(step.replies())
+                .extracting(LockStep.AddressedReply::reply)
                 .containsExactly(bench.broken(1), bench.broken(1), bench.broken());
         assertThat(bench.holders()).containsExactly("b");
     }

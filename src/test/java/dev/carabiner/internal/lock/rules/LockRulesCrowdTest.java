@@ -108,7 +108,7 @@ final class LockRulesCrowdTest {
 
         LockStep step = bench.after(Duration.ofSeconds(9)).step(all, release("c"));
 
-        List<LockReply> replies = ((LockReply.Each) step.answers().get(0).reply()).replies();
+        List<LockReply> replies = ((LockReply.Each) step.replies().get(0).reply()).replies();
         assertThat(replies.get(0)).isEqualTo(bench.renewed(1));
         assertThat(replies.subList(1, 3)).extracting(ShardBench::refusal).containsOnly(Refusal.LOST);
         assertThat(bench.run(Duration.ofMillis(9_999)).holders()).containsExactly("a");

@@ -72,7 +72,7 @@ final class LockRulesDowngradeTest {
 
         LockStep step = bench.step(downgrade("a"));
 
-        assertThat(refusal(step.answers().get(0).reply())).isEqualTo(Refusal.CONFLICT);
+        assertThat(refusal(step.replies().get(0).reply())).isEqualTo(Refusal.CONFLICT);
         assertThat(step.changed()).isFalse();
     }
 
@@ -92,7 +92,7 @@ final class LockRulesDowngradeTest {
 
         LockStep step = bench.step(downgrade("a"), release("a"));
 
-        assertThat(refusal(step.answers().get(0).reply())).isEqualTo(Refusal.LOST);
+        assertThat(refusal(step.replies().get(0).reply())).isEqualTo(Refusal.LOST);
     }
 
     @Test

@@ -334,7 +334,7 @@ final class LockRulesEndTest {
         bench.say(tryFor(shared("b"), "other", 1));
         bench.say(waitFor(exclusive("w")));
         LockStep step = bench.step(breaking(1, 2));
-        assertThat(step.answers().get(0).reply()).isEqualTo(bench.broken(1, 2));
+        assertThat(step.replies().get(0).reply()).isEqualTo(bench.broken(1, 2));
         assertThat(step.pushes())
                 .contains(
                         new Push.LeaseLost(
@@ -361,7 +361,7 @@ final class LockRulesEndTest {
             many.step(tryFor(exclusive(lock, "a", 5_000)), waitFor(exclusive(lock, "b", 5_000)));
         }
         LockStep step = many.after(Duration.ofSeconds(5)).step();
-        assertThat(step.pushes()).hasSize(2 * LockLimits.DEFAULT.piece());
+        assertThat(step.pushes()).hasSize(2 * LockLimits.DEFAULT.chunkSize());
         many.run(Duration.ZERO);
         assertThat(many.soft().waiting()).isZero();
         assertThat(many.state().leases()).hasSize(1_000);

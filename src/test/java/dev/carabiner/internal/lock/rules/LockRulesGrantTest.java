@@ -218,8 +218,8 @@ final class LockRulesGrantTest {
         bench.after(Duration.ofSeconds(9));
         LockStep step = bench.step(renew("a"));
         assertThat(step.changed()).isFalse();
-        assertThat(step.saysNothing()).isFalse();
-        assertThat(step.answers().get(0).reply()).isEqualTo(bench.renewed(1));
+        assertThat(step.isEmpty()).isFalse();
+        assertThat(step.replies().get(0).reply()).isEqualTo(bench.renewed(1));
         bench.run(Duration.ofMillis(9_999));
         assertThat(bench.holders()).containsExactly("a");
         bench.run(Duration.ofMillis(1));
@@ -231,7 +231,7 @@ final class LockRulesGrantTest {
         bench.say(tryFor(exclusive("a")));
         LockStep step = bench.step(renew("a", 20_000));
         assertThat(step.changed()).isTrue();
-        assertThat(step.answers().get(0).reply()).isEqualTo(new LockReply.Renewed(bench.token(1), 20_000));
+        assertThat(step.replies().get(0).reply()).isEqualTo(new LockReply.Renewed(bench.token(1), 20_000));
         assertThat(bench.say(tryFor(exclusive("a")))).isEqualTo(new LockReply.Granted(bench.token(1), 20_000));
         bench.run(Duration.ofMillis(19_999));
         assertThat(bench.holders()).containsExactly("a");

@@ -68,8 +68,8 @@ final class LockRulesPropertyTest {
                     now());
         }
 
-        private Now now() {
-            return new Now(nanos, ShardBench.WALL);
+        private ClockReading now() {
+            return new ClockReading(nanos, ShardBench.WALL);
         }
 
         void live(int steps) {
@@ -100,7 +100,7 @@ final class LockRulesPropertyTest {
         }
 
         private void handOver() {
-            assertThat(soft.unanswered()).containsExactlyInAnyOrderElementsOf(tries.keySet());
+            assertThat(soft.pendingTries()).containsExactlyInAnyOrderElementsOf(tries.keySet());
             tries.clear();
             ShardState left = Ownership.handOver(state, soft, now()).withCommitId("left " + owners);
             left.verify();
@@ -138,7 +138,7 @@ final class LockRulesPropertyTest {
          */
         private void assertAnswered(LockStep step, List<LockCommand> commands) {
             Map<AttemptId, Integer> answers = new HashMap<>();
-            step.answers().forEach(answer -> answers.merge(answer.to(), 1, Integer::sum));
+            step.replies().forEach(answer -> answers.merge(answer.to(), 1, Integer::sum));
             assertThat(answers.values()).allMatch(count -> count == 1);
             for (LockCommand command : commands) {
                 if (command instanceof LockCommand.Reclaim || command instanceof LockCommand.Forget) {
@@ -152,7 +152,7 @@ final class LockRulesPropertyTest {
             }
             answers.keySet().forEach(tries::remove);
             // A try may lose its answer only if it was repeated or its coordinator is gone.
-            Set<AttemptId> pending = Set.copyOf(soft.unanswered());
+            Set<AttemptId> pending = Set.copyOf(soft.pendingTries());
             Set<LeaseKey> again = new HashSet<>();
             pending.forEach(origin -> again.add(tries.get(origin)));
             // The repeat may have come in this very step, and the reclaim period may have ended
@@ -200,7 +200,7 @@ final class LockRulesPropertyTest {
         /** Records in the model what callers learn from the answers. */
         private void heard(LockStep step, List<LockCommand> commands, long stepNanos) {
             Map<AttemptId, LockReply> replies = new HashMap<>();
-            step.answers().forEach(answer -> replies.put(answer.to(), answer.reply()));
+            step.replies().forEach(answer -> replies.put(answer.to(), answer.reply()));
             for (LockCommand command : commands) {
                 LockReply reply = replies.get(command.origin());
                 if (command instanceof LockCommand.Release release && reply instanceof LockReply.Released) {
@@ -237,7 +237,7 @@ final class LockRulesPropertyTest {
          * period or when the shard is full.
          */
         private void assertNoWaiterIsForgotten() {
-            if (soft.isReclaiming()) {
+            if (soft.areGrantsPaused()) {
                 return;
             }
             Batch look = new Batch(state, soft, LockLimits.DEFAULT, now());
@@ -369,7 +369,7 @@ final class LockRulesPropertyTest {
                 waits.add(new LockCommand.Wait(1 + random.nextInt(4), request(), ticket(), 5));
             }
             int parts = 1 + random.nextInt(2);
-            return new LockCommand.Reclaim(from, new Part(random.nextInt(parts), parts), waits);
+            return new LockCommand.Reclaim(from, new MessagePart(random.nextInt(parts), parts), waits);
         }
     }
 }

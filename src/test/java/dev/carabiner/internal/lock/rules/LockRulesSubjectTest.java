@@ -101,7 +101,7 @@ class LockRulesSubjectTest {
     @Test
     void tryThatWaitsOutTheReclaimPeriod_obeysOnlyItsSubject() {
         bench = ShardBench.cold(LockLimits.DEFAULT, Duration.ofSeconds(2), Set.of());
-        assertThat(bench.step(tryFor(of(ALICE, "a"))).answers()).isEmpty();
+        assertThat(bench.step(tryFor(of(ALICE, "a"))).replies()).isEmpty();
         assertThat(refusal(bench.say(cancel(BOB, "a")))).isEqualTo(Refusal.FORBIDDEN);
         assertThat(refusal(bench.say(tryFor(of(BOB, "a"))))).isEqualTo(Refusal.FORBIDDEN);
         bench.run(Duration.ofSeconds(3));

@@ -183,7 +183,7 @@ final class LockRulesWaitTest {
         }
         readers.say(waitFor(shared("s"), "here", 1));
         LockStep step = readers.step(LockCommand.Forget.coordinator("gone"));
-        assertThat(step.answers()).isEmpty();
+        assertThat(step.replies()).isEmpty();
         // No lease is granted to a coordinator that is gone; it would delay a writer for
         // three seconds.
         assertThat(step.pushes())

@@ -119,9 +119,9 @@ public final class LockValues {
         return random.nextInt(4) == 0 ? positive() : 0;
     }
 
-    public Part part() {
+    public MessagePart part() {
         int count = 1 + random.nextInt(9);
-        return new Part(random.nextInt(count), count);
+        return new MessagePart(random.nextInt(count), count);
     }
 
     Ticket ticket() {
@@ -165,7 +165,8 @@ public final class LockValues {
             case 8 -> new LockCommand.Withdraw(from, number(), key());
             case 9 -> new LockCommand.Names(from, text(), text(), 1 + random.nextInt(LockCommand.Names.MAX_COUNT));
             case 10 -> new LockCommand.Close(from, key(), token(), number());
-            case 11 -> new LockCommand.Keep(from, key(), maybe(this::token), Math.max(1, positive()), principal());
+            case 11 ->
+                new LockCommand.ReleaseAfter(from, key(), maybe(this::token), Math.max(1, positive()), principal());
             case 12 -> new LockCommand.Downgrade(from, key(), maybe(this::token), principal());
             case 13 ->
                 new LockCommand.RenewAll(
@@ -220,7 +221,7 @@ public final class LockValues {
                 list(3, () -> new SoftTransfer.MovedWait(waiting(), text())),
                 list(
                         3,
-                        () -> new SoftTransfer.MovedEnd(
+                        () -> new SoftTransfer.MovedTombstone(
                                 key(),
                                 text(),
                                 oneOf(List.of(LeaseTombstone.End.values())),

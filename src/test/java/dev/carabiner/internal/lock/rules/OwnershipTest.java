@@ -224,12 +224,12 @@ final class OwnershipTest {
     @Test
     void reclaimPeriod_triesWaitItOutAndAreAnsweredOnce() {
         ShardBench next = bench.crashTo("m2", "d");
-        assertThat(next.step(tryFor(exclusive("a"))).answers()).isEmpty();
-        assertThat(next.soft().unanswered()).containsExactly(Commands.from(Commands.COORDINATOR));
+        assertThat(next.step(tryFor(exclusive("a"))).replies()).isEmpty();
+        assertThat(next.soft().pendingTries()).containsExactly(Commands.from(Commands.COORDINATOR));
         LockStep step = next.step(reclaim("d"));
-        assertThat(step.answers())
-                .containsExactly(new LockStep.Answer(Commands.from(Commands.COORDINATOR), next.granted(1)));
-        assertThat(next.soft().unanswered()).isEmpty();
+        assertThat(step.replies())
+                .containsExactly(new LockStep.AddressedReply(Commands.from(Commands.COORDINATOR), next.granted(1)));
+        assertThat(next.soft().pendingTries()).isEmpty();
     }
 
     @Test
@@ -237,8 +237,8 @@ final class OwnershipTest {
         ShardBench next = bench.crashTo("m2", "d");
         next.step(tryFor(exclusive("a")));
         LockStep step = next.step(reclaim("d", waiting(exclusive("b"), 1, new Ticket(1, 1))));
-        assertThat(step.answers()).hasSize(1);
-        assertThat(refusal(step.answers().get(0).reply())).isEqualTo(Refusal.HELD);
+        assertThat(step.replies()).hasSize(1);
+        assertThat(refusal(step.replies().get(0).reply())).isEqualTo(Refusal.HELD);
         assertThat(next.holders()).containsExactly("b");
     }
 
@@ -248,8 +248,8 @@ final class OwnershipTest {
         next.step(reclaim("d"), tryFor(exclusive("a")));
         assertThat(next.soft().nextDueNanos().orElseThrow() - next.now().nanos())
                 .isEqualTo(RECLAIM_PERIOD.toNanos());
-        assertThat(next.after(RECLAIM_PERIOD.minus(NANO)).step().answers()).isEmpty();
-        assertThat(next.after(NANO).step().answers()).hasSize(1);
+        assertThat(next.after(RECLAIM_PERIOD.minus(NANO)).step().replies()).isEmpty();
+        assertThat(next.after(NANO).step().replies()).hasSize(1);
     }
 
     @Test
@@ -262,14 +262,14 @@ final class OwnershipTest {
     }
 
     private static LockCommand partOfTwo(int index, LockCommand.Wait wait) {
-        return new LockCommand.Reclaim(Commands.from("d"), new Part(index, 2), List.of(wait));
+        return new LockCommand.Reclaim(Commands.from("d"), new MessagePart(index, 2), List.of(wait));
     }
 
     @Test
     void reclaimPeriod_aCoordinatorThatIsGone_isNotWaitedFor() {
         ShardBench next = bench.crashTo("m2", "d", "gone");
         next.step(reclaim("d"), tryFor(exclusive("a")));
-        assertThat(next.step(LockCommand.Forget.coordinator("gone")).answers()).hasSize(1);
+        assertThat(next.step(LockCommand.Forget.coordinator("gone")).replies()).hasSize(1);
     }
 
     @Test
@@ -288,8 +288,8 @@ final class OwnershipTest {
         next.step(new LockCommand.Acquire(new AttemptId("d", 1), 1, exclusive("a"), false, Optional.empty(), 0));
         LockStep step = next.step(
                 new LockCommand.Cancel(new AttemptId("e", 1), Commands.key("a"), Optional.empty(), Principal.ANYBODY));
-        assertThat(step.answers()).hasSize(2);
-        assertThat(step.answers())
+        assertThat(step.replies()).hasSize(2);
+        assertThat(step.replies())
                 .filteredOn(answer -> answer.to().equals(new AttemptId("d", 1)))
                 .allMatch(answer -> refusal(answer.reply()) == Refusal.LOST)
                 .hasSize(1);
@@ -301,9 +301,9 @@ final class OwnershipTest {
     void reclaimPeriod_aTryUnderTheIdOfAWait_isAnsweredWhenTheLockIsTaken() {
         ShardBench next = bench.crashTo("m2", "silent");
         next.say(waitFor(exclusive("a"), "d", 1));
-        assertThat(next.step(tryFor(exclusive("a"), "e", 1)).answers()).isEmpty();
-        assertThat(next.after(RECLAIM_PERIOD).step().answers())
-                .extracting(LockStep.Answer::reply)
+        assertThat(next.step(tryFor(exclusive("a"), "e", 1)).replies()).isEmpty();
+        assertThat(next.after(RECLAIM_PERIOD).step().replies())
+                .extracting(LockStep.AddressedReply::reply)
                 .containsExactly(next.granted(1));
     }
 
@@ -313,8 +313,8 @@ final class OwnershipTest {
         next.step(tryFor(exclusive("a"), "d", 1));
         next.say(waitFor(exclusive("a"), "e", 1));
         assertThat(next.say(withdraw("a", "e", 1))).isEqualTo(Commands.cancelled(true, true));
-        assertThat(next.after(RECLAIM_PERIOD).step().answers())
-                .extracting(LockStep.Answer::reply)
+        assertThat(next.after(RECLAIM_PERIOD).step().replies())
+                .extracting(LockStep.AddressedReply::reply)
                 .containsExactly(next.granted(1));
     }
 
@@ -323,7 +323,7 @@ final class OwnershipTest {
         ShardBench next = bench.crashTo("m2", "silent");
         next.step(tryFor(exclusive("a"), "d", 1));
         assertThat(next.say(withdraw("a", "e", 1))).isEqualTo(Commands.cancelled(false, true));
-        assertThat(next.after(RECLAIM_PERIOD).step().answers()).hasSize(1);
+        assertThat(next.after(RECLAIM_PERIOD).step().replies()).hasSize(1);
         assertThat(next.holders()).containsExactly("a");
     }
 
@@ -345,7 +345,7 @@ final class OwnershipTest {
         ShardBench cold = ShardBench.cold(LockLimits.DEFAULT, grace, Set.of());
         LockStep over = cold.after(grace).step();
         assertThat(over.changed()).isTrue();
-        Now later = cold.now();
+        ClockReading later = cold.now();
         ShardState claimed = Ownership.claim(Optional.of(over.next()), "m2", false, later);
         SoftState next = Ownership.begin(
                 Optional.of(over.next()), claimed, Optional.empty(), Set.of(), grace, ShardBench.memory(), later);
@@ -355,12 +355,12 @@ final class OwnershipTest {
     @Test
     void coldStart_ownerChangesDuringTheGrace_theGraceGoesOn() {
         Duration grace = Duration.ofSeconds(30);
-        Now start = new Now(0, ShardBench.WALL);
+        ClockReading start = new ClockReading(0, ShardBench.WALL);
         ShardState created =
                 Ownership.claim(Optional.empty(), "m1", false, start).withCommitId("m1:1");
         SoftState first = Ownership.begin(
                 Optional.empty(), created, Optional.empty(), Set.of(), grace, ShardBench.memory(), start);
-        Now later = new Now(5_000_000_000L, ShardBench.WALL + 5_000);
+        ClockReading later = new ClockReading(5_000_000_000L, ShardBench.WALL + 5_000);
         ShardState left = Ownership.handOver(created, first, later).withCommitId("m1:2");
         ShardState claimed =
                 Ownership.claim(Optional.of(left), "m2", false, later).withCommitId("m2:1");
@@ -379,7 +379,7 @@ final class OwnershipTest {
 
     @Test
     void claim_newRegister_startsTokensAtTheSecondsSince1970() {
-        ShardState created = Ownership.claim(Optional.empty(), "m1", false, new Now(0, ShardBench.WALL));
+        ShardState created = Ownership.claim(Optional.empty(), "m1", false, new ClockReading(0, ShardBench.WALL));
         assertThat(created.lastToken().value()).isEqualTo((ShardBench.WALL / 1000) << 20);
         assertThat(created.epoch()).isEqualTo(1);
     }
@@ -387,9 +387,9 @@ final class OwnershipTest {
     @Test
     void claim_replicatedRegister_goesOnWithItsTokensWhateverTheClockSays() {
         bench.say(tryFor(exclusive("a")));
-        Now past = new Now(0, 0);
-        Now future = new Now(0, ShardBench.WALL * 2);
-        for (Now now : java.util.List.of(past, future)) {
+        ClockReading past = new ClockReading(0, 0);
+        ClockReading future = new ClockReading(0, ShardBench.WALL * 2);
+        for (ClockReading now : java.util.List.of(past, future)) {
             ShardState claimed = Ownership.claim(Optional.of(bench.state()), "m2", false, now);
             assertThat(claimed.lastToken()).isEqualTo(bench.token(1));
             assertThat(claimed.epoch()).isEqualTo(2);
@@ -399,12 +399,12 @@ final class OwnershipTest {
     @Test
     void claim_registerThatMayRollBack_raisesTokensToTheBase() {
         bench.say(tryFor(exclusive("a")));
-        Now later = new Now(0, ShardBench.WALL + 10_000);
+        ClockReading later = new ClockReading(0, ShardBench.WALL + 10_000);
         assertThat(Ownership.claim(Optional.of(bench.state()), "m2", true, later)
                         .lastToken())
                 .as("but not to the base itself, which would start a grace at the next claim")
                 .isEqualTo(FencingToken.baseAt(ShardBench.WALL + 10_000).next());
-        Now past = new Now(0, 0);
+        ClockReading past = new ClockReading(0, 0);
         assertThat(Ownership.claim(Optional.of(bench.state()), "m2", true, past).lastToken())
                 .isEqualTo(bench.token(1));
     }

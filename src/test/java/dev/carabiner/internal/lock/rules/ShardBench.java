@@ -42,7 +42,7 @@ final class ShardBench {
 
     /** Creates an owner that has just created the register. */
     static ShardBench cold(LockLimits limits, Duration grace, Set<String> coordinators) {
-        Now now = new Now(Long.MAX_VALUE - 2_000_000_000L, WALL);
+        ClockReading now = new ClockReading(Long.MAX_VALUE - 2_000_000_000L, WALL);
         ShardState claimed = Ownership.claim(Optional.empty(), "m1", false, now).withCommitId("m1:1");
         SoftState soft =
                 Ownership.begin(Optional.empty(), claimed, Optional.empty(), coordinators, grace, memory(), now);
@@ -87,7 +87,7 @@ final class ShardBench {
 
     private ShardBench claim(
             Optional<ShardState> found, Optional<SoftTransfer> transfer, String owner, String... coordinators) {
-        Now there = new Now(nanos + 77_000_000_000_000L, WALL);
+        ClockReading there = new ClockReading(nanos + 77_000_000_000_000L, WALL);
         ShardState claimed = Ownership.claim(found, owner, false, there).withCommitId(owner + ":1");
         claimed.verify();
         SoftState begun =
@@ -95,8 +95,8 @@ final class ShardBench {
         return new ShardBench(limits, claimed, begun, there.nanos());
     }
 
-    Now now() {
-        return new Now(nanos, WALL);
+    ClockReading now() {
+        return new ClockReading(nanos, WALL);
     }
 
     ShardState state() {
@@ -136,7 +136,7 @@ final class ShardBench {
     /** Runs one command in a step of its own, and returns the only answer. */
     @CanIgnoreReturnValue
     LockReply say(LockCommand command) {
-        List<LockStep.Answer> answers = step(command).answers();
+        List<LockStep.AddressedReply> answers = step(command).replies();
         if (answers.size() != 1) {
             throw new AssertionError("answers to " + command + ": " + answers);
         }

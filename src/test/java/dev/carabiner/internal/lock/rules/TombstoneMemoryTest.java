@@ -67,10 +67,10 @@ final class TombstoneMemoryTest {
     void transfer_inParts_isTheSameAgainAndBeginsWithTheWaits() {
         LockValues values = new LockValues(7);
         List<SoftTransfer.MovedWait> waits = new ArrayList<>();
-        List<SoftTransfer.MovedEnd> ends = new ArrayList<>();
+        List<SoftTransfer.MovedTombstone> ends = new ArrayList<>();
         for (int i = 0; i < 500; i++) {
             waits.add(new SoftTransfer.MovedWait(values.waiting(), "coordinator"));
-            ends.add(new SoftTransfer.MovedEnd(
+            ends.add(new SoftTransfer.MovedTombstone(
                     values.key(), "", LeaseTombstone.End.EXPIRED, Optional.empty(), "", List.of(), i));
         }
         SoftTransfer whole = new SoftTransfer(waits, ends, 17);
@@ -78,7 +78,7 @@ final class TombstoneMemoryTest {
         assertThat(parts).hasSize(34);
         assertThat(SoftTransfer.ofParts(parts)).isEqualTo(whole);
         int firstWithEnds = 0;
-        while (parts.get(firstWithEnds).ended().isEmpty()) {
+        while (parts.get(firstWithEnds).tombstones().isEmpty()) {
             firstWithEnds++;
         }
         assertThat(parts.subList(firstWithEnds + 1, parts.size()))

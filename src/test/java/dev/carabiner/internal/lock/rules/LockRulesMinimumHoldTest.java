@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the minimum hold: a released lease keeps its lock for its time, no longer and no shorter. */
-final class LockRulesKeepTest {
+final class LockRulesMinimumHoldTest {
     private final ShardBench bench = ShardBench.open();
 
     private void kept(long millis) {
@@ -64,7 +64,7 @@ final class LockRulesKeepTest {
 
         LockStep step = bench.step(renew("a"), keep("a", 500));
 
-        assertThat(refusal(step.answers().get(0).reply())).isEqualTo(Refusal.LOST);
+        assertThat(refusal(step.replies().get(0).reply())).isEqualTo(Refusal.LOST);
         assertFreedAfter(bench, 500);
     }
 
@@ -79,7 +79,7 @@ final class LockRulesKeepTest {
         assertThat(next.say(cancel("a"))).isEqualTo(Commands.cancelled(false, false));
         next.step(withdraw("a", Commands.COORDINATOR, 1), close("a", Commands.COORDINATOR, 1));
         assertThat(next.step(renew("a"), confirm("a", 1), downgrade("a"), tryFor(exclusive("a")))
-                        .answers())
+                        .replies())
                 .hasSize(4)
                 .allMatch(answer -> refusal(answer.reply()) == Refusal.LOST);
         assertThat(next.say(check(next.token(1)))).isEqualTo(new LockReply.Checked(false, next.token(1)));
@@ -119,7 +119,7 @@ final class LockRulesKeepTest {
 
         LockStep step = bench.step(breaking(1));
 
-        assertThat(step.answers().get(0).reply()).isEqualTo(bench.broken(1));
+        assertThat(step.replies().get(0).reply()).isEqualTo(bench.broken(1));
         assertThat(step.pushes()).isEmpty();
         assertThat(bench.holders()).isEmpty();
         assertThat(bench.soft().deadlines).isEmpty();
@@ -150,10 +150,10 @@ final class LockRulesKeepTest {
         LeaseKey key = Commands.key("a");
 
         LockStep step = bench.step(
-                new LockCommand.Keep(from, key, Optional.empty(), 500, new Principal("bob", false)),
-                new LockCommand.Keep(from, key, Optional.of(bench.token(9)), 500, new Principal("ann", false)));
+                new LockCommand.ReleaseAfter(from, key, Optional.empty(), 500, new Principal("bob", false)),
+                new LockCommand.ReleaseAfter(from, key, Optional.of(bench.token(9)), 500, new Principal("ann", false)));
 
-        assertThat(step.answers())
+        assertThat(step.replies())
                 .map(answer -> refusal(answer.reply()))
                 .containsExactly(Refusal.FORBIDDEN, Refusal.LOST);
         assertThat(step.changed()).isFalse();

@@ -5,10 +5,10 @@ package dev.carabiner.internal.lock.rules;
  *
  * @param index the number of the part, from 0
  */
-public record Part(int index, int count) {
-    public static final Part WHOLE = new Part(0, 1);
+public record MessagePart(int index, int count) {
+    public static final MessagePart WHOLE = new MessagePart(0, 1);
 
-    public Part {
+    public MessagePart {
         if (index < 0 || index >= count) {
             throw new IllegalArgumentException("part: " + index + " of " + count + " (expected: 0 to count - 1)");
         }

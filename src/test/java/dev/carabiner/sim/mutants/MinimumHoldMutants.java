@@ -6,8 +6,8 @@ import static dev.carabiner.sim.mutants.Mutant.failing;
 import java.util.List;
 
 /** Mutants of the minimum hold, at the owner and at the holder. */
-final class KeepingMutants {
-    private static final String ENDINGS = "Endings";
+final class MinimumHoldMutants {
+    private static final String ENDINGS = "Terminations";
     private static final String BATCH = "Batch";
     private static final String OWNERSHIP = "Ownership";
     private static final String LEASE = "LinkedLease";
@@ -17,42 +17,45 @@ final class KeepingMutants {
             Mutant.of(
                     "kept: a retry prolongs it",
                     "A repeated release changes nothing.",
-                    failing("LockRulesKeepTest#keep_repeatedLater_prolongsNothing"),
+                    failing("LockRulesMinimumHoldTest#keep_repeatedLater_prolongsNothing"),
                     edit(
                             ENDINGS,
-                            "LockReply keep(LockCommand.Keep command) {",
-                            "LockReply keep(LockCommand.Keep command) { Optional.ofNullable(soft.timers.get(command.key()))"
-                                    + ".map(timer -> timer.lease).filter(HeldLease::isKept).ifPresent(kept -> batch.keep(kept, kept.keptMillis()));")),
+                            "LockReply releaseAfter(LockCommand.ReleaseAfter command) {",
+                            "LockReply releaseAfter(LockCommand.ReleaseAfter command) { Optional.ofNullable(soft.timers.get(command.key()))"
+                                    + ".map(timer -> timer.lease).filter(HeldLease::isKept).ifPresent(kept -> batch.releaseAfter(kept, kept.keptMillis()));")),
             Mutant.of(
                     "kept: still in use",
                     "A kept lease is released to every command of its holder.",
-                    edit(BATCH, "|| timer.lease.isKept()", "")),
+                    edit(BATCH, "|| timer.lease.isInMinimumHold()", "")),
             Mutant.of(
                     "kept: its token is current",
                     "The holder of a kept lease works no more.",
-                    edit("LockRules", ".filter(lease -> !lease.isKept())", "")),
+                    edit("LockRules", ".filter(lease -> !lease.isInMinimumHold())", "")),
             Mutant.of(
                     "kept: for one term only",
                     "A long minimum hold goes on after its first term.",
-                    edit(ENDINGS, "lease.laterMillis() > 0", "false")),
+                    edit(ENDINGS, "lease.holdAfterTermMillis() > 0", "false")),
             Mutant.of(
                     "kept: a new owner counts its time to live",
                     "A new owner counts the time that the release asked for.",
                     edit(
                             OWNERSHIP,
-                            "remaining.getOrDefault(lease.key(), lease.claimedMillis())",
+                            "remaining.getOrDefault(lease.key(), lease.termAfterClaimMillis())",
                             "remaining.getOrDefault(lease.key(), lease.ttlMillis())")),
             Mutant.of(
                     "kept: a handover begins it anew",
                     "A former owner passes on what is left of a minimum hold.",
-                    edit(OWNERSHIP, "timer != null && timer.armed", "timer != null && timer.armed && !lease.isKept()")),
+                    edit(
+                            OWNERSHIP,
+                            "timer != null && timer.armed",
+                            "timer != null && timer.armed && !lease.isInMinimumHold()")),
             Mutant.of(
                     "kept: its end is reported as a loss",
                     "The holder of a kept lease hears of no loss.",
                     edit(
                             ENDINGS,
-                            "if (lease.isKept()) {",
-                            "if (lease.isKept()) { batch.push(new Push.LeaseLost("
+                            "if (lease.isInMinimumHold()) {",
+                            "if (lease.isInMinimumHold()) { batch.push(new Push.LeaseLost("
                                     + "batch.toStep().next().owner().orElseThrow(), timer.key, lease.token(), Push.Loss.EXPIRED, \"\"));")),
             Mutant.of(
                     "kept: a close releases plainly",
@@ -70,5 +73,5 @@ final class KeepingMutants {
                     "Where members refuse a minimum hold, the holder renews for the remainder.",
                     edit(HOLD, "untilNanos - terms.untilNanos() <= 0", "terms.ttlMillis() > 0")));
 
-    private KeepingMutants() {}
+    private MinimumHoldMutants() {}
 }

@@ -7,4 +7,4 @@ package dev.carabiner.internal.lock.rules;
  * @param wallMillis the owner's wall clock, in milliseconds since 1970; shown to people, and the
  *     base of tokens
  */
-public record Now(long nanos, long wallMillis) {}
+public record ClockReading(long nanos, long wallMillis) {}

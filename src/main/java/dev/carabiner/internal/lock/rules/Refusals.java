@@ -7,25 +7,25 @@ import dev.carabiner.internal.values.LockMode;
 import java.util.Optional;
 
 /** Builds the refusals, each with what was found and what was expected. */
-final class Refusing {
+final class Refusals {
     private static final String NO_UPGRADE = "shared, and cannot become exclusive: two readers that tried this would"
             + " wait for each other (expected: a release, and then an acquire with a new leaseId)";
 
-    private Refusing() {}
+    private Refusals() {}
 
     private static LockReply.Refused conflict(LeaseRequest request, String how) {
         return refusal(Refusal.CONFLICT, "leaseId: " + request.key().leaseId() + " is " + how);
     }
 
     /** Refuses a request whose lease id is in use for another request, of whichever subject. */
-    static LockReply.Refused taken(LeaseRequest known, LeaseRequest request, String how) {
+    static LockReply.Refused leaseIdInUse(LeaseRequest known, LeaseRequest request, String how) {
         return known.subject().equals(request.subject()) ? conflict(request, how) : forbidden(request.key());
     }
 
     /** Refuses a request whose lease id holds the lock with other arguments. */
-    static LockReply.Refused heldOtherwise(LeaseRequest known, LeaseRequest request) {
+    static LockReply.Refused heldWithOtherArguments(LeaseRequest known, LeaseRequest request) {
         boolean upgrade = known.mode() == LockMode.SHARED && request.mode() == LockMode.EXCLUSIVE;
-        return taken(known, request, upgrade ? NO_UPGRADE : "held with other arguments");
+        return leaseIdInUse(known, request, upgrade ? NO_UPGRADE : "held with other arguments");
     }
 
     static LockReply.Refused notExclusive(LeaseKey key) {
@@ -75,14 +75,14 @@ final class Refusing {
     }
 
     /** Refuses a command whose grant has ended, while its lease id has another grant. */
-    static LockReply.Refused replaced(HeldLease stands, Optional<FencingToken> meant) {
+    static LockReply.Refused replaced(HeldLease current, Optional<FencingToken> named) {
         return refusal(
                 Refusal.LOST,
-                "leaseId: " + stands.key().leaseId() + " is not held with token "
-                        + meant.map(FencingToken::toString).orElse("") + " but with " + stands.token());
+                "leaseId: " + current.key().leaseId() + " is not held with token "
+                        + named.map(FencingToken::toString).orElse("") + " but with " + current.token());
     }
 
-    static LockReply.Refused spokenFor(LeaseKey key) {
+    static LockReply.Refused usedElsewhere(LeaseKey key) {
         return refusal(
                 Refusal.LOST,
                 "leaseId: " + key.leaseId() + " may have been renewed over another socket in the meantime");

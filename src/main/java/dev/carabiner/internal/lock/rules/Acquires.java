@@ -13,13 +13,13 @@ import java.util.function.Predicate;
  * Applies acquires and reclaims. Recognizes retries by their lease id, refuses what the lock's mode
  * or a limit does not allow, and grants or queues the rest.
  */
-final class Admission {
+final class Acquires {
     private final Batch batch;
     private final SoftState soft;
     private final Grants grants;
     private final Renewals renewals;
 
-    Admission(Batch batch, Grants grants, Renewals renewals) {
+    Acquires(Batch batch, Grants grants, Renewals renewals) {
         this.batch = batch;
         this.soft = batch.soft;
         this.grants = grants;
@@ -32,7 +32,7 @@ final class Admission {
      */
     Optional<LockReply> acquire(LockCommand.Acquire command) {
         LeaseRequest request = command.request();
-        Optional<LockReply> known = repeat(command);
+        Optional<LockReply> known = replyIfKnown(command);
         if (known.isPresent()) {
             return known;
         }
@@ -41,13 +41,13 @@ final class Admission {
         if (refused.isPresent()) {
             return Optional.of(refused.get());
         }
-        if (soft.isReclaiming() && !command.mayWait()) {
-            return awaitReclaimPeriod(command);
+        if (soft.areGrantsPaused() && !command.mayWait()) {
+            return deferTry(command);
         }
         if (waiting.isPresent()) {
-            return Optional.of(repeatOfWaiting(waiting.get(), command));
+            return Optional.of(retriedWait(waiting.get(), command));
         }
-        if (soft.isReclaiming() || !grants.isNext(request)) {
+        if (soft.areGrantsPaused() || !grants.canGrantAtOnce(request)) {
             return Optional.of(command.mayWait() ? queue(command) : heldByOthers(request));
         }
         return Optional.of(grants.grant(command));
@@ -57,58 +57,58 @@ final class Admission {
      * Returns the reply if the lease id has a tombstone, holds the lock, or waits with other
      * arguments. Empty for a new lease id, and for a plain retry of a wait.
      */
-    private Optional<LockReply> repeat(LockCommand.Acquire command) {
+    private Optional<LockReply> replyIfKnown(LockCommand.Acquire command) {
         LeaseRequest request = command.request();
         Optional<LeaseTombstone> ended =
                 soft.tombstones.find(request.key()).filter(end -> end.refuses(command.invocationId()));
         if (ended.isPresent()) {
-            return Optional.of(Refusing.ended(ended.get(), request));
+            return Optional.of(Refusals.ended(ended.get(), request));
         }
         Optional<HeldLease> held = batch.find(request.key());
         if (held.isPresent()) {
             return Optional.of(
                     held.get().request().equals(request)
-                            ? renewals.repeat(held.get(), command)
-                            : Refusing.heldOtherwise(held.get().request(), request));
+                            ? renewals.retriedAcquire(held.get(), command)
+                            : Refusals.heldWithOtherArguments(held.get().request(), request));
         }
         return soft.waits
                 .find(request.key())
                 .map(waiter -> waiter.request)
                 .filter(other -> !other.equals(request))
-                .map(other -> Refusing.taken(other, request, "waiting with other arguments"));
+                .map(other -> Refusals.leaseIdInUse(other, request, "waiting with other arguments"));
     }
 
-    private LockReply repeatOfWaiting(Waiter waiter, LockCommand.Acquire command) {
+    private LockReply retriedWait(Waiter waiter, LockCommand.Acquire command) {
         if (!command.mayWait()) {
             return heldByOthers(waiter.request);
         }
-        return new LockReply.Queued(reclaimedAgain(waiter, command.invocationId(), command.ticket()));
+        return new LockReply.Queued(refreshWait(waiter, command.invocationId(), command.ticket()));
     }
 
     @CanIgnoreReturnValue
-    private Ticket reclaimedAgain(Waiter waiter, InvocationId by, Optional<Ticket> place) {
+    private Ticket refreshWait(Waiter waiter, InvocationId by, Optional<Ticket> ticket) {
         // A late copy of an earlier invocation must not take the wait back from the invocation that
         // has it now.
         boolean late = by.isSameCoordinatorNoLaterThan(waiter.reclaimedBy);
-        Waiter stands = place.filter(older -> older.compareTo(waiter.ticket) < 0 && isFree(waiter, older))
+        Waiter current = ticket.filter(older -> older.compareTo(waiter.ticket) < 0 && isFree(waiter, older))
                 .map(older -> movedUp(waiter, older))
                 .orElse(waiter);
-        soft.waits.reclaimed(stands, late ? waiter.reclaimedBy : by, batch.now.nanos());
+        soft.waits.reclaimed(current, late ? waiter.reclaimedBy : by, batch.now.nanos());
         grants.grantNext(waiter.request.key().lock()); // The wait may have moved to the head, and fit.
-        return stands.ticket;
+        return current.ticket;
     }
 
-    private boolean isFree(Waiter waiter, Ticket place) {
-        return !soft.waits.holds(waiter.request.key().lock(), place);
+    private boolean isFree(Waiter waiter, Ticket ticket) {
+        return !soft.waits.holds(waiter.request.key().lock(), ticket);
     }
 
     /**
      * Moves the wait up to an older ticket. A former owner gave that ticket to another attempt, and
      * the attempt that reached this owner first did not carry it.
      */
-    private Waiter movedUp(Waiter waiter, Ticket place) {
+    private Waiter movedUp(Waiter waiter, Ticket ticket) {
         soft.waits.remove(waiter);
-        Waiter moved = waiter.at(place);
+        Waiter moved = waiter.withTicket(ticket);
         soft.waits.add(moved);
         return moved;
     }
@@ -125,32 +125,32 @@ final class Admission {
         LeaseKey key = wait.request().key();
         Optional<LeaseTombstone> ended = soft.tombstones.find(key).filter(end -> end.refuses(invocation));
         if (ended.isPresent()) {
-            endWait(invocation, Refusing.ended(ended.get(), wait.request()), key);
+            endWait(invocation, Refusals.ended(ended.get(), wait.request()), key);
             return;
         }
         Optional<HeldLease> held = batch.find(key);
         Optional<Waiter> waiting = soft.waits.find(key);
         Optional<LeaseRequest> known = held.map(HeldLease::request).or(() -> waiting.map(waiter -> waiter.request));
         if (known.isPresent() && !known.get().equals(wait.request())) {
-            endWait(invocation, Refusing.taken(known.get(), wait.request(), "in use with other arguments"), key);
+            endWait(invocation, Refusals.leaseIdInUse(known.get(), wait.request(), "in use with other arguments"), key);
             return;
         }
         if (held.isPresent()) {
             // The wait was granted, but the push was lost. A reclaim does not renew the lease: the
             // client may be gone, and only its coordinator left.
-            renewals.takeUp(key, invocation);
+            renewals.reassignIfUnconfirmed(key, invocation);
             batch.push(new Push.GrantedFromQueue(invocation, key, held.get().token(), wait.ticket()));
             return;
         }
         if (waiting.isPresent()) {
-            reclaimedAgain(waiting.get(), invocation, Optional.of(wait.ticket()));
+            refreshWait(waiting.get(), invocation, Optional.of(wait.ticket()));
             return;
         }
         // Check no limits here. The first owner did so when it queued the wait, and a change of
         // owner must not evict it.
-        Optional<LockReply.Refused> contradiction = contradictionOfUse(wait.request(), Optional.of(wait.ticket()));
-        if (contradiction.isPresent()) {
-            endWait(invocation, contradiction.get(), key);
+        Optional<LockReply.Refused> conflict = modeConflict(wait.request(), Optional.of(wait.ticket()));
+        if (conflict.isPresent()) {
+            endWait(invocation, conflict.get(), key);
             return;
         }
         enqueue(wait.request(), wait.ticket(), wait.waitedMillis(), invocation);
@@ -162,38 +162,38 @@ final class Admission {
     }
 
     private Optional<LockReply.Refused> refuse(LockCommand.Acquire command) {
-        Optional<LockReply.Refused> contradiction = contradictionOfUse(command.request(), command.ticket());
-        if (contradiction.isPresent()) {
-            return contradiction;
+        Optional<LockReply.Refused> conflict = modeConflict(command.request(), command.ticket());
+        if (conflict.isPresent()) {
+            return conflict;
         }
         if (batch.isFullOfBytes()) {
-            return Optional.of(Refusing.tooMany(
+            return Optional.of(Refusals.tooMany(
                     "bytes of leases in this shard, its share of locks.memory", batch.limits.leaseBytes()));
         }
         if (batch.isFull()) {
-            return Optional.of(Refusing.tooMany("leases in this shard", batch.limits.leasesPerShard()));
+            return Optional.of(Refusals.tooMany("leases in this shard", batch.limits.leasesPerShard()));
         }
         return Optional.empty();
     }
 
     /** Refuses a request whose mode or limit conflicts with the holders or the older waits. */
-    private Optional<LockReply.Refused> contradictionOfUse(LeaseRequest request, Optional<Ticket> ticket) {
+    private Optional<LockReply.Refused> modeConflict(LeaseRequest request, Optional<Ticket> ticket) {
         Optional<LockReply.Refused> refused = grants.inUseBefore(request.key().lock(), ticket)
                 .filter(other -> !other.fitsBeside(request))
-                .map(Refusing::inUse);
+                .map(Refusals::inUse);
         return refused.isPresent() || !request.fixesLimit()
                 ? refused
                 : grants.fixedLimitBefore(request.key().lock(), ticket)
                         .filter(limit -> limit != request.limit())
-                        .map(limit -> Refusing.inUse(LockMode.PERMIT, limit));
+                        .map(limit -> Refusals.inUse(LockMode.PERMIT, limit));
     }
 
-    private Optional<Waiter> firstMisfit(LeaseRequest request) {
+    private Optional<Waiter> firstConflictingWait(LeaseRequest request) {
         LockName lock = request.key().lock();
-        Predicate<Waiter> misfit = waiter -> !waiter.request.fitsBeside(request);
-        return soft.waits.head(lock).filter(misfit).or(() -> soft.waits
+        Predicate<Waiter> conflicts = waiter -> !waiter.request.fitsBeside(request);
+        return soft.waits.head(lock).filter(conflicts).or(() -> soft.waits
                 .firstWithFixedLimit(lock)
-                .filter(misfit));
+                .filter(conflicts));
     }
 
     /**
@@ -202,26 +202,27 @@ final class Admission {
      */
     @CanIgnoreReturnValue
     private Ticket enqueue(LeaseRequest request, Ticket ticket, long waitedMillis, InvocationId invocation) {
-        Optional<Waiter> head = firstMisfit(request);
+        Optional<Waiter> head = firstConflictingWait(request);
         while (head.isPresent()) {
             soft.waits.remove(head.get());
             endWait(
                     head.get().reclaimedBy,
-                    Refusing.inUse(request),
+                    Refusals.inUse(request),
                     head.get().request.key());
-            head = firstMisfit(request);
+            head = firstConflictingWait(request);
         }
         return grants.enqueue(request, ticket, waitedMillis, invocation);
     }
 
     /** Holds a try back while grants are paused, because older waits may still be reclaimed. */
-    private Optional<LockReply> awaitReclaimPeriod(LockCommand.Acquire command) {
+    private Optional<LockReply> deferTry(LockCommand.Acquire command) {
         if (soft.tries.size() >= batch.limits.waitersPerLock()) {
-            return Optional.of(Refusing.tooMany("attempts during the reclaim period", batch.limits.waitersPerLock()));
+            return Optional.of(Refusals.tooMany("attempts during the reclaim period", batch.limits.waitersPerLock()));
         }
         LockCommand.Acquire earlier = soft.tries.get(command.request().key());
         if (earlier != null && !earlier.request().equals(command.request())) {
-            return Optional.of(Refusing.taken(earlier.request(), command.request(), "asked for with other arguments"));
+            return Optional.of(
+                    Refusals.leaseIdInUse(earlier.request(), command.request(), "asked for with other arguments"));
         }
         soft.tries.put(command.request().key(), command);
         return Optional.empty();
@@ -231,10 +232,10 @@ final class Admission {
         LeaseRequest request = command.request();
         LockName lock = request.key().lock();
         if (soft.waits.size(lock) >= batch.limits.waitersPerLock()) {
-            return Refusing.tooMany("waiters for this lock", batch.limits.waitersPerLock());
+            return Refusals.tooMany("waiters for this lock", batch.limits.waitersPerLock());
         }
         if (soft.waits.size() >= batch.limits.waitersPerShard()) {
-            return Refusing.tooMany("waiters in this shard", batch.limits.waitersPerShard());
+            return Refusals.tooMany("waiters in this shard", batch.limits.waitersPerShard());
         }
         if (soft.waits.memory().isFull() && command.ticket().isEmpty()) {
             return soft.waits.memory().refusal();
@@ -255,7 +256,7 @@ final class Admission {
         List<LockCommand.Acquire> tries = List.copyOf(soft.tries.values());
         soft.tries.clear();
         for (LockCommand.Acquire command : tries) {
-            acquire(command).ifPresent(reply -> batch.answer(command.origin(), reply));
+            acquire(command).ifPresent(reply -> batch.reply(command.origin(), reply));
         }
     }
 

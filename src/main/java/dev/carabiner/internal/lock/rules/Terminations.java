@@ -13,12 +13,12 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Ends leases and waits: by release, cancel, withdrawal, break, expiry or reclaim timeout. */
-final class Endings {
+final class Terminations {
     private final Batch batch;
     private final SoftState soft;
     private final Grants grants;
 
-    Endings(Batch batch, Grants grants) {
+    Terminations(Batch batch, Grants grants) {
         this.batch = batch;
         this.soft = batch.soft;
         this.grants = grants;
@@ -28,7 +28,7 @@ final class Endings {
      * Drops the waits that no coordinator reclaims any more. Call this after the commands of a
      * step: they may contain reclaims that arrived while the owner could not commit.
      */
-    void forgetUnreclaimed() {
+    void dropUnreclaimed() {
         if (soft.hasUnreadReclaims) {
             return;
         }
@@ -72,11 +72,11 @@ final class Endings {
 
     /**
      * Expires the leases whose deadlines have passed, with or without waiters, and writes the
-     * checkpoints that are due. One step handles at most {@link LockLimits#piece} leases. That is
+     * checkpoints that are due. One step handles at most {@link LockLimits#chunkSize} leases. That is
      * safe: a lease may always end late, and can be renewed until it has ended.
      */
     void expireDue() {
-        int left = batch.limits.piece();
+        int left = batch.limits.chunkSize();
         while (left-- > 0 && !soft.deadlines.isEmpty() && batch.now.nanos() - soft.deadlines.first().dueNanos >= 0) {
             LeaseTimer timer = soft.deadlines.first();
             if (batch.now.nanos() - timer.deadlineNanos >= 0) {
@@ -90,11 +90,11 @@ final class Endings {
     /** Handles the end of a term: continues or ends a minimum hold, or expires the lease. */
     private void expire(LeaseTimer timer) {
         HeldLease lease = timer.lease;
-        if (lease.laterMillis() > 0) {
-            batch.keep(lease, lease.laterMillis());
+        if (lease.holdAfterTermMillis() > 0) {
+            batch.startMinimumHold(lease, lease.holdAfterTermMillis());
             return;
         }
-        if (lease.isKept()) {
+        if (lease.isInMinimumHold()) {
             free(lease);
             return;
         }
@@ -102,8 +102,8 @@ final class Endings {
         // An unconfirmed grant was never held. If a coordinator still has its wait, the wait
         // continues with the same ticket.
         if (!timer.unconfirmed) {
-            remember(lease, LeaseTombstone.End.EXPIRED);
-            timer.spokeLast()
+            addTombstone(lease, LeaseTombstone.End.EXPIRED);
+            timer.lastUse()
                     .ifPresent(last -> batch.push(
                             new Push.LeaseLost(last.coordinator(), timer.key, lease.token(), Push.Loss.EXPIRED, "")));
         }
@@ -115,13 +115,13 @@ final class Endings {
     }
 
     /** Releases with a minimum hold. Only a break can end the hold early. */
-    LockReply keep(LockCommand.Keep command) {
+    LockReply releaseAfter(LockCommand.ReleaseAfter command) {
         LockCommand.Release release =
                 new LockCommand.Release(command.origin(), command.key(), command.token(), command.principal());
         return release(release, lease -> {
-            tellLastCoordinator(lease, command.origin().coordinator());
-            batch.keep(lease, command.afterMillis());
-            batch.happened(lease, LockChange.Cause.KEPT);
+            notifyLastCoordinator(lease, command.origin().coordinator());
+            batch.startMinimumHold(lease, command.afterMillis());
+            batch.recordChange(lease, LockChange.Cause.KEPT);
             return new LockReply.Released(lease.token());
         });
     }
@@ -129,26 +129,26 @@ final class Endings {
     private LockReply release(LockCommand.Release command, Function<HeldLease, LockReply> ending) {
         Optional<HeldLease> held = batch.find(command.key());
         if (held.isEmpty()) {
-            return releaseAgain(command);
+            return retriedRelease(command);
         }
-        if (!command.principal().speaksFor(held.get().request().subject())) {
-            return Refusing.forbidden(command.key());
+        if (!command.principal().mayActFor(held.get().request().subject())) {
+            return Refusals.forbidden(command.key());
         }
-        if (!held.get().isMeantBy(command.token())) {
-            return Refusing.replaced(held.get(), command.token());
+        if (!held.get().matches(command.token())) {
+            return Refusals.replaced(held.get(), command.token());
         }
         return ending.apply(held.get());
     }
 
     private LockReply released(HeldLease lease, String coordinator) {
-        tellLastCoordinator(lease, coordinator);
+        notifyLastCoordinator(lease, coordinator);
         free(lease);
         return new LockReply.Released(lease.token());
     }
 
     private void free(HeldLease lease) {
         batch.remove(lease, LockChange.Cause.RELEASED);
-        remember(lease, LeaseTombstone.End.RELEASED);
+        addTombstone(lease, LeaseTombstone.End.RELEASED);
         grants.grantNext(lease.key().lock());
     }
 
@@ -156,31 +156,31 @@ final class Endings {
      * Notifies the coordinator that used the lease last, if the lease ends through another
      * coordinator. Otherwise the client there would continue to work.
      */
-    private void tellLastCoordinator(HeldLease lease, String endedBy) {
-        spokeLast(lease)
+    private void notifyLastCoordinator(HeldLease lease, String endedBy) {
+        lastUse(lease)
                 .filter(last -> !last.coordinator().equals(endedBy))
                 .ifPresent(last -> batch.push(
                         new Push.LeaseLost(last.coordinator(), lease.key(), lease.token(), Push.Loss.RELEASED, "")));
     }
 
-    private Optional<AttemptId> spokeLast(HeldLease lease) {
+    private Optional<AttemptId> lastUse(HeldLease lease) {
         LeaseTimer timer = soft.timers.get(lease.key());
-        return timer == null ? Optional.empty() : timer.spokeLast();
+        return timer == null ? Optional.empty() : timer.lastUse();
     }
 
     /** Replies to a release without a live lease. A retry succeeds, if the tombstone remains. */
-    private LockReply releaseAgain(LockCommand.Release command) {
+    private LockReply retriedRelease(LockCommand.Release command) {
         LeaseKey key = command.key();
         Optional<LeaseTombstone> found = soft.tombstones.findEnd(key);
         if (found.isEmpty()) {
-            return Refusing.notHeld(key);
+            return Refusals.notHeld(key);
         }
         LeaseTombstone ended = found.get();
         if (ended.belongsToAnother(command.principal())) {
-            return Refusing.forbidden(key);
+            return Refusals.forbidden(key);
         }
-        boolean repeated = ended.end() == LeaseTombstone.End.RELEASED && ended.isMeantBy(command.token());
-        return repeated ? new LockReply.Released(ended.token().orElseThrow()) : Refusing.lost(key, ended.end());
+        boolean retried = ended.end() == LeaseTombstone.End.RELEASED && ended.matches(command.token());
+        return retried ? new LockReply.Released(ended.token().orElseThrow()) : Refusals.lost(key, ended.end());
     }
 
     /**
@@ -193,13 +193,13 @@ final class Endings {
         Optional<HeldLease> held =
                 batch.find(command.key()).filter(lease -> lease.token().equals(command.token()));
         if (held.isEmpty()) {
-            return Refusing.notHeld(command.key());
+            return Refusals.notHeld(command.key());
         }
         AttemptId closing = new AttemptId(command.origin().coordinator(), command.lastAttempt());
         boolean last = Optional.ofNullable(soft.timers.get(command.key()))
                 .filter(timer -> timer.isClosableBy(closing, held.get().ttlMillis(), batch.now.nanos()))
                 .isPresent();
-        return last ? released(held.get(), command.origin().coordinator()) : Refusing.spokenFor(command.key());
+        return last ? released(held.get(), command.origin().coordinator()) : Refusals.usedElsewhere(command.key());
     }
 
     /**
@@ -209,17 +209,17 @@ final class Endings {
     LockReply cancel(LockCommand.Cancel command) {
         LeaseKey key = command.key();
         Optional<String> subject = subjectOf(key);
-        if (subject.isPresent() && !command.principal().speaksFor(subject.get())) {
-            return Refusing.forbidden(key);
+        if (subject.isPresent() && !command.principal().mayActFor(subject.get())) {
+            return Refusals.forbidden(key);
         }
         Optional<HeldLease> held = batch.find(key);
         if (command.token().isPresent()
-                && held.filter(lease -> lease.isMeantBy(command.token())).isEmpty()) {
+                && held.filter(lease -> lease.matches(command.token())).isEmpty()) {
             // The grant that the command names has ended. A lease or wait that now has its lease id
             // belongs to another attempt.
             return new LockReply.Cancelled(false, false, Optional.empty());
         }
-        held.ifPresent(lease -> tellLastCoordinator(lease, command.origin().coordinator()));
+        held.ifPresent(lease -> notifyLastCoordinator(lease, command.origin().coordinator()));
         boolean ended = terminate(key);
         // Restart the tombstone's lifetime, however the lease ended: the acquire that this cancel
         // must stop may still be in flight.
@@ -249,17 +249,17 @@ final class Endings {
         Optional<HeldLease> held = batch.find(key);
         held.ifPresent(this::undo);
         Optional<Waiter> waiting = soft.waits.find(key);
-        waiting.ifPresent(this::tellCancelled);
+        waiting.ifPresent(this::notifyCancelled);
         waiting.ifPresent(this::drop);
         Optional<LockCommand.Acquire> tried = Optional.ofNullable(soft.tries.get(key));
-        tried.ifPresent(this::refuse);
+        tried.ifPresent(this::refuseTry);
         return held.isPresent() || waiting.isPresent() || tried.isPresent();
     }
 
     /** Keeps the coordinators from reclaiming the wait at an owner that lacks the tombstone. */
-    private void tellCancelled(Waiter waiter) {
+    private void notifyCancelled(Waiter waiter) {
         LeaseKey key = waiter.request.key();
-        LockReply.Refused why = Refusing.lost(key, LeaseTombstone.End.CANCELLED);
+        LockReply.Refused why = Refusals.lost(key, LeaseTombstone.End.CANCELLED);
         batch.push(new Push.WaitEnded(waiter.reclaimedBy, key, why.reason(), why.message()));
         waiter.other.ifPresent(other -> batch.push(new Push.WaitEnded(other.by(), key, why.reason(), why.message())));
     }
@@ -274,10 +274,10 @@ final class Endings {
         grantNextBehind(List.of(waiter));
     }
 
-    private void refuse(LockCommand.Acquire tried) {
+    private void refuseTry(LockCommand.Acquire tried) {
         LeaseKey key = tried.request().key();
         soft.tries.remove(key);
-        batch.answer(tried.origin(), Refusing.lost(key, LeaseTombstone.End.CANCELLED));
+        batch.reply(tried.origin(), Refusals.lost(key, LeaseTombstone.End.CANCELLED));
     }
 
     /**
@@ -298,7 +298,7 @@ final class Endings {
         Optional<LockCommand.Acquire> tried = Optional.ofNullable(soft.tries.get(key));
         Optional<LockCommand.Acquire> ownTry =
                 tried.filter(other -> other.invocationId().isSameCoordinatorNoLaterThan(invocation));
-        ownTry.ifPresent(this::refuse);
+        ownTry.ifPresent(this::refuseTry);
         Optional<LeaseTombstone> before = soft.tombstones.find(key);
         if (before.filter(end -> end.refuses(invocation)).isEmpty()) {
             // The acquire of this invocation may still be in flight.
@@ -306,9 +306,9 @@ final class Endings {
                     before.map(end -> end.invocationsAnd(invocation)).orElse(List.of(invocation));
             soft.tombstones.add(LeaseTombstone.withdrawn(key, invocations, batch.now.nanos()));
         }
-        boolean stands = !held.equals(own) || !waiting.equals(ownWait) || !tried.equals(ownTry);
+        boolean stillExists = !held.equals(own) || !waiting.equals(ownWait) || !tried.equals(ownTry);
         boolean ended = own.isPresent() || ownWait.isPresent() || ownTry.isPresent();
-        return new LockReply.Cancelled(ended, stands, Optional.empty());
+        return new LockReply.Cancelled(ended, stillExists, Optional.empty());
     }
 
     /** Records a withdrawal. Returns whether no other invocation can have delivered the lease. */
@@ -319,7 +319,7 @@ final class Endings {
         }
         List<InvocationId> rest = timer.undoableAfterWithdrawing(invocation);
         if (!rest.isEmpty() && !timer.unconfirmed) {
-            batch.undoableBy(lease, rest);
+            batch.setUndoableBy(lease, rest);
         }
         return rest.isEmpty();
     }
@@ -346,11 +346,11 @@ final class Endings {
     }
 
     private void breakLease(HeldLease lease, String reason) {
-        spokeLast(lease)
+        lastUse(lease)
                 .ifPresent(last -> batch.push(
                         new Push.LeaseLost(last.coordinator(), lease.key(), lease.token(), Push.Loss.BROKEN, reason)));
         batch.remove(lease, LockChange.Cause.BROKEN);
-        remember(lease, LeaseTombstone.End.BROKEN);
+        addTombstone(lease, LeaseTombstone.End.BROKEN);
     }
 
     private List<LockReply.Broken.Lease> brokenBefore(LockCommand.Break command, Set<FencingToken> named) {
@@ -365,7 +365,7 @@ final class Endings {
         return before;
     }
 
-    private void remember(HeldLease lease, LeaseTombstone.End how) {
+    private void addTombstone(HeldLease lease, LeaseTombstone.End how) {
         soft.tombstones.add(LeaseTombstone.of(lease, how, batch.now.nanos()));
     }
 }
