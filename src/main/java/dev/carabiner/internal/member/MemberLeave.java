@@ -118,7 +118,7 @@ final class MemberLeave {
         } else {
             int looks = 1 + looksBefore;
             if (looks % LOOKS_PER_NUDGE == 0) {
-                member.nudge();
+                member.announceRing();
             }
             vertx.setTimer(20, again -> awaitIdle(deadlineNanos, looks, done));
         }

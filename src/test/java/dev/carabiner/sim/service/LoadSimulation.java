@@ -128,7 +128,7 @@ final class LoadSimulation {
             owner.member()
                     .context()
                     .run(() -> owner.member().membership().leave().onSuccess(left -> owner.locks()
-                            .nudge()));
+                            .announceRing()));
             passUntil(HANDOVER_TIMEOUT, owner.locks()::isIdle);
         }
         cluster.kill(owner);

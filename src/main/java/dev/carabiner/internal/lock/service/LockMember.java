@@ -84,7 +84,7 @@ public final class LockMember {
     // Owned by the coordination context.
     private Set<String> members = Set.of();
     /** Members that are draining, according to the last ring. */
-    private Set<String> leavers = Set.of();
+    private Set<String> draining = Set.of();
 
     public LockMember(LockPorts ports, SharedRing ring, LockSettings settings) {
         this.ports = ports;
@@ -171,12 +171,12 @@ public final class LockMember {
      * Sends this member's ring version to all others, and checks whether it still owns its shards.
      * A draining member calls this at intervals, so that a lost message costs only moments.
      */
-    public void nudge() {
+    public void announceRing() {
         RingView view = ring.view();
-        MemberMessage look = new MemberMessage.Pushed(view.version(), List.of());
+        MemberMessage hint = new MemberMessage.Pushed(view.version(), List.of());
         view.members().stream()
                 .filter(member -> !member.id().equals(ports.memberId()))
-                .forEach(member -> send(member.id(), look));
+                .forEach(member -> send(member.id(), hint));
         lanes.forEach(ShardLane::checkOwnership);
     }
 
@@ -286,7 +286,7 @@ public final class LockMember {
                 memberGone(before);
             }
         }
-        leavers = view.members().stream()
+        draining = view.members().stream()
                 .filter(member -> member.state() == MemberState.LEAVING)
                 .map(Member::id)
                 .collect(Collectors.toSet());
@@ -308,7 +308,7 @@ public final class LockMember {
         ackWatermarks.forget(id);
         interested.remove(id);
         diagnosis.history().missed();
-        if (leavers.contains(id)) {
+        if (draining.contains(id)) {
             // The member drained, and has sent its callers to other coordinators. Their waits keep
             // their places for the 6 s in which an owner expects a reclaim.
             return;
