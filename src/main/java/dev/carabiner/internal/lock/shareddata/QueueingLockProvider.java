@@ -55,7 +55,7 @@ public final class QueueingLockProvider implements LockProvider {
     private final Supplier<String> progress;
     private final Supplier<Future<Void>> depart;
     /** Callers without a response. Code that removes a caller from this set must respond to it. */
-    private final Set<Caller> unanswered = ConcurrentHashMap.newKeySet();
+    private final Set<Caller> pending = ConcurrentHashMap.newKeySet();
 
     /** The number of callers handed to the queue's context that it has not processed yet. */
     private final AtomicInteger entering = new AtomicInteger();
@@ -64,12 +64,12 @@ public final class QueueingLockProvider implements LockProvider {
     private volatile Optional<MemberLocks> direct = Optional.empty();
 
     // Owned by the context of the queue.
-    private final Queue<Caller> callers = new ArrayDeque<>();
+    private final Queue<Caller> queue = new ArrayDeque<>();
     private Optional<MemberLocks> locks = Optional.empty();
     private boolean starting;
     private long begunNanos;
     private boolean leaving;
-    private boolean over;
+    private boolean hasLeft;
 
     /**
      * @param start makes the member join, or waits until it has joined; called again after a
@@ -130,11 +130,11 @@ public final class QueueingLockProvider implements LockProvider {
             caller.removeHook = () -> Contexts.forget(context, hook);
             Contexts.onClose(context, hook);
         }
-        unanswered.add(caller); // Add first, so that a concurrent leave() finds the caller.
+        pending.add(caller); // Add first, so that a concurrent leave() finds the caller.
         Optional<MemberLocks> service = direct;
         try {
             if (service.isPresent() && entering.get() == 0) {
-                pass(service.get(), caller);
+                forward(service.get(), caller);
             } else {
                 entering.incrementAndGet();
                 queueContext.runOnContext(now -> {
@@ -143,7 +143,7 @@ public final class QueueingLockProvider implements LockProvider {
                 });
             }
         } catch (RejectedExecutionException closed) {
-            unanswered.remove(caller);
+            pending.remove(caller);
             return Future.failedFuture(closed(lock));
         }
         return promise.future();
@@ -154,22 +154,22 @@ public final class QueueingLockProvider implements LockProvider {
     }
 
     private void enter(Caller caller) {
-        if (over || (leaving && !starting)) {
+        if (hasLeft || (leaving && !starting)) {
             fail(caller, closed(caller.lock));
             return;
         }
         if (locks.isPresent()) {
-            pass(locks.get(), caller);
+            forward(locks.get(), caller);
             return;
         }
-        begin();
-        callers.add(caller);
+        startService();
+        queue.add(caller);
         long startLeftMillis = START_TIMEOUT.toMillis() - (System.nanoTime() - begunNanos) / 1_000_000;
         Duration timeout = Duration.ofMillis(Math.max(caller.leftMillis(), startLeftMillis));
-        caller.timer = Optional.of(timers.after(timeout, () -> tooLate(caller)));
+        caller.timer = Optional.of(timers.after(timeout, () -> onQueueTimeout(caller)));
     }
 
-    private void begin() {
+    private void startService() {
         if (starting) {
             return;
         }
@@ -181,17 +181,17 @@ public final class QueueingLockProvider implements LockProvider {
         } catch (RuntimeException unusable) {
             joining = Future.failedFuture(unusable);
         }
-        joining.onSuccess(joined -> queueContext.runOnContext(now -> started(joined)))
-                .onFailure(cause -> queueContext.runOnContext(now -> notStarted(cause)));
+        joining.onSuccess(joined -> queueContext.runOnContext(now -> onStarted(joined)))
+                .onFailure(cause -> queueContext.runOnContext(now -> onStartFailed(cause)));
     }
 
-    private void started(MemberLocks joined) {
+    private void onStarted(MemberLocks joined) {
         locks = Optional.of(joined);
-        takeAll().forEach(caller -> pass(joined, caller));
+        takeAll().forEach(caller -> forward(joined, caller));
         direct = leaving ? Optional.empty() : locks;
     }
 
-    private void notStarted(Throwable cause) {
+    private void onStartFailed(Throwable cause) {
         starting = false;
         takeAll()
                 .forEach(caller -> fail(
@@ -203,35 +203,35 @@ public final class QueueingLockProvider implements LockProvider {
     }
 
     private List<Caller> takeAll() {
-        List<Caller> all = new ArrayList<>(callers);
-        callers.clear();
+        List<Caller> all = new ArrayList<>(queue);
+        queue.clear();
         all.forEach(caller -> caller.timer.ifPresent(Timers.Timer::cancel));
         return all;
     }
 
-    private void tooLate(Caller caller) {
-        if (callers.remove(caller)) {
+    private void onQueueTimeout(Caller caller) {
+        if (queue.remove(caller)) {
             fail(caller, timedOut(caller, ": the lock service of this member has not started: " + progress.get()));
         }
     }
 
-    private void pass(MemberLocks joined, Caller caller) {
+    private void forward(MemberLocks joined, Caller caller) {
         joined.acquire(caller.lock, caller.leftMillis(), caller.gone.future())
                 .onSuccess(lock -> grant(caller, lock))
-                .onFailure(cause -> queueContext.runOnContext(now -> refused(joined, caller, cause)));
+                .onFailure(cause -> queueContext.runOnContext(now -> onRefused(joined, caller, cause)));
     }
 
     private void grant(Caller caller, Lock lock) {
         caller.removeHook.run();
-        if (!unanswered.remove(caller) || !isTold(() -> caller.promise.complete(lock))) {
+        if (!pending.remove(caller) || !tryRespond(() -> caller.promise.complete(lock))) {
             lock.release();
         }
     }
 
     private void fail(Caller caller, Throwable cause) {
         caller.removeHook.run();
-        if (unanswered.remove(caller)) {
-            boolean unused = isTold(() -> caller.promise.fail(cause));
+        if (pending.remove(caller)) {
+            boolean unused = tryRespond(() -> caller.promise.fail(cause));
         }
     }
 
@@ -239,31 +239,31 @@ public final class QueueingLockProvider implements LockProvider {
      * Responds to a caller, and returns false if its context has ended. The context of a verticle
      * with its own threads ends when the verticle is undeployed.
      */
-    private static boolean isTold(Runnable answer) {
+    private static boolean tryRespond(Runnable respond) {
         try {
-            answer.run();
+            respond.run();
             return true;
         } catch (RejectedExecutionException ended) {
             return false;
         }
     }
 
-    private void refused(MemberLocks joined, Caller caller, Throwable cause) {
+    private void onRefused(MemberLocks joined, Caller caller, Throwable cause) {
         Optional<ErrorCode> code =
                 cause instanceof OperationFailure failure ? Optional.of(failure.code()) : Optional.empty();
         boolean late = code.filter(is -> is == ErrorCode.TIMEOUT || is == ErrorCode.HELD)
                 .isPresent();
-        boolean young = System.nanoTime() - begunNanos < START_TIMEOUT.toNanos();
+        boolean justStarted = System.nanoTime() - begunNanos < START_TIMEOUT.toNanos();
         if (late) {
             fail(caller, timedOut(caller, ""));
         } else if (LockFailures.retryAfter(cause).isPresent()) {
             fail(caller, timedOut(caller, ": this member is saturated: " + cause.getMessage()));
-        } else if (young
-                && unanswered.contains(caller)
+        } else if (justStarted
+                && pending.contains(caller)
                 && code.filter(is -> is == ErrorCode.UNAVAILABLE).isPresent()) {
             // The registers of a new cluster grant nothing for a moment. No lock is held, so a
             // retry is safe.
-            var unused = timers.after(RETRY_DELAY, () -> pass(joined, caller));
+            var unused = timers.after(RETRY_DELAY, () -> forward(joined, caller));
         } else {
             fail(caller, cause);
         }
@@ -293,9 +293,9 @@ public final class QueueingLockProvider implements LockProvider {
                 direct = Optional.empty();
                 depart.get()
                         .onComplete(departed -> queueContext.runOnContext(then -> {
-                            over = true;
+                            hasLeft = true;
                             takeAll().forEach(caller -> fail(caller, closed(caller.lock)));
-                            unanswered.forEach(caller -> fail(caller, closed(caller.lock)));
+                            pending.forEach(caller -> fail(caller, closed(caller.lock)));
                             left.complete();
                         }));
             });

@@ -77,7 +77,7 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
     public void release() {
         try {
             context.run(() -> {
-                Future<Void> unused = giveBack();
+                Future<Void> unused = releaseHere();
             });
         } catch (RejectedExecutionException closed) {
             // Vert.x has closed, and its member released all held locks when it left.
@@ -89,7 +89,7 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
      * Releases the lock, on the coordination context. Completes when an owner has confirmed the
      * release, or when the retries have failed for {@code ttl}.
      */
-    Future<Void> giveBack() {
+    Future<Void> releaseHere() {
         if (state == State.LOST) {
             state = State.RELEASED;
             LOG.log(Level.WARNING, "late release of lock {0} has no effect: its lease was already lost", key.lock());
@@ -137,7 +137,7 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
         if (failure instanceof OperationFailure refused && refused.code() == ErrorCode.LOST) {
             lost(String.valueOf(refused.getMessage()));
         } else if (state == State.HELD) {
-            unanswered();
+            warnIfOverdue();
         }
     }
 
@@ -145,7 +145,7 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
      * Warns when the lease may have expired. Only an owner knows whether it is lost. Until an owner
      * reports a loss, renewals continue, and may still succeed.
      */
-    private void unanswered() {
+    private void warnIfOverdue() {
         if (!overdue && context.nanoTime() - renewedUntilNanos >= 0) {
             overdue = true;
             LOG.log(

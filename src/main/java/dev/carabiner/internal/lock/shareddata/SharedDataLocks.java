@@ -53,7 +53,7 @@ public final class SharedDataLocks implements MemberLocks {
     private final HolderFlow flow;
 
     // Owned by the coordination context.
-    private final Map<LeaseRequest, Promise<Lock>> asking = new LinkedHashMap<>();
+    private final Map<LeaseRequest, Promise<Lock>> pendingAcquires = new LinkedHashMap<>();
     private final Map<String, SharedDataLock> held = new LinkedHashMap<>();
     private boolean closed;
 
@@ -70,7 +70,7 @@ public final class SharedDataLocks implements MemberLocks {
     public Future<Lock> acquire(LockName lock, long waitMillis, Future<Void> gone) {
         Promise<Lock> caller = Promise.promise();
         Wait wait = new Wait(context.nanoTime(), Math.min(waitMillis, MAX_WAIT.toMillis()));
-        context.run(() -> flow.start(() -> ask(lock, wait, caller, gone)));
+        context.run(() -> flow.start(() -> beginAcquire(lock, wait, caller, gone)));
         return caller.future();
     }
 
@@ -85,7 +85,7 @@ public final class SharedDataLocks implements MemberLocks {
         }
     }
 
-    private void ask(LockName lock, Wait wait, Promise<Lock> caller, Future<Void> gone) {
+    private void beginAcquire(LockName lock, Wait wait, Promise<Lock> caller, Future<Void> gone) {
         if (closed) {
             caller.fail(left(lock));
             return;
@@ -93,9 +93,9 @@ public final class SharedDataLocks implements MemberLocks {
         LeaseKey key = new LeaseKey(lock, context.newLeaseId());
         LeaseRequest request = new LeaseRequest(
                 key, LockMode.EXCLUSIVE, 1, 1, LEASE_TTL.toMillis(), holder, LeaseRequest.NO_METADATA, link.subject());
-        asking.put(request, caller);
+        pendingAcquires.put(request, caller);
         gone.onSuccess(undeployed -> context.run(() -> {
-            Future<?> unused = withdraw(request, "the verticle that asked for the lock is undeployed");
+            Future<?> unused = cancel(request, "the verticle that asked for the lock is undeployed");
         }));
         Runnable send = () -> send(request, wait, caller);
         if (flow.retries().join(wait.sinceNanos(), wait.deadlineNanos(), send).isEmpty()) {
@@ -104,11 +104,11 @@ public final class SharedDataLocks implements MemberLocks {
     }
 
     private void send(LeaseRequest request, Wait wait, Promise<Lock> caller) {
-        if (!asking.containsKey(request)) {
+        if (!pendingAcquires.containsKey(request)) {
             return;
         }
-        link.acquire(request, wait.leftMillis(context.nanoTime())).onComplete(answer -> {
-            Optional<Duration> pause = answer.failed() ? LockFailures.retryAfter(answer.cause()) : Optional.empty();
+        link.acquire(request, wait.leftMillis(context.nanoTime())).onComplete(response -> {
+            Optional<Duration> pause = response.failed() ? LockFailures.retryAfter(response.cause()) : Optional.empty();
             if (pause.isPresent()) {
                 var unused = flow.retries()
                         .add(
@@ -116,33 +116,33 @@ public final class SharedDataLocks implements MemberLocks {
                                 wait.sinceNanos(),
                                 wait.deadlineNanos(),
                                 () -> send(request, wait, caller),
-                                () -> answered(request, caller, answer));
+                                () -> onResponse(request, caller, response));
             } else {
-                answered(request, caller, answer);
+                onResponse(request, caller, response);
             }
         });
     }
 
-    private void answered(LeaseRequest request, Promise<Lock> caller, AsyncResult<Grant> answer) {
-        boolean wanted = asking.remove(request) != null;
-        if (answer.failed()) {
-            caller.tryFail(answer.cause());
+    private void onResponse(LeaseRequest request, Promise<Lock> caller, AsyncResult<Grant> response) {
+        boolean wanted = pendingAcquires.remove(request) != null;
+        if (response.failed()) {
+            caller.tryFail(response.cause());
         } else if (wanted) {
-            caller.complete(take(answer.result()));
+            caller.complete(register(response.result()));
         } else {
-            Future<Void> unused = take(answer.result()).giveBack();
+            Future<Void> unused = register(response.result()).releaseHere();
         }
     }
 
-    private SharedDataLock take(Grant grant) {
+    private SharedDataLock register(Grant grant) {
         String id = grant.request().key().leaseId().value();
         SharedDataLock lock = new SharedDataLock(context, link, flow.renewals(), grant, ended -> held.remove(id));
         held.put(id, lock);
         return lock;
     }
 
-    private Future<?> withdraw(LeaseRequest request, String why) {
-        Promise<Lock> caller = asking.remove(request);
+    private Future<?> cancel(LeaseRequest request, String why) {
+        Promise<Lock> caller = pendingAcquires.remove(request);
         if (caller == null) {
             return Future.succeededFuture();
         }
@@ -179,8 +179,9 @@ public final class SharedDataLocks implements MemberLocks {
         context.run(() -> {
             closed = true;
             List<Future<?>> freed = new ArrayList<>();
-            List.copyOf(asking.keySet()).forEach(request -> freed.add(withdraw(request, "this member is leaving")));
-            List.copyOf(held.values()).forEach(lock -> freed.add(lock.giveBack()));
+            List.copyOf(pendingAcquires.keySet())
+                    .forEach(request -> freed.add(cancel(request, "this member is leaving")));
+            List.copyOf(held.values()).forEach(lock -> freed.add(lock.releaseHere()));
             new Deadlines(context)
                     .within(RELEASE_TIMEOUT, "release", Future.join(freed))
                     .onComplete(over -> done.complete());
