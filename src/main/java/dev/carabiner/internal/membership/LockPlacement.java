@@ -55,7 +55,7 @@ final class LockPlacement {
     private OptionalLong sinceNanos = OptionalLong.empty();
 
     private OptionalLong largeNanos = OptionalLong.empty();
-    private long lookedNanos;
+    private long updatedNanos;
 
     /** @param spread whether this member, as the leader, leaves the shards to the ring */
     LockPlacement(String selfId, boolean spread, LongSupplier registerBytes) {
@@ -65,14 +65,14 @@ final class LockPlacement {
     }
 
     /** Records whether this member leads now, and which owner the register names. */
-    void look(boolean leads, Optional<String> owner, long nowNanos) {
+    void update(boolean leads, Optional<String> owner, long nowNanos) {
         long since = owner.equals(seenOwner) ? sinceNanos.orElse(nowNanos) : nowNanos;
         sinceNanos = leads ? OptionalLong.of(since) : OptionalLong.empty();
         largeNanos = registerBytes.getAsLong() >= (partsDue() > 0 ? SMALL_BYTES : LARGE_BYTES)
                 ? OptionalLong.of(largeNanos.orElse(nowNanos))
                 : OptionalLong.empty();
         seenOwner = owner;
-        lookedNanos = nowNanos;
+        updatedNanos = nowNanos;
     }
 
     /** Returns what was left of the {@link #DELAY} at the last update; empty if no delay runs. */
@@ -80,7 +80,7 @@ final class LockPlacement {
         return sinceNanos.isEmpty()
                         || seenOwner.filter(id -> !id.equals(selfId)).isEmpty()
                 ? Optional.empty()
-                : Optional.of(DELAY.minusNanos(lookedNanos - sinceNanos.getAsLong()))
+                : Optional.of(DELAY.minusNanos(updatedNanos - sinceNanos.getAsLong()))
                         .filter(left -> left.compareTo(Duration.ZERO) > 0);
     }
 
@@ -118,7 +118,7 @@ final class LockPlacement {
     }
 
     private int partsDue() {
-        long overNanos = lookedNanos - largeNanos.orElse(lookedNanos) - SPREAD_DELAY.toNanos();
+        long overNanos = updatedNanos - largeNanos.orElse(updatedNanos) - SPREAD_DELAY.toNanos();
         return overNanos < 0 ? 0 : (int) Math.min(RingView.PARTS, overNanos / PART_INTERVAL.toNanos() + 1);
     }
 

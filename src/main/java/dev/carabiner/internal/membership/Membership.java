@@ -65,7 +65,7 @@ public final class Membership implements SharedRing {
         this.formats = new CommonFormat(self.format(), settings.formatDelay());
         this.views = new MembershipViews(settings);
         this.deadlines = new Deadlines(ports.timers());
-        this.reads = new MembershipReads(ports, deadlines, settings, this::found);
+        this.reads = new MembershipReads(ports, deadlines, settings, this::onDescriptor);
         this.writes = new MembershipWrites(self.id(), ports, deadlines, settings, views);
         this.passes = new ReconcileLoop(self.id(), ports.timers(), this::pass);
     }
@@ -78,7 +78,7 @@ public final class Membership implements SharedRing {
      * {@link MembershipSettings#nameWait}.
      */
     public Future<Void> start() {
-        aim(DesiredMembership.ACTIVE);
+        advanceGoal(DesiredMembership.ACTIVE);
         return joined.future();
     }
 
@@ -89,13 +89,13 @@ public final class Membership implements SharedRing {
      * closed.
      */
     public Future<Void> leave() {
-        aim(DesiredMembership.LEAVING);
+        advanceGoal(DesiredMembership.LEAVING);
         return deadlines.within(settings.leaveTimeout(), "leaving the ring", left.future());
     }
 
     /** Takes this member out of the register. Otherwise works as {@link #leave}. */
     public Future<Void> remove() {
-        aim(DesiredMembership.OUT);
+        advanceGoal(DesiredMembership.OUT);
         return deadlines.within(settings.leaveTimeout(), "removal from the ring register", removed.future());
     }
 
@@ -110,7 +110,7 @@ public final class Membership implements SharedRing {
     /** Reports that the engine's list of living members may have changed. */
     public void membersChanged() {
         // Update the liveness at once: the register may be out of reach at the moment.
-        look(views.descriptor());
+        updateLivenessAndPlacement(views.descriptor());
         request();
     }
 
@@ -151,7 +151,7 @@ public final class Membership implements SharedRing {
         return views.at(version);
     }
 
-    private void aim(DesiredMembership next) {
+    private void advanceGoal(DesiredMembership next) {
         if (next.compareTo(goal) <= 0) {
             return;
         }
@@ -170,23 +170,23 @@ public final class Membership implements SharedRing {
 
     private void pass() {
         RingDescriptor seen = views.descriptor();
-        reads.fresh().onComplete(answer -> {
+        reads.fresh().onComplete(outcome -> {
             if (closed) {
                 return;
             }
-            if (answer.succeeded()) {
-                consider(answer.result(), seen);
-            } else if (answer.cause() instanceof RingDescriptorException unreadable) {
+            if (outcome.succeeded()) {
+                reconcile(outcome.result(), seen);
+            } else if (outcome.cause() instanceof RingDescriptorException unreadable) {
                 refuse(unreadable);
             } else {
-                passes.retry("it cannot be read: " + answer.cause().getMessage());
+                passes.retry("it cannot be read: " + outcome.cause().getMessage());
             }
         });
     }
 
-    private void consider(MembershipReads.Reading reading, RingDescriptor seen) {
+    private void reconcile(MembershipReads.Reading reading, RingDescriptor seen) {
         RingDescriptor found = reading.descriptor();
-        look(found);
+        updateLivenessAndPlacement(found);
         int format = formats.of(found, seen, ports.ticker().nanoTime());
         rules.plan(found, seen, goal, liveness, format, writes.commitId(found))
                 .match(new MembershipAction.Cases<Runnable>() {
@@ -221,29 +221,29 @@ public final class Membership implements SharedRing {
             return;
         }
         Buffer bytes = after.toBuffer();
-        writes.write(before, bytes, after).onComplete(answer -> {
+        writes.write(before, bytes, after).onComplete(outcome -> {
             if (closed) {
                 return;
             }
-            if (answer.failed()) {
-                passes.retry("it cannot be written: " + answer.cause().getMessage());
-            } else if (!answer.result()) {
+            if (outcome.failed()) {
+                passes.retry("it cannot be written: " + outcome.cause().getMessage());
+            } else if (!outcome.result()) {
                 passes.retry("another member wrote first");
             } else {
-                written(new MembershipReads.Reading(bytes, after));
+                onWritten(new MembershipReads.Reading(bytes, after));
             }
         });
     }
 
-    private void written(MembershipReads.Reading written) {
-        found(written.descriptor());
+    private void onWritten(MembershipReads.Reading written) {
+        onDescriptor(written.descriptor());
         if (!closed) { // A listener may have closed it.
-            consider(written, written.descriptor());
+            reconcile(written, written.descriptor());
         }
     }
 
     /** Processes a value that the register holds or held. */
-    private void found(RingDescriptor descriptor) {
+    private void onDescriptor(RingDescriptor descriptor) {
         if (!closed) {
             views.adopt(descriptor);
             writes.settle(descriptor);
@@ -301,10 +301,10 @@ public final class Membership implements SharedRing {
         }
     }
 
-    private void look(RingDescriptor registered) {
+    private void updateLivenessAndPlacement(RingDescriptor registered) {
         long now = ports.ticker().nanoTime();
-        liveness.look(ports.liveMembers(), registered.members(), now);
-        placement.look(ports.liveMembers().leads(), registered.lockOwner(), now);
+        liveness.update(ports.liveMembers(), registered.members(), now);
+        placement.update(ports.liveMembers().leads(), registered.lockOwner(), now);
     }
 
     private void close(RuntimeException reason) {

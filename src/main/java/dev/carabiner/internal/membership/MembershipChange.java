@@ -33,13 +33,13 @@ public record MembershipChange(
                 before,
                 after,
                 after.members().stream()
-                        .filter(member -> life(before, member).isEmpty())
+                        .filter(member -> findById(before, member).isEmpty())
                         .toList(),
                 before.members().stream()
-                        .filter(member -> life(after, member).isEmpty())
+                        .filter(member -> findById(after, member).isEmpty())
                         .toList(),
                 after.members().stream()
-                        .filter(member -> life(before, member)
+                        .filter(member -> findById(before, member)
                                 .filter(earlier -> !earlier.equals(member))
                                 .isPresent())
                         .toList());
@@ -83,7 +83,7 @@ public record MembershipChange(
         return new JsonArray(members.stream().map(MemberDocuments::member).toList());
     }
 
-    private static Optional<Member> life(RingView view, Member member) {
+    private static Optional<Member> findById(RingView view, Member member) {
         return view.members().stream()
                 .filter(other -> other.id().equals(member.id()))
                 .findFirst();

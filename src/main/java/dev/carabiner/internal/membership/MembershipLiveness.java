@@ -25,41 +25,41 @@ final class MembershipLiveness {
     private final long graceNanos;
 
     // Owned by the membership context.
-    private final Set<Life> seenAlive = new HashSet<>();
-    private final Map<Life, Long> missingSince = new HashMap<>();
+    private final Set<RingEntry> seenAlive = new HashSet<>();
+    private final Map<RingEntry, Long> missingSince = new HashMap<>();
     private Set<String> live = Set.of();
-    private boolean judges;
-    private long lookedNanos;
+    private boolean mayRemoveOthers;
+    private long updatedNanos;
 
     MembershipLiveness(String selfId, Duration grace) {
         this.selfId = selfId;
         this.graceNanos = grace.toNanos();
     }
 
-    private record Life(String id, long incarnation) {
-        static Life of(Member member) {
-            return new Life(member.id(), member.incarnation());
+    private record RingEntry(String id, long incarnation) {
+        static RingEntry of(Member member) {
+            return new RingEntry(member.id(), member.incarnation());
         }
     }
 
     /** Records which members are alive now, and which are registered. */
-    void look(LiveMembers engine, Collection<Member> registered, long nowNanos) {
+    void update(LiveMembers engine, Collection<Member> registered, long nowNanos) {
         live = Set.copyOf(engine.ids());
-        judges = engine.mayRemoveOthers();
-        lookedNanos = nowNanos;
-        Set<Life> lives = new HashSet<>();
+        mayRemoveOthers = engine.mayRemoveOthers();
+        updatedNanos = nowNanos;
+        Set<RingEntry> entries = new HashSet<>();
         for (Member member : registered) {
-            Life life = Life.of(member);
-            lives.add(life);
+            RingEntry entry = RingEntry.of(member);
+            entries.add(entry);
             if (live.contains(member.id())) {
-                seenAlive.add(life);
-                missingSince.remove(life);
+                seenAlive.add(entry);
+                missingSince.remove(entry);
             } else {
-                missingSince.putIfAbsent(life, nowNanos);
+                missingSince.putIfAbsent(entry, nowNanos);
             }
         }
-        seenAlive.retainAll(lives);
-        missingSince.keySet().retainAll(lives);
+        seenAlive.retainAll(entries);
+        missingSince.keySet().retainAll(entries);
     }
 
     /** Whether the engine listed this member at the last update. */
@@ -69,8 +69,8 @@ final class MembershipLiveness {
 
     /** Whether this member, which was registered at the last update, is certainly gone. */
     boolean isGone(Member member) {
-        Life life = Life.of(member);
-        return isTrusted() && !isAlive(member) && (seenAlive.contains(life) || untilGoneNanos(life) <= 0);
+        RingEntry entry = RingEntry.of(member);
+        return isTrusted() && !isAlive(member) && (seenAlive.contains(entry) || untilGoneNanos(entry) <= 0);
     }
 
     /**
@@ -93,10 +93,10 @@ final class MembershipLiveness {
      * is starting or stopping, and does not know the other members either.
      */
     private boolean isTrusted() {
-        return judges && live.contains(selfId);
+        return mayRemoveOthers && live.contains(selfId);
     }
 
-    private long untilGoneNanos(Life life) {
-        return graceNanos - (lookedNanos - missingSince.getOrDefault(life, lookedNanos));
+    private long untilGoneNanos(RingEntry entry) {
+        return graceNanos - (updatedNanos - missingSince.getOrDefault(entry, updatedNanos));
     }
 }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class MembershipReads {
     /** The maximum number of reads in flight. Further reads fail at once. */
-    static final int MAX_UNDER_WAY = 64;
+    static final int IN_FLIGHT_LIMIT = 64;
 
     private final Register register;
     private final Timers timers;
@@ -30,7 +30,7 @@ final class MembershipReads {
     // Owned by the membership context.
     private @Nullable Promise<Reading> next;
     private Timers.@Nullable Timer sending;
-    private int underWay;
+    private int inFlight;
     private boolean closed;
     private Reading latest;
 
@@ -63,9 +63,9 @@ final class MembershipReads {
             return Future.failedFuture(closed());
         }
         if (next == null) {
-            if (underWay >= MAX_UNDER_WAY) {
-                return Future.failedFuture(unavailable("ring register: " + underWay
-                        + " reads in flight (expected: fewer than " + MAX_UNDER_WAY + ")"));
+            if (inFlight >= IN_FLIGHT_LIMIT) {
+                return Future.failedFuture(unavailable("ring register: " + inFlight
+                        + " reads in flight (expected: fewer than " + IN_FLIGHT_LIMIT + ")"));
             }
             Promise<Reading> promise = Promise.promise();
             next = promise;
@@ -97,18 +97,18 @@ final class MembershipReads {
     private void send(Promise<Reading> promise) {
         next = null;
         sending = null;
-        underWay++;
+        inFlight++;
         deadlines
                 .within(
                         settings.callTimeout(),
                         "read of the ring register",
                         register.read().map(this::take))
-                .onComplete(answer -> {
-                    underWay--;
-                    if (answer.succeeded()) {
-                        promise.tryComplete(answer.result());
+                .onComplete(outcome -> {
+                    inFlight--;
+                    if (outcome.succeeded()) {
+                        promise.tryComplete(outcome.result());
                     } else {
-                        promise.tryFail(answer.cause());
+                        promise.tryFail(outcome.cause());
                     }
                 });
     }

@@ -49,14 +49,14 @@ final class MembershipReconciler {
         List<Member> next = new ArrayList<>();
         found.members().stream()
                 .filter(member -> isSelf(member) || !liveness.isGone(member))
-                .filter(member -> goal != DesiredMembership.ACTIVE || !isEarlierLife(member, liveness))
+                .filter(member -> goal != DesiredMembership.ACTIVE || !isEarlierIncarnation(member, liveness))
                 .forEach(next::add);
         Optional<Member> holder = next.stream()
                 .filter(member -> member.name().equals(self.name()) && !isSelf(member))
                 .findFirst();
         boolean hasPartsAndKeys = format >= RingDescriptor.PARTS_AND_KEYS_FORMAT;
-        long incarnation = found.life(self.id()).map(Member::incarnation).orElse(nextVersion);
-        standAs(goal, next, holder.isPresent(), own(incarnation, self.takesKeys() || !hasPartsAndKeys));
+        long incarnation = found.memberById(self.id()).map(Member::incarnation).orElse(nextVersion);
+        applyGoal(goal, next, holder.isPresent(), own(incarnation, self.takesKeys() || !hasPartsAndKeys));
 
         Optional<String> lockOwner = placement.owner(found.lockOwner(), next);
         int spreadParts = lockOwner.isPresent() && hasPartsAndKeys ? placement.spreadParts(found.spreadParts()) : 0;
@@ -77,7 +77,7 @@ final class MembershipReconciler {
         return new MembershipAction.Settled();
     }
 
-    private void standAs(DesiredMembership goal, List<Member> members, boolean nameTaken, Member active) {
+    private void applyGoal(DesiredMembership goal, List<Member> members, boolean nameTaken, Member active) {
         switch (goal) {
             case NONE -> {}
             case ACTIVE -> {
@@ -127,11 +127,11 @@ final class MembershipReconciler {
      * Two incarnations cannot listen at one address, so the earlier one has ended. After a restart
      * of the whole cluster, no member has seen it end.
      */
-    private boolean isEarlierLife(Member member, MembershipLiveness liveness) {
-        return !isSelf(member) && sharesPlace(self, member) && !liveness.isAlive(member);
+    private boolean isEarlierIncarnation(Member member, MembershipLiveness liveness) {
+        return !isSelf(member) && hasSameNameAndAddress(self, member) && !liveness.isAlive(member);
     }
 
-    static boolean sharesPlace(Member one, Member other) {
+    static boolean hasSameNameAndAddress(Member one, Member other) {
         return one.name().equals(other.name()) && one.address().equals(other.address());
     }
 

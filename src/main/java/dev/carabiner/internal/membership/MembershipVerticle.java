@@ -59,7 +59,7 @@ public final class MembershipVerticle extends VerticleBase {
     /** Listens for hints. Writes nothing before {@link #join}. */
     @Override
     public Future<?> start() {
-        MessageConsumer<Object> consumer = vertx.eventBus().consumer(HINTS, this::hinted);
+        MessageConsumer<Object> consumer = vertx.eventBus().consumer(HINTS, this::onHint);
         Consumers.discardSilently(consumer);
         hints = consumer;
         // Without hints the member still follows the ring, only a tick later. So the start does not
@@ -86,7 +86,7 @@ public final class MembershipVerticle extends VerticleBase {
     @Override
     public Future<?> stop() {
         // Unregister first, because the removal sends a hint to this member too.
-        Future<Void> deaf =
+        Future<Void> unsubscribed =
                 hints == null ? Future.succeededFuture() : hints.unregister().otherwiseEmpty();
         return membership.remove().transform(removed -> {
             if (removed.failed() && !givenUp) {
@@ -96,7 +96,7 @@ public final class MembershipVerticle extends VerticleBase {
                         removed.cause().getMessage());
             }
             membership.close();
-            return deaf;
+            return unsubscribed;
         });
     }
 
@@ -146,7 +146,7 @@ public final class MembershipVerticle extends VerticleBase {
         return new DeliveryOptions().addHeader("event", event);
     }
 
-    private void hinted(Message<Object> message) {
+    private void onHint(Message<Object> message) {
         if (message.body() instanceof Long version) {
             membership.hint(version);
         }

@@ -53,7 +53,7 @@ final class MembershipViews {
         RingView view = viewOf(descriptor);
         snapshot = new Snapshot(descriptor, view);
         for (Consumer<RingView> listener : listeners) {
-            tell(listener, view);
+            notifyListener(listener, view);
         }
     }
 
@@ -73,7 +73,7 @@ final class MembershipViews {
                     descriptor.members(),
                     ring,
                     lockMembers.equals(keyMembers) ? ring : draw(descriptor, lockMembers, view().lockRing()),
-                    descriptor.lockOwner().flatMap(descriptor::life),
+                    descriptor.lockOwner().flatMap(descriptor::memberById),
                     descriptor.spreadParts());
         } catch (IllegalArgumentException bound) {
             throw new RingDescriptorException(String.valueOf(bound.getMessage()));
@@ -126,7 +126,7 @@ final class MembershipViews {
         return HashRing.of(descriptor.hash(), descriptor.virtualNodes(), owners);
     }
 
-    private static void tell(Consumer<RingView> listener, RingView view) {
+    private static void notifyListener(Consumer<RingView> listener, RingView view) {
         try {
             listener.accept(view);
         } catch (RuntimeException bug) {

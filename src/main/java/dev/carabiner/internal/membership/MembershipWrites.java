@@ -86,7 +86,7 @@ final class MembershipWrites {
     private boolean takesLocks(RingDescriptor before, RingDescriptor after) {
         return after.lockOwner().filter(selfId::equals).isPresent()
                 && before.lockOwner()
-                        .flatMap(after::life)
+                        .flatMap(after::memberById)
                         .filter(owner -> !owner.id().equals(selfId) && owner.state() == MemberState.ACTIVE)
                         .isPresent();
     }
@@ -99,7 +99,7 @@ final class MembershipWrites {
                 .findAny();
         return before.members().stream()
                 .filter(member -> !member.id().equals(selfId) && !kept.contains(member.id()))
-                .anyMatch(gone -> self.filter(own -> MembershipReconciler.sharesPlace(own, gone))
+                .anyMatch(gone -> self.filter(own -> MembershipReconciler.hasSameNameAndAddress(own, gone))
                         .isEmpty());
     }
 

@@ -11,7 +11,7 @@ import java.time.Duration;
 final class ReconcileLoop {
     private static final System.Logger LOG = System.getLogger(ReconcileLoop.class.getName());
 
-    private static final int FAILURES_WORTH_A_WORD = 8;
+    private static final int FAILURES_BEFORE_WARNING = 8;
 
     private final String selfId;
     private final Timers timers;
@@ -66,7 +66,7 @@ final class ReconcileLoop {
         running = false;
         Duration whole = backoff.next();
         int failures = backoff.failures();
-        if (failures >= FAILURES_WORTH_A_WORD && Integer.bitCount(failures) == 1) {
+        if (failures >= FAILURES_BEFORE_WARNING && Integer.bitCount(failures) == 1) {
             LOG.log(System.Logger.Level.WARNING, "access to the ring register failed {0} times: {1}", failures, reason);
         }
         if (!closed) {

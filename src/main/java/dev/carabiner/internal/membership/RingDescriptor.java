@@ -105,7 +105,7 @@ record RingDescriptor(
     }
 
     /** The member with this id, under any name. */
-    Optional<Member> life(String id) {
+    Optional<Member> memberById(String id) {
         return members.stream().filter(member -> member.id().equals(id)).findFirst();
     }
 

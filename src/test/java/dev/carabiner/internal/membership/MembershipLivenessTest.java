@@ -20,9 +20,9 @@ class MembershipLivenessTest {
 
     @Test
     void isGone_ofALifeSeenAliveInTheRegister_atOnceWhenItIsMissing() {
-        liveness.look(() -> Set.of("self", "other"), BOTH, 0);
+        liveness.update(() -> Set.of("self", "other"), BOTH, 0);
         assertThat(liveness.isGone(OTHER)).isFalse();
-        liveness.look(() -> Set.of("self"), BOTH, 1);
+        liveness.update(() -> Set.of("self"), BOTH, 1);
         assertThat(liveness.isGone(OTHER)).isTrue();
         assertThat(liveness.isGone(SELF)).isFalse();
     }
@@ -31,39 +31,39 @@ class MembershipLivenessTest {
     void isGone_ofALifeNeverSeen_onlyAfterTheGrace() {
         // The engine saw the member before it was in the register, so that does not count for
         // this life.
-        liveness.look(() -> Set.of("self", "other"), List.of(SELF), 0);
-        liveness.look(() -> Set.of("self"), BOTH, 5 * SECOND);
+        liveness.update(() -> Set.of("self", "other"), List.of(SELF), 0);
+        liveness.update(() -> Set.of("self"), BOTH, 5 * SECOND);
         assertThat(liveness.isGone(OTHER)).isFalse();
         assertThat(liveness.untilNextVerdict()).contains(Duration.ofSeconds(1));
-        liveness.look(() -> Set.of("self"), BOTH, 6 * SECOND - 1);
+        liveness.update(() -> Set.of("self"), BOTH, 6 * SECOND - 1);
         assertThat(liveness.isGone(OTHER)).isFalse();
         assertThat(liveness.untilNextVerdict()).contains(Duration.ofNanos(1));
-        liveness.look(() -> Set.of("self"), BOTH, 6 * SECOND);
+        liveness.update(() -> Set.of("self"), BOTH, 6 * SECOND);
         assertThat(liveness.isGone(OTHER)).isTrue();
         assertThat(liveness.untilNextVerdict()).isEmpty();
     }
 
     @Test
     void isGone_ofALifeThatShowsUpInTime_isFalse() {
-        liveness.look(() -> Set.of("self"), BOTH, 0);
-        liveness.look(() -> Set.of("self", "other"), BOTH, SECOND / 2);
-        liveness.look(() -> Set.of("self", "other"), BOTH, 2 * SECOND);
+        liveness.update(() -> Set.of("self"), BOTH, 0);
+        liveness.update(() -> Set.of("self", "other"), BOTH, SECOND / 2);
+        liveness.update(() -> Set.of("self", "other"), BOTH, 2 * SECOND);
         assertThat(liveness.isGone(OTHER)).isFalse();
         assertThat(liveness.untilNextVerdict()).isEmpty();
     }
 
     @Test
     void isGone_ofANewIncarnation_startsItsOwnGrace() {
-        liveness.look(() -> Set.of("self", "other"), BOTH, 0);
+        liveness.update(() -> Set.of("self", "other"), BOTH, 0);
         Member again = life("other", 7);
-        liveness.look(() -> Set.of("self"), List.of(SELF, again), 9 * SECOND);
+        liveness.update(() -> Set.of("self"), List.of(SELF, again), 9 * SECOND);
         assertThat(liveness.isGone(again)).isFalse();
     }
 
     @Test
     void isGone_whileTheEngineDoesNotEvenListUs_isFalse() {
-        liveness.look(() -> Set.of("self", "other"), BOTH, 0);
-        liveness.look(() -> Set.of(), BOTH, 9 * SECOND);
+        liveness.update(() -> Set.of("self", "other"), BOTH, 0);
+        liveness.update(() -> Set.of(), BOTH, 9 * SECOND);
         assertThat(liveness.isGone(OTHER)).isFalse();
         assertThat(liveness.untilNextVerdict()).isEmpty();
     }
@@ -71,10 +71,10 @@ class MembershipLivenessTest {
     @Test
     void look_acrossTheWrapOfTheClock_keepsTheGrace() {
         long nearTheWrap = Long.sum(Long.MAX_VALUE, -10);
-        liveness.look(() -> Set.of("self"), BOTH, nearTheWrap);
-        liveness.look(() -> Set.of("self"), BOTH, nearTheWrap + SECOND / 2);
+        liveness.update(() -> Set.of("self"), BOTH, nearTheWrap);
+        liveness.update(() -> Set.of("self"), BOTH, nearTheWrap + SECOND / 2);
         assertThat(liveness.isGone(OTHER)).isFalse();
-        liveness.look(() -> Set.of("self"), BOTH, nearTheWrap + SECOND);
+        liveness.update(() -> Set.of("self"), BOTH, nearTheWrap + SECOND);
         assertThat(liveness.isGone(OTHER)).isTrue();
     }
 

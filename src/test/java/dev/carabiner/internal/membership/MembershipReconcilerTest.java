@@ -66,8 +66,8 @@ class MembershipReconcilerTest {
         Member dead = life("dead", "d1", MemberState.ACTIVE, 1);
         Member alive = life("alive", "a1", MemberState.ACTIVE, 1);
         Member former = life("self", "s0", MemberState.ACTIVE, 1);
-        liveness.look(() -> Set.of("s1", "d1", "a1", "s0"), List.of(dead, alive, former), 0);
-        liveness.look(() -> Set.of("s1", "a1"), List.of(dead, alive, former), 1);
+        liveness.update(() -> Set.of("s1", "d1", "a1", "s0"), List.of(dead, alive, former), 0);
+        liveness.update(() -> Set.of("s1", "a1"), List.of(dead, alive, former), 1);
         assertWrites(plan(standing(dead, alive, former), DesiredMembership.ACTIVE), next -> assertThat(next.members())
                 .containsExactly(alive, life("self", "s1", MemberState.ACTIVE, 2)));
     }
@@ -75,7 +75,7 @@ class MembershipReconcilerTest {
     @Test
     void active_atTheAddressOfAnEarlierLife_replacesItWithoutAVerdict() {
         Member former = life("self", "s0", MemberState.ACTIVE, 1);
-        liveness.look(() -> Set.of("s1"), List.of(former), 0);
+        liveness.update(() -> Set.of("s1"), List.of(former), 0);
         assertThat(former.address()).isEqualTo(SELF.address());
         assertThat(liveness.isGone(former)).isFalse();
 
@@ -86,7 +86,7 @@ class MembershipReconcilerTest {
     @Test
     void active_whileTheNameIsHeld_isBlocked() {
         Member holder = life("self", "s0", MemberState.ACTIVE, 1);
-        liveness.look(() -> Set.of("s1", "s0"), List.of(holder), 0);
+        liveness.update(() -> Set.of("s1", "s0"), List.of(holder), 0);
         assertThat(plan(standing(holder), DesiredMembership.ACTIVE)).isEqualTo(new MembershipAction.Blocked(holder));
     }
 
@@ -101,7 +101,7 @@ class MembershipReconcilerTest {
     void leaving_changesItsStateOnly_andNothingIfItIsOut() {
         Member standing = life("self", "s1", MemberState.ACTIVE, 1);
         Member other = life("other", "o1", MemberState.ACTIVE, 1);
-        liveness.look(() -> Set.of("s1", "o1"), List.of(other), 0);
+        liveness.update(() -> Set.of("s1", "o1"), List.of(other), 0);
         assertWrites(plan(standing(other, standing), DesiredMembership.LEAVING), next -> assertThat(next.members())
                 .containsExactly(other, standing.withState(MemberState.LEAVING)));
         assertSettled(plan(standing(other, standing.withState(MemberState.LEAVING)), DesiredMembership.LEAVING));
@@ -112,7 +112,7 @@ class MembershipReconcilerTest {
     void leaving_whileNoOtherMemberIsActive_staysActiveOrReturns() {
         Member self = life("self", "s1", MemberState.ACTIVE, 1);
         Member other = life("other", "o1", MemberState.LEAVING, 1);
-        liveness.look(() -> Set.of("s1", "o1"), List.of(other), 0);
+        liveness.update(() -> Set.of("s1", "o1"), List.of(other), 0);
         assertSettled(plan(standing(self), DesiredMembership.LEAVING));
         assertSettled(plan(standing(other, self), DesiredMembership.LEAVING));
         assertWrites(
@@ -172,8 +172,8 @@ class MembershipReconcilerTest {
                 true,
                 false);
         LockPlacement placement = new LockPlacement("s1", false, () -> LockPlacement.LARGE_BYTES);
-        placement.look(true, Optional.of("s1"), 0);
-        placement.look(true, Optional.of("s1"), LockPlacement.SPREAD_DELAY.toNanos());
+        placement.update(true, Optional.of("s1"), 0);
+        placement.update(true, Optional.of("s1"), LockPlacement.SPREAD_DELAY.toNanos());
         MembershipReconciler rules =
                 new MembershipReconciler(keyless, SETTINGS, new NextVersion(Set::of, clock), placement);
         RingDescriptor found = UNWRITTEN

@@ -224,12 +224,13 @@ class MembershipTest {
     void pause_beyondDetection_isThrownOutAndComesBackUnderTheSameIdWithANewIncarnation() {
         List<SimMember> members = startAll(3);
         SimMember sleeper = members.get(1);
-        long before = register().life(sleeper.id()).orElseThrow().incarnation();
+        long before = register().memberById(sleeper.id()).orElseThrow().incarnation();
         cluster.pause(sleeper);
         awaitAgreement(List.of(members.get(0), members.get(2)), Duration.ofSeconds(7));
         cluster.resume(sleeper);
         awaitAgreement(members, LATER);
-        assertThat(register().life(sleeper.id()).orElseThrow().incarnation()).isGreaterThan(before);
+        assertThat(register().memberById(sleeper.id()).orElseThrow().incarnation())
+                .isGreaterThan(before);
     }
 
     @Test
@@ -274,7 +275,7 @@ class MembershipTest {
         awaitAgreement(List.of(members.get(0), successor), LATER);
         cluster.resume(sleeper);
         scheduler.runFor(Duration.ofSeconds(30));
-        assertThat(register().life(sleeper.id())).isEmpty();
+        assertThat(register().memberById(sleeper.id())).isEmpty();
         assertThat(sleeper.view().version()).isEqualTo(register().version());
         cluster.kill(successor);
         awaitAgreement(members, LATER);
@@ -285,7 +286,8 @@ class MembershipTest {
         List<SimMember> members = startAll(3);
         Future<Void> left = members.get(0).membership().leave();
         scheduler.runUntil("left", SOON, left::succeeded);
-        assertThat(register().life(members.get(0).id()).orElseThrow().state()).isEqualTo(MemberState.LEAVING);
+        assertThat(register().memberById(members.get(0).id()).orElseThrow().state())
+                .isEqualTo(MemberState.LEAVING);
         scheduler.runUntil("seen by all", SOON, () -> members.stream()
                 .allMatch(member -> member.view().ring().members().size() == 2));
         long version = register().version();
@@ -366,7 +368,7 @@ class MembershipTest {
     void refresh_withTooManyReadsUnanswered_isRefusedAtOnce() {
         SimMember member = startAll(1).get(0);
         cluster.register().faults(Faults.always(Fate.LOST_REQUEST, Duration.ZERO));
-        for (int i = 0; i < MembershipReads.MAX_UNDER_WAY; i++) {
+        for (int i = 0; i < MembershipReads.IN_FLIGHT_LIMIT; i++) {
             assertThat(member.membership().refresh().isComplete()).isFalse();
             scheduler.runFor(Duration.ofNanos(1000));
         }
