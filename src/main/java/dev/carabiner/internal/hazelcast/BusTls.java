@@ -146,7 +146,7 @@ final class BusTls {
         } catch (IllegalArgumentException unusable) {
             return Future.failedFuture(unusable);
         }
-        return mesh.secure(sockets).compose(secured -> bus.secure(sockets));
+        return mesh.updateTls(sockets).compose(secured -> bus.secure(sockets));
     }
 
     @CanIgnoreReturnValue

@@ -31,14 +31,14 @@ final class JointStop {
         Promise<Void> done = Promise.promise();
         long deadlineNanos = System.nanoTime() + STAY_TIMEOUT.toNanos();
         mesh.context().runOnContext(now -> {
-            mesh.notice(NOTICE, FINISHED);
+            mesh.setNotice(NOTICE, FINISHED);
             look(mesh, deadlineNanos, done);
         });
         return done.future();
     }
 
     private static void look(Mesh mesh, long deadlineNanos, Promise<Void> done) {
-        List<String> others = mesh.neighbours().stream()
+        List<String> others = mesh.discoveredMembers().stream()
                 .map(other ->
                         other.notices().map(notices -> notices.get(NOTICE)).orElse(""))
                 .toList();

@@ -131,8 +131,8 @@ final class MemberMesh {
     }
 
     private static Future<Void> found(Vertx vertx, Mesh mesh, long sinceNanos) {
-        Optional<String> stranger = mesh.stranger();
-        if (!mesh.neighbours().isEmpty() || (stranger.isEmpty() && mesh.hasSearched())) {
+        Optional<String> stranger = mesh.unknownPeer();
+        if (!mesh.discoveredMembers().isEmpty() || (stranger.isEmpty() && mesh.hasSearched())) {
             return Future.succeededFuture();
         }
         if (System.nanoTime() - sinceNanos > STRANGER_TIMEOUT.toNanos()) {
@@ -152,7 +152,7 @@ final class MemberMesh {
     }
 
     private static Future<Void> refuseOutdated(Vertx vertx, Mesh mesh) {
-        Optional<String> outdated = mesh.outdated();
+        Optional<String> outdated = mesh.outdatedMember();
         if (outdated.isPresent()) {
             return Future.failedFuture(
                     new IllegalStateException(
@@ -187,12 +187,12 @@ final class MemberMesh {
     /** Changes a notice that all other members can read. May be called from any thread. */
     void notice(String notice, String text) {
         Mesh mesh = get();
-        mesh.context().runOnContext(now -> mesh.notice(notice, text));
+        mesh.context().runOnContext(now -> mesh.setNotice(notice, text));
     }
 
     /** Tells the other members that this one shuts down. May be called from any thread. */
     void beginToStop() {
-        open.ifPresent(mesh -> mesh.context().runOnContext(now -> mesh.notice(JointStop.NOTICE, JointStop.HOLDING)));
+        open.ifPresent(mesh -> mesh.context().runOnContext(now -> mesh.setNotice(JointStop.NOTICE, JointStop.HOLDING)));
     }
 
     /** See {@link JointStop#finish}. Without a strict quorum, the last member serves alone. */

@@ -68,9 +68,10 @@ final class MeshDiscovery extends TcpIpConfig {
 
     private Future<List<String>> addresses(long boundNanos) {
         if (chosen) {
-            return Future.succeededFuture(SeedChoice.addresses(mesh.neighbours()));
+            return Future.succeededFuture(SeedChoice.addresses(mesh.discoveredMembers()));
         }
-        Optional<List<String>> choice = SeedChoice.addresses(name, memberId, mesh.hasSearched(), mesh.neighbours());
+        Optional<List<String>> choice =
+                SeedChoice.addresses(name, memberId, mesh.hasSearched(), mesh.discoveredMembers());
         if (choice.isEmpty() && System.nanoTime() - boundNanos < 0) {
             return vertx.timer(POLL_INTERVAL_MILLIS, TimeUnit.MILLISECONDS).compose(later -> addresses(boundNanos));
         }
@@ -84,7 +85,7 @@ final class MeshDiscovery extends TcpIpConfig {
         List<String> addresses = choice.orElse(List.of());
         if (addresses.isEmpty()) {
             // In the same task, so that no other member decides the same meanwhile.
-            mesh.notice(SeedChoice.NOTICE, SeedChoice.STARTS);
+            mesh.setNotice(SeedChoice.NOTICE, SeedChoice.STARTS);
         }
         return Future.succeededFuture(addresses);
     }

@@ -79,7 +79,7 @@ final class QuietLibraries {
     /** Announces the end of this member. Call this before its mesh closes. */
     void announce(Mesh mesh) {
         own.ifPresent(this::ending);
-        mesh.context().runOnContext(now -> mesh.notice(JointStop.NOTICE, JointStop.FINISHED));
+        mesh.context().runOnContext(now -> mesh.setNotice(JointStop.NOTICE, JointStop.FINISHED));
     }
 
     void open() {

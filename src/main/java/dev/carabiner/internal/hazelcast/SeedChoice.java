@@ -1,6 +1,6 @@
 package dev.carabiner.internal.hazelcast;
 
-import dev.carabiner.internal.mesh.Neighbour;
+import dev.carabiner.internal.mesh.DiscoveredMember;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -31,7 +31,7 @@ final class SeedChoice {
      *     has to wait
      */
     static Optional<List<String>> addresses(
-            String name, String life, boolean searched, Collection<Neighbour> neighbours) {
+            String name, String life, boolean searched, Collection<DiscoveredMember> neighbours) {
         List<String> addresses = addresses(neighbours);
         if (!addresses.isEmpty()) {
             return Optional.of(addresses);
@@ -41,7 +41,7 @@ final class SeedChoice {
     }
 
     /** Returns where Hazelcast listens at these members, if they have announced it. */
-    static List<String> addresses(Collection<Neighbour> neighbours) {
+    static List<String> addresses(Collection<DiscoveredMember> neighbours) {
         return neighbours.stream()
                 .flatMap(other -> other.notices().stream())
                 .flatMap(notices -> Optional.ofNullable(notices.get(NOTICE)).stream())
@@ -51,13 +51,13 @@ final class SeedChoice {
     }
 
     /** Whether another member waits for this one, and has not begun to start the cluster itself. */
-    private static boolean isAfter(Neighbour other, String name, String life) {
+    private static boolean isAfter(DiscoveredMember other, String name, String life) {
         boolean undecided =
                 other.notices().filter(known -> !known.containsKey(NOTICE)).isPresent();
         return undecided
-                && Comparator.comparing(Neighbour::name)
-                                .thenComparing(Neighbour::life)
-                                .compare(other, new Neighbour(name, life, Optional.empty()))
+                && Comparator.comparing(DiscoveredMember::name)
+                                .thenComparing(DiscoveredMember::incarnation)
+                                .compare(other, new DiscoveredMember(name, life, Optional.empty()))
                         > 0;
     }
 }

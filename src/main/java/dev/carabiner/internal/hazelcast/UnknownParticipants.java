@@ -61,7 +61,9 @@ final class UnknownParticipants {
                         return;
                     }
                     List<Participant> unknown = participants.look(
-                            others(cluster.getMembers()), SeedChoice.addresses(mesh.neighbours()), System.nanoTime());
+                            others(cluster.getMembers()),
+                            SeedChoice.addresses(mesh.discoveredMembers()),
+                            System.nanoTime());
                     unknown.forEach(UnknownParticipants::warn);
                 }));
     }

@@ -11,34 +11,34 @@ import java.util.Set;
 /** The open connections: one to each incarnation of another member. */
 final class Connections {
     private final String ownName;
-    private final Map<String, MeshConnection> byLife = new HashMap<>();
+    private final Map<String, MeshConnection> byIncarnation = new HashMap<>();
     private int format = Format.NEWEST;
 
     Connections(String ownName) {
         this.ownName = ownName;
     }
 
-    Optional<MeshConnection> to(String life) {
-        return Optional.ofNullable(byLife.get(life));
+    Optional<MeshConnection> to(String incarnation) {
+        return Optional.ofNullable(byIncarnation.get(incarnation));
     }
 
     Optional<MeshConnection> named(String name) {
-        return byLife.values().stream()
+        return byIncarnation.values().stream()
                 .filter(connection -> connection.name().equals(name))
                 .findFirst();
     }
 
     Collection<MeshConnection> all() {
-        return List.copyOf(byLife.values());
+        return List.copyOf(byIncarnation.values());
     }
 
-    Set<String> lives() {
-        return Set.copyOf(byLife.keySet());
+    Set<String> incarnations() {
+        return Set.copyOf(byIncarnation.keySet());
     }
 
     /** Whether this is the connection to use for its peer. */
     boolean has(MeshConnection connection) {
-        return byLife.get(connection.life()) == connection;
+        return byIncarnation.get(connection.incarnation()) == connection;
     }
 
     /**
@@ -49,13 +49,13 @@ final class Connections {
      * @return the connection to the same incarnation that must be closed; it may be the new one
      */
     Optional<MeshConnection> add(MeshConnection opened) {
-        MeshConnection before = byLife.get(opened.life());
+        MeshConnection before = byIncarnation.get(opened.incarnation());
         boolean crossed = before != null && before.isDialled() != opened.isDialled();
         if (crossed && !isDialledByLower(opened)) {
             return Optional.of(opened);
         }
-        byLife.put(opened.life(), opened);
-        findFormat();
+        byIncarnation.put(opened.incarnation(), opened);
+        updateFormat();
         return Optional.ofNullable(before);
     }
 
@@ -64,8 +64,8 @@ final class Connections {
     }
 
     void remove(MeshConnection ended) {
-        byLife.remove(ended.life(), ended);
-        findFormat();
+        byIncarnation.remove(ended.incarnation(), ended);
+        updateFormat();
     }
 
     /** Returns the newest format that this member and all connected ones know. */
@@ -73,7 +73,8 @@ final class Connections {
         return format;
     }
 
-    private void findFormat() {
-        format = byLife.values().stream().mapToInt(MeshConnection::format).reduce(Format.NEWEST, Math::min);
+    private void updateFormat() {
+        format =
+                byIncarnation.values().stream().mapToInt(MeshConnection::format).reduce(Format.NEWEST, Math::min);
     }
 }

@@ -38,8 +38,8 @@ final class Dials {
     private final Function<String, Optional<MeshConnection>> connections;
     private final Consumer<Set<String>> blocked;
     private final RandomGenerator random;
-    private final Map<String, Wanted> wanted = new HashMap<>();
-    private Set<String> told = Set.of();
+    private final Map<String, DialState> wanted = new HashMap<>();
+    private Set<String> lastBlocked = Set.of();
 
     /** Makes one connection. */
     @FunctionalInterface
@@ -52,9 +52,9 @@ final class Dials {
         Future<String> dial(Endpoint address);
     }
 
-    private static final class Wanted {
+    private static final class DialState {
         private final Peer peer;
-        private final Backoff pauses = new Backoff(FIRST_RETRY_DELAY, LONGEST_RETRY_DELAY);
+        private final Backoff backoff = new Backoff(FIRST_RETRY_DELAY, LONGEST_RETRY_DELAY);
         private boolean dialling;
         private boolean connected;
         private boolean reported;
@@ -63,12 +63,12 @@ final class Dials {
 
         private boolean blocked;
         private long nextNanos;
-        private long missedNanos;
-        private String trouble = "no response";
+        private long backoffStartNanos;
+        private String lastError = "no response";
 
-        Wanted(Peer peer, long nowNanos) {
+        DialState(Peer peer, long nowNanos) {
             this.peer = peer;
-            this.missedNanos = nowNanos;
+            this.backoffStartNanos = nowNanos;
         }
     }
 
@@ -91,43 +91,43 @@ final class Dials {
     }
 
     /** Sets the members to which there should be a connection. */
-    void want(Collection<Peer> peers, long nowNanos) {
-        Map<String, Wanted> before = new HashMap<>(wanted);
+    void setPeers(Collection<Peer> peers, long nowNanos) {
+        Map<String, DialState> before = new HashMap<>(wanted);
         wanted.clear();
         for (Peer peer : peers) {
-            Wanted known = before.get(peer.id());
-            wanted.put(peer.id(), known != null && known.peer.equals(peer) ? known : begin(peer, nowNanos));
+            DialState known = before.get(peer.id());
+            wanted.put(peer.id(), known != null && known.peer.equals(peer) ? known : newState(peer, nowNanos));
         }
-        look(nowNanos);
+        tick(nowNanos);
     }
 
     /** Returns the member name of an incarnation; empty if no connection to it is wanted. */
-    Optional<String> wantedName(String life) {
-        return Optional.ofNullable(wanted.get(life)).map(entry -> entry.peer.name());
+    Optional<String> wantedName(String incarnation) {
+        return Optional.ofNullable(wanted.get(incarnation)).map(entry -> entry.peer.name());
     }
 
-    private Wanted begin(Peer peer, long nowNanos) {
-        Wanted fresh = new Wanted(peer, nowNanos);
-        miss(fresh, nowNanos);
+    private DialState newState(Peer peer, long nowNanos) {
+        DialState fresh = new DialState(peer, nowNanos);
+        restartBackoff(fresh, nowNanos);
         return fresh;
     }
 
-    private void miss(Wanted entry, long nowNanos) {
-        entry.missedNanos = nowNanos;
+    private void restartBackoff(DialState entry, long nowNanos) {
+        entry.backoffStartNanos = nowNanos;
         entry.nextNanos = ownName.compareTo(entry.peer.name()) < 0 ? nowNanos : nowNanos + HIGHER_NAME_DELAY_NANOS;
-        entry.pauses.reset();
+        entry.backoff.reset();
     }
 
     /** Starts the dials that are due, and logs members that stay unreachable. */
-    void look(long nowNanos) {
-        for (Wanted entry : List.copyOf(wanted.values())) {
+    void tick(long nowNanos) {
+        for (DialState entry : List.copyOf(wanted.values())) {
             Optional<MeshConnection> connection = connections.apply(entry.peer.id());
             boolean connected = connection.isPresent();
             if (connected) {
-                found(entry);
+                reportReconnected(entry);
                 entry.reached |= connection.get().isDialled();
                 if (!entry.connected) {
-                    miss(entry, nowNanos);
+                    restartBackoff(entry, nowNanos);
                 }
                 if (!entry.reached) {
                     dialIfDue(entry, nowNanos);
@@ -135,27 +135,27 @@ final class Dials {
                 }
             } else {
                 if (entry.connected) {
-                    miss(entry, nowNanos);
+                    restartBackoff(entry, nowNanos);
                 }
                 dialIfDue(entry, nowNanos);
-                report(entry, nowNanos);
+                reportUnreachable(entry, nowNanos);
             }
             entry.connected = connected;
         }
-        tellBlocked();
+        notifyBlocked();
     }
 
-    private void dialIfDue(Wanted entry, long nowNanos) {
+    private void dialIfDue(DialState entry, long nowNanos) {
         if (entry.dialling || nowNanos - entry.nextNanos < 0) {
             return;
         }
         entry.dialling = true;
-        long pause = entry.pauses.next().toNanos();
+        long pause = entry.backoff.next().toNanos();
         entry.nextNanos = nowNanos + pause / 2 + random.nextLong(pause);
         dialler.dial(entry.peer.address()).onComplete(dialled -> {
             entry.dialling = false;
             if (dialled.failed()) {
-                entry.trouble = String.valueOf(dialled.cause().getMessage());
+                entry.lastError = String.valueOf(dialled.cause().getMessage());
             } else {
                 entry.reached = true;
                 entry.blocked = false;
@@ -163,8 +163,8 @@ final class Dials {
         });
     }
 
-    private void reportBlocked(Wanted entry, long nowNanos) {
-        if (!entry.blocked && nowNanos - entry.missedNanos > REPORT_DELAY_NANOS) {
+    private void reportBlocked(DialState entry, long nowNanos) {
+        if (!entry.blocked && nowNanos - entry.backoffStartNanos > REPORT_DELAY_NANOS) {
             entry.blocked = true;
             LOG.log(
                     Level.WARNING,
@@ -172,23 +172,23 @@ final class Dials {
                             + " cluster.meshPort open between all members, in both directions)",
                     entry.peer.name(),
                     entry.peer.address(),
-                    entry.trouble);
+                    entry.lastError);
         }
     }
 
-    private void tellBlocked() {
+    private void notifyBlocked() {
         Set<String> now = wanted.values().stream()
                 .filter(entry -> entry.blocked)
                 .map(entry -> entry.peer.id())
                 .collect(Collectors.toSet());
-        if (!now.equals(told)) {
-            told = now;
+        if (!now.equals(lastBlocked)) {
+            lastBlocked = now;
             blocked.accept(now);
         }
     }
 
-    private static void report(Wanted entry, long nowNanos) {
-        if (!entry.reported && nowNanos - entry.missedNanos > REPORT_DELAY_NANOS) {
+    private static void reportUnreachable(DialState entry, long nowNanos) {
+        if (!entry.reported && nowNanos - entry.backoffStartNanos > REPORT_DELAY_NANOS) {
             entry.reported = true;
             LOG.log(
                     Level.WARNING,
@@ -196,11 +196,11 @@ final class Dials {
                             + " (expected: cluster.meshPort open between all members)",
                     entry.peer.name(),
                     entry.peer.address(),
-                    entry.trouble);
+                    entry.lastError);
         }
     }
 
-    private static void found(Wanted entry) {
+    private static void reportReconnected(DialState entry) {
         if (entry.reported) {
             entry.reported = false;
             LOG.log(Level.INFO, "reconnected to member {0}", entry.peer.name());

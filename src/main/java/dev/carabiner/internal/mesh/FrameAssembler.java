@@ -7,7 +7,7 @@ import java.util.Optional;
 final class FrameAssembler {
     private final int maxBytes;
 
-    private Optional<Buffer> begun = Optional.empty();
+    private Optional<Buffer> partial = Optional.empty();
 
     FrameAssembler(int maxBytes) {
         this.maxBytes = maxBytes;
@@ -18,15 +18,15 @@ final class FrameAssembler {
      *
      * @return the message, if this was its last frame
      */
-    Optional<Buffer> take(Buffer content, boolean more) {
-        if (begun.isEmpty() && !more) {
+    Optional<Buffer> add(Buffer content, boolean more) {
+        if (partial.isEmpty() && !more) {
             return Optional.of(content);
         }
-        Buffer all = begun.orElseGet(Buffer::buffer).appendBuffer(content);
+        Buffer all = partial.orElseGet(Buffer::buffer).appendBuffer(content);
         if (all.length() > maxBytes) {
             throw new FrameReader.BadFrame("a message of over " + maxBytes + " bytes");
         }
-        begun = more ? Optional.of(all) : Optional.empty();
+        partial = more ? Optional.of(all) : Optional.empty();
         return more ? Optional.empty() : Optional.of(all);
     }
 }

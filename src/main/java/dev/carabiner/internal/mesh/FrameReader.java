@@ -45,17 +45,17 @@ final class FrameReader {
     void read(Buffer arrived, Sink sink) {
         Buffer all = rest.length() == 0 ? arrived : rest.appendBuffer(arrived);
         int at = 0;
-        while (all.length() - at >= Frames.HEAD) {
+        while (all.length() - at >= Frames.HEADER_BYTES) {
             int length = all.getInt(at);
             if (length < 0 || length > maxContent) {
                 throw new BadFrame("a frame of " + Integer.toUnsignedString(length) + " bytes (expected: at most "
                         + maxContent + ")");
             }
-            int end = at + Frames.HEAD + length;
+            int end = at + Frames.HEADER_BYTES + length;
             if (all.length() < end) {
                 break;
             }
-            if (!sink.frame(all.getByte(at + 4) & 0xFF, all.slice(at + Frames.HEAD, end))) {
+            if (!sink.frame(all.getByte(at + 4) & 0xFF, all.slice(at + Frames.HEADER_BYTES, end))) {
                 rest = NOTHING;
                 return;
             }

@@ -10,7 +10,7 @@ import io.vertx.core.buffer.Buffer;
  * urgent one.
  */
 final class Frames {
-    static final int HEAD = 5;
+    static final int HEADER_BYTES = 5;
     /** The most bytes of content in one frame. */
     static final int MAX_CONTENT = 64 << 10;
 
@@ -24,7 +24,7 @@ final class Frames {
     private Frames() {}
 
     static Buffer of(int kind, Buffer content) {
-        Buffer frame = Buffer.buffer(HEAD + content.length());
+        Buffer frame = Buffer.buffer(HEADER_BYTES + content.length());
         return append(frame, kind, content, 0, content.length());
     }
 

@@ -29,7 +29,7 @@ final class Heartbeats {
     void beat(Collection<MeshConnection> connections, long nowNanos) {
         long passed = nowNanos - lastNanos;
         lastNanos = nowNanos;
-        stalls.note(Math.max(0, passed - heartbeatNanos), nowNanos);
+        stalls.record(Math.max(0, passed - heartbeatNanos), nowNanos);
         longestPeerStallNanos = 0;
         for (MeshConnection connection : connections) {
             longestPeerStallNanos = Math.max(longestPeerStallNanos, connection.peerStallNanos());

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * @param formats the oldest and the newest {@link Format} that this member can read and write
  * @param cluster the name of the cluster
  * @param name the stable name of the member
- * @param life the unique id of this incarnation of the member
+ * @param incarnation the unique id of this incarnation of the member
  * @param number rises with each hello that this incarnation sends, so that a peer can refuse the
  *     replay of an old hello
  * @param settings the settings that must be the same on all members
@@ -25,7 +25,7 @@ public record Hello(
         Formats formats,
         String cluster,
         String name,
-        String life,
+        String incarnation,
         long number,
         Map<String, String> settings,
         Map<String, String> notices) {
@@ -53,19 +53,19 @@ public record Hello(
     }
 
     /** Creates the hello of a member of this release. */
-    public static Hello of(String cluster, String name, String life, Map<String, String> settings) {
-        return new Hello(CURRENT, cluster, name, life, 0, settings, Map.of());
+    public static Hello of(String cluster, String name, String incarnation, Map<String, String> settings) {
+        return new Hello(CURRENT, cluster, name, incarnation, 0, settings, Map.of());
     }
 
-    Hello numbered(long next) {
-        return new Hello(formats, cluster, name, life, next, settings, notices);
+    Hello withNumber(long next) {
+        return new Hello(formats, cluster, name, incarnation, next, settings, notices);
     }
 
     /** Returns this hello with a notice added or replaced. */
-    public Hello noticing(String notice, String text) {
+    public Hello withNotice(String notice, String text) {
         Map<String, String> changed = new TreeMap<>(notices);
         changed.put(notice, text);
-        return new Hello(formats, cluster, name, life, number, settings, changed);
+        return new Hello(formats, cluster, name, incarnation, number, settings, changed);
     }
 
     Buffer toBuffer() {
@@ -74,7 +74,7 @@ public record Hello(
                 .put("newest", formats.newest)
                 .put("cluster", cluster)
                 .put("name", name)
-                .put("life", life)
+                .put("life", incarnation)
                 .put("number", number)
                 .put("settings", json(settings))
                 .put("notices", json(notices))

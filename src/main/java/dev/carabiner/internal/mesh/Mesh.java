@@ -52,11 +52,11 @@ public final class Mesh {
     private static final String ADDRESS = "address";
 
     private static final int CONNECT_TIMEOUT_MILLIS = 1_000;
-    private static final long GREETING_TIMEOUT_MILLIS = 2_000;
+    private static final long HANDSHAKE_TIMEOUT_MILLIS = 2_000;
     /** The number of unfinished handshakes at which incoming connections are closed. */
-    private static final int STRANGER_LIMIT = 64;
+    private static final int HANDSHAKE_LIMIT = 64;
     /** The pause between two connections that are closed because of their certificates. */
-    private static final long RENEWAL_DELAY_MILLIS = 2_000;
+    private static final long RECONNECT_DELAY_MILLIS = 2_000;
     /** How long a closing mesh continues to send its queued messages. */
     private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
     /** How long the port may take to close. It waits for connections whose peer is cut off. */
@@ -65,18 +65,18 @@ public final class Mesh {
     private final Vertx vertx;
     private final Context context;
     private final Endpoint address;
-    private final String ownLife;
+    private final String ownIncarnation;
     private final Ticker ticker;
     private final NetClient client;
     private final NetServer server;
     private final Connections connections;
-    private final Greetings greetings;
+    private final HandshakePolicy handshakePolicy;
     private final Dials dials;
     private final Seeds seeds;
     private final RefusalLog refusals;
     private final Heartbeats heartbeats;
-    private final WaitingRoom waitingRoom = new WaitingRoom();
-    private final Set<MeshConnection> strangers = new HashSet<>();
+    private final PendingMessages pending = new PendingMessages();
+    private final Set<MeshConnection> handshaking = new HashSet<>();
     private final Map<MeshConnection, Promise<String>> dialled = new HashMap<>();
     private final Map<Traffic, BiConsumer<String, Buffer>> receivers = new EnumMap<>(Traffic.class);
     private final List<Consumer<String>> unreachableListeners = new ArrayList<>();
@@ -94,8 +94,8 @@ public final class Mesh {
         this.refusals = refusals;
         this.ticker = ticker;
         this.address = new Endpoint(settings.announcedHost(), server.actualPort());
-        Hello own = settings.self().apply(address).noticing(ADDRESS, address.toString());
-        this.ownLife = own.life();
+        Hello own = settings.self().apply(address).withNotice(ADDRESS, address.toString());
+        this.ownIncarnation = own.incarnation();
         this.client = vertx.createNetClient(settings.sockets()
                 .client()
                 .setConnectTimeout(CONNECT_TIMEOUT_MILLIS)
@@ -104,13 +104,13 @@ public final class Mesh {
         this.connections = new Connections(own.name());
         SplittableRandom random = new SplittableRandom();
         this.dials = new Dials(
-                own.name(), this::dial, connections::to, ids -> notice(BLOCKED, String.join(",", ids)), random);
+                own.name(), this::dial, connections::to, ids -> setNotice(BLOCKED, String.join(",", ids)), random);
         this.seeds = new Seeds(settings.seeds(), this::addresses, this::dial, this::isKnown, random, ticker.nanoTime());
-        this.greetings =
-                new Greetings(own, connections, dials::wantedName, ticker, new ContextTimers(context), refusals::note);
+        this.handshakePolicy = new HandshakePolicy(
+                own, connections, dials::wantedName, ticker, new ContextTimers(context), refusals::log);
         this.heartbeats = new Heartbeats(settings.heartbeat(), settings.timeout(), ticker.nanoTime());
-        beatEach(settings.heartbeat());
-        seeds.look(ticker.nanoTime());
+        scheduleTick(settings.heartbeat());
+        seeds.tick(ticker.nanoTime());
     }
 
     /**
@@ -128,7 +128,7 @@ public final class Mesh {
             Promise<Mesh> opened = Contexts.promise(context);
             Supplier<NetServer> servers =
                     () -> vertx.createNetServer(settings.sockets().server().setTcpNoDelay(true))
-                            .exceptionHandler(failure -> refusals.note(trouble(failure)))
+                            .exceptionHandler(failure -> refusals.log(describe(failure)))
                             .connectHandler(socket -> {
                                 socket.pause();
                                 opened.future().onSuccess(mesh -> {
@@ -143,7 +143,7 @@ public final class Mesh {
         });
     }
 
-    private static String trouble(Throwable failure) {
+    private static String describe(Throwable failure) {
         // Netty's message contains the received bytes, so the log could not suppress duplicates.
         return failure instanceof NotSslRecordException
                 ? "a connection in clear text (expected: cluster.tls on all members or on none)"
@@ -151,11 +151,11 @@ public final class Mesh {
     }
 
     /** Each port gets a new server: one that has just failed may refuse to listen again. */
-    private static Future<NetServer> listen(Supplier<NetServer> servers, MeshSettings settings, int stepped) {
-        int port = settings.port() == 0 ? 0 : settings.port() + stepped;
+    private static Future<NetServer> listen(Supplier<NetServer> servers, MeshSettings settings, int offset) {
+        int port = settings.port() == 0 ? 0 : settings.port() + offset;
         return servers.get().listen(port, settings.host()).recover(taken -> {
-            boolean more = settings.port() != 0 && stepped + 1 < settings.ports();
-            return more ? listen(servers, settings, stepped + 1) : Future.failedFuture(taken);
+            boolean more = settings.port() != 0 && offset + 1 < settings.ports();
+            return more ? listen(servers, settings, offset + 1) : Future.failedFuture(taken);
         });
     }
 
@@ -187,10 +187,10 @@ public final class Mesh {
      *
      * @param notice its name
      */
-    public void notice(String notice, String text) {
+    public void setNotice(String notice, String text) {
         assert Contexts.isCurrent(context) : "not on the coordination context";
-        greetings.notice(notice, text);
-        connections.all().forEach(MeshConnection::sayHello);
+        handshakePolicy.setNotice(notice, text);
+        connections.all().forEach(MeshConnection::sendHello);
     }
 
     /** Adds a listener that receives all notices of a peer whenever the peer sends them. */
@@ -202,38 +202,38 @@ public final class Mesh {
      * Returns the other members of this cluster that are connected, or that were refused recently,
      * for example because their settings differ.
      */
-    public List<Neighbour> neighbours() {
+    public List<DiscoveredMember> discoveredMembers() {
         return Stream.concat(
-                        connections.all().stream().map(Neighbour::of),
-                        greetings.refusedLately().stream()
-                                .filter(hello -> !isKnown(hello.life()))
-                                .map(Neighbour::of))
+                        connections.all().stream().map(DiscoveredMember::of),
+                        handshakePolicy.recentlyRefused().stream()
+                                .filter(hello -> !isKnown(hello.incarnation()))
+                                .map(DiscoveredMember::of))
                 .toList();
     }
 
     /** Whether this member has had time to find those that started before it. */
     public boolean hasSearched() {
         long now = ticker.nanoTime();
-        return seeds.areOverdue(now) || (seeds.areDialled() && strangers.isEmpty());
+        return seeds.areOverdue(now) || (seeds.areDialled() && handshaking.isEmpty());
     }
 
     /** Returns a configured seed where an unknown peer listens, if any, with the reason. */
-    public Optional<String> stranger() {
-        return seeds.stranger();
+    public Optional<String> unknownPeer() {
+        return seeds.unknownPeer();
     }
 
     /** Returns the name of a running member whose formats are all too old for this one. */
-    public Optional<String> outdated() {
-        return greetings.outdated();
+    public Optional<String> outdatedMember() {
+        return handshakePolicy.outdatedMember();
     }
 
-    private boolean isKnown(String life) {
-        return life.equals(ownLife) || connections.to(life).isPresent();
+    private boolean isKnown(String incarnation) {
+        return incarnation.equals(ownIncarnation) || connections.to(incarnation).isPresent();
     }
 
     /** Returns the ids of the members that are connected. */
     public Set<String> connected() {
-        return connections.lives();
+        return connections.incarnations();
     }
 
     /** Returns the newest {@link Format} that this member and all connected ones know. */
@@ -260,13 +260,13 @@ public final class Mesh {
      * Dials an address, and completes with the id of the member there. Fails if there is none; with
      * a {@link java.net.ConnectException} if nothing listens there.
      */
-    public Future<String> lifeAt(Endpoint place) {
-        return closed ? Future.failedFuture("this mesh is closed") : dial(place);
+    public Future<String> incarnationAt(Endpoint endpoint) {
+        return closed ? Future.failedFuture("this mesh is closed") : dial(endpoint);
     }
 
     /** Returns, for each configured seed, the ids of the members that last responded there. */
-    public List<Set<String>> found() {
-        return seeds.found();
+    public List<Set<String>> membersAtSeeds() {
+        return seeds.membersAtSeeds();
     }
 
     /** Whether a member was found at a configured seed whose host name has only one address. */
@@ -280,8 +280,8 @@ public final class Mesh {
     }
 
     /** Dials these addresses besides the seeds. They replace those of the previous call. */
-    public void seek(Collection<Endpoint> places) {
-        seeds.learn(places, ticker.nanoTime());
+    public void seek(Collection<Endpoint> endpoints) {
+        seeds.learn(endpoints, ticker.nanoTime());
     }
 
     /** Whether there is a connection to the member with this id. */
@@ -317,7 +317,7 @@ public final class Mesh {
     /** Sets the members to stay connected to. The mesh dials each one that is not connected. */
     public void connectTo(Collection<Peer> peers) {
         assert Contexts.isCurrent(context) : "not on the coordination context";
-        dials.want(peers, ticker.nanoTime());
+        dials.setPeers(peers, ticker.nanoTime());
     }
 
     /**
@@ -334,28 +334,28 @@ public final class Mesh {
         return connections
                 .to(memberId)
                 .map(connection -> connection.send(traffic, message))
-                .orElseGet(() -> waitingRoom.add(memberId, traffic, message, ticker.nanoTime()));
+                .orElseGet(() -> pending.add(memberId, traffic, message, ticker.nanoTime()));
     }
 
     private void accept(NetSocket socket) {
-        if (strangers.size() >= STRANGER_LIMIT || closed) {
+        if (handshaking.size() >= HANDSHAKE_LIMIT || closed) {
             if (!closed) {
-                refusals.note("more than " + STRANGER_LIMIT + " connections from unauthenticated peers");
+                refusals.log("more than " + HANDSHAKE_LIMIT + " connections from unauthenticated peers");
             }
             var unused = socket.close();
             return;
         }
-        greet(new MeshConnection(context, socket, false, new ConnectionCallbacks()));
+        startHandshake(new MeshConnection(context, socket, false, new ConnectionCallbacks()));
     }
 
     private Future<String> dial(Endpoint to) {
         return client.connect(to.port(), to.host())
-                .recover(Mesh::namingStrangers)
+                .recover(Mesh::classifyDialFailure)
                 .compose(socket -> {
                     MeshConnection connection = new MeshConnection(context, socket, true, new ConnectionCallbacks());
                     Promise<String> outcome = Promise.promise();
                     dialled.put(connection, outcome);
-                    greet(connection);
+                    startHandshake(connection);
                     return outcome.future();
                 });
     }
@@ -365,16 +365,16 @@ public final class Mesh {
         return failure instanceof ConnectException && !(failure instanceof ConnectTimeoutException);
     }
 
-    private static Future<NetSocket> namingStrangers(Throwable failure) {
+    private static Future<NetSocket> classifyDialFailure(Throwable failure) {
         return Future.failedFuture(
-                failure instanceof SSLException ? new StrangerException("TLS: " + failure.getMessage()) : failure);
+                failure instanceof SSLException ? new UnknownPeerException("TLS: " + failure.getMessage()) : failure);
     }
 
-    private void greet(MeshConnection connection) {
-        strangers.add(connection);
-        vertx.setTimer(GREETING_TIMEOUT_MILLIS, late -> {
-            if (strangers.contains(connection)) {
-                connection.close("no greeting within " + GREETING_TIMEOUT_MILLIS + " ms");
+    private void startHandshake(MeshConnection connection) {
+        handshaking.add(connection);
+        vertx.setTimer(HANDSHAKE_TIMEOUT_MILLIS, late -> {
+            if (handshaking.contains(connection)) {
+                connection.close("no greeting within " + HANDSHAKE_TIMEOUT_MILLIS + " ms");
             }
         });
         connection.start();
@@ -385,17 +385,17 @@ public final class Mesh {
      * accepted any more, with a pause after each one, so that the other connections still carry
      * lock messages while its ends reconnect.
      */
-    public Future<Void> secure(MeshSettings.Sockets sockets) {
+    public Future<Void> updateTls(MeshSettings.Sockets sockets) {
         return server.updateSSLOptions(sockets.server().getSslOptions())
                 .compose(updated -> client.updateSSLOptions(sockets.client().getSslOptions()))
                 .onSuccess(updated -> {
                     certificates = sockets.certificates();
-                    review(connections.all().iterator());
+                    recheckCertificates(connections.all().iterator());
                 })
                 .mapEmpty();
     }
 
-    private void review(Iterator<MeshConnection> rest) {
+    private void recheckCertificates(Iterator<MeshConnection> rest) {
         if (closed || !rest.hasNext()) {
             return;
         }
@@ -405,34 +405,34 @@ public final class Mesh {
             LOG.log(Level.INFO, "reconnecting to {0}, because it has {1}", next.name(), reason);
             next.close("its certificate is no longer accepted");
         });
-        vertx.setTimer(refusal.isPresent() ? RENEWAL_DELAY_MILLIS : 1, later -> review(rest));
+        vertx.setTimer(refusal.isPresent() ? RECONNECT_DELAY_MILLIS : 1, later -> recheckCertificates(rest));
     }
 
     private Optional<String> certificateRefusal(MeshConnection connection) {
         return certificates.flatMap(check -> check.refusal(connection.name(), connection.certificates()));
     }
 
-    private void beatEach(Duration interval) {
+    private void scheduleTick(Duration interval) {
         var unused = new ContextTimers(context).within(interval, () -> {
             if (!closed) {
-                beatEach(interval);
-                beat();
+                scheduleTick(interval);
+                tick();
             }
         });
     }
 
-    private void beat() {
+    private void tick() {
         long now = ticker.nanoTime();
         heartbeats.beat(connections.all(), now);
-        waitingRoom.dropOlderThan(heartbeats.timeoutNanos(), now).forEach(id -> {
-            tell(unreachableListeners, id);
-            tell(closeListeners, id);
+        pending.dropOlderThan(heartbeats.timeoutNanos(), now).forEach(id -> {
+            notifyListeners(unreachableListeners, id);
+            notifyListeners(closeListeners, id);
         });
-        dials.look(now);
-        seeds.look(now);
+        dials.tick(now);
+        seeds.tick(now);
     }
 
-    private static void tell(List<Consumer<String>> listeners, String memberId) {
+    private static void notifyListeners(List<Consumer<String>> listeners, String memberId) {
         for (Consumer<String> listener : listeners) {
             try {
                 listener.accept(memberId);
@@ -457,7 +457,7 @@ public final class Mesh {
 
     private Future<Void> closeHere() {
         closed = true;
-        dials.want(List.of(), ticker.nanoTime());
+        dials.setPeers(List.of(), ticker.nanoTime());
         return flushed(ticker.nanoTime() + FLUSH_TIMEOUT.toNanos()).compose(sent -> closeAll());
     }
 
@@ -485,7 +485,7 @@ public final class Mesh {
     }
 
     private void closeConnections() {
-        List<MeshConnection> all = new ArrayList<>(strangers);
+        List<MeshConnection> all = new ArrayList<>(handshaking);
         all.addAll(connections.all());
         all.forEach(connection -> connection.close("this member leaves"));
     }
@@ -499,42 +499,44 @@ public final class Mesh {
 
         @Override
         public Hello hello() {
-            return greetings.next();
+            return handshakePolicy.nextHello();
         }
 
         @Override
-        public void greeted(MeshConnection connection, Hello hello) {
+        public void onFirstHello(MeshConnection connection, Hello hello) {
             // Another cluster is refused for its name, so its certificates are not checked.
-            Optional<String> refusal =
-                    connection.isOfCluster(greetings.cluster()) ? certificateRefusal(connection) : Optional.empty();
+            Optional<String> refusal = connection.isOfCluster(handshakePolicy.cluster())
+                    ? certificateRefusal(connection)
+                    : Optional.empty();
             if (refusal.isPresent()) {
                 // This hello cannot be trusted, so the handshake policy never sees it.
-                refusals.note(hello.name() + ": " + refusal.get());
-                connection.verdict(refusal);
+                refusals.log(hello.name() + ": " + refusal.get());
+                connection.acceptOrRefuse(refusal);
             } else {
-                greetings.judge(connection, hello);
+                handshakePolicy.acceptOrRefuse(connection, hello);
             }
         }
 
         @Override
-        public void opened(MeshConnection connection) {
+        public void onOpened(MeshConnection connection) {
             Optional<MeshConnection> superfluous = connections.add(connection);
-            settled(connection, "");
+            finishHandshake(connection, "");
             used = connections.has(connection);
             superfluous.ifPresent(other -> other.close("another connection to this member stays"));
             if (!connection.isClosed()) {
                 LOG.log(Level.DEBUG, "connected to {0} at {1}", connection.name(), connection.remote());
-                waitingRoom.take(connection.life()).forEach(waiting -> {
+                pending.take(connection.incarnation()).forEach(waiting -> {
                     boolean unused = connection.send(waiting.traffic(), waiting.message());
                 });
             }
         }
 
         @Override
-        public void heard(MeshConnection connection, Hello hello) {
-            boolean names = List.of(hello.notices().getOrDefault(BLOCKED, "").split(",", -1))
-                    .contains(ownLife);
-            if (names && !blocked) {
+        public void onNotices(MeshConnection connection, Hello hello) {
+            boolean listsThisMember = List.of(
+                            hello.notices().getOrDefault(BLOCKED, "").split(",", -1))
+                    .contains(ownIncarnation);
+            if (listsThisMember && !blocked) {
                 LOG.log(
                         Level.WARNING,
                         "member {0} cannot reach this one at {1} (expected: cluster.meshPort open between"
@@ -542,17 +544,17 @@ public final class Mesh {
                         hello.name(),
                         address);
             }
-            blocked = names;
+            blocked = listsThisMember;
             noticeListeners.forEach(listener -> listener.accept(hello.notices()));
         }
 
         @Override
-        public void message(MeshConnection connection, Traffic traffic, Buffer message) {
+        public void onMessage(MeshConnection connection, Traffic traffic, Buffer message) {
             BiConsumer<String, Buffer> receiver = receivers.get(traffic);
             // A connection that was replaced delivers nothing more.
             if (receiver != null && connections.has(connection)) {
                 try {
-                    receiver.accept(connection.life(), message);
+                    receiver.accept(connection.incarnation(), message);
                 } catch (RuntimeException bug) {
                     LOG.log(
                             Level.ERROR,
@@ -563,18 +565,18 @@ public final class Mesh {
         }
 
         @Override
-        public void closed(MeshConnection connection, String reason) {
-            settled(connection, reason);
+        public void onClosed(MeshConnection connection, String reason) {
+            finishHandshake(connection, reason);
             // If both refuse each other, this member has already logged its reason.
             connection
                     .peerRefusal()
-                    .filter(text -> !Greetings.isUsual(text))
-                    .filter(text -> connection.isOfCluster(greetings.cluster()) && isStrange(connection))
-                    .ifPresent(text -> refusals.note(connection.name() + " refuses this member: " + text));
+                    .filter(text -> !HandshakePolicy.isRedundant(text))
+                    .filter(text -> connection.isOfCluster(handshakePolicy.cluster()) && isUnknownPeer(connection))
+                    .ifPresent(text -> refusals.log(connection.name() + " refuses this member: " + text));
             LOG.log(Level.DEBUG, "connection to {0} has ended: {1}", connection.remote(), reason);
             if (used) {
                 connections.remove(connection);
-                tell(closeListeners, connection.life());
+                notifyListeners(closeListeners, connection.incarnation());
             }
         }
 
@@ -583,25 +585,28 @@ public final class Mesh {
          * the peer is not among the recently refused members. If this member then continued alone,
          * it would start a cluster of its own.
          */
-        private boolean isStrange(MeshConnection connection) {
-            return !connection.isOfCluster(greetings.cluster())
-                    || (connection.isRefused() && !greetings.isRefusedLately(connection.life()));
+        private boolean isUnknownPeer(MeshConnection connection) {
+            return !connection.isOfCluster(handshakePolicy.cluster())
+                    || (connection.isRefused() && !handshakePolicy.isRecentlyRefused(connection.incarnation()));
         }
 
         /** Ends the handshake of a connection, and completes its dial if this member dialled. */
-        private void settled(MeshConnection connection, String trouble) {
-            strangers.remove(connection);
+        private void finishHandshake(MeshConnection connection, String reason) {
+            handshaking.remove(connection);
             Promise<String> outcome = dialled.remove(connection);
             // If two connections cross, each member can refuse one in favour of the other, and
             // neither is left.
-            boolean crossed = connection.isOfCluster(greetings.cluster())
-                    && connection.peerRefusal().filter(Greetings::isUsual).isPresent();
-            if (outcome != null && (crossed || isKnown(connection.life()))) {
-                outcome.complete(connection.life());
-            } else if (outcome != null && isStrange(connection)) {
-                outcome.fail(new StrangerException(trouble));
+            boolean crossed = connection.isOfCluster(handshakePolicy.cluster())
+                    && connection
+                            .peerRefusal()
+                            .filter(HandshakePolicy::isRedundant)
+                            .isPresent();
+            if (outcome != null && (crossed || isKnown(connection.incarnation()))) {
+                outcome.complete(connection.incarnation());
+            } else if (outcome != null && isUnknownPeer(connection)) {
+                outcome.fail(new UnknownPeerException(reason));
             } else if (outcome != null) {
-                outcome.fail(trouble);
+                outcome.fail(reason);
             }
         }
     }

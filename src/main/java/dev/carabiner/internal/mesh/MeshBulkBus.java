@@ -31,13 +31,13 @@ public final class MeshBulkBus implements BulkBus {
     public void receive(Receiver receiver) {
         mesh.onUnreachable(receiver::unreachable);
         mesh.onClosed(memberId -> {
-            noteLost(memberId);
+            recordLost(memberId);
             receiver.closed(memberId);
         });
         mesh.onMessage(Traffic.BULK, receiver::message);
     }
 
-    private void noteLost(String memberId) {
+    private void recordLost(String memberId) {
         lost.remove(memberId);
         lost.add(memberId);
         if (lost.size() > LOST_LIMIT) {

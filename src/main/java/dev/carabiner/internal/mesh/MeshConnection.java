@@ -29,7 +29,7 @@ final class MeshConnection {
     /** The most bytes in one write. */
     private static final int WRITE_LIMIT = 64 << 10;
     /** The most bytes in unfinished writes. The rest queues, where urgent messages can pass. */
-    private static final int UNDER_WAY_LIMIT = 128 << 10;
+    private static final int IN_FLIGHT_LIMIT = 128 << 10;
 
     /**
      * How often a write yields to other tasks first. A request passes through several tasks between
@@ -56,7 +56,7 @@ final class MeshConnection {
 
     private Optional<Hello> peer = Optional.empty();
     /** Whether the peer has sent a hello since the connection opened. */
-    private boolean current;
+    private boolean helloIsCurrent;
 
     private boolean accepted;
     private boolean welcomed;
@@ -70,7 +70,7 @@ final class MeshConnection {
 
     private boolean flushing;
     private boolean writing;
-    private int underWayBytes;
+    private int inFlightBytes;
     private long reads;
     private long readsAtBeat;
     private long silentNanos;
@@ -81,23 +81,23 @@ final class MeshConnection {
         /** The hello for one connection. */
         Hello hello();
 
-        /** Receives the first hello of a peer, and must call {@link #verdict} at once or later. */
-        void greeted(MeshConnection connection, Hello hello);
+        /** Receives the first hello of a peer, and must call {@link #acceptOrRefuse} at once or later. */
+        void onFirstHello(MeshConnection connection, Hello hello);
 
         /** Receives a hello with the peer's notices, on an open connection. */
-        void heard(MeshConnection connection, Hello hello);
+        void onNotices(MeshConnection connection, Hello hello);
 
         /** Called when both ends have accepted each other. */
-        void opened(MeshConnection connection);
+        void onOpened(MeshConnection connection);
 
-        void message(MeshConnection connection, Traffic traffic, Buffer message);
+        void onMessage(MeshConnection connection, Traffic traffic, Buffer message);
 
         /**
          * The connection has ended, or was never open.
          *
          * @param reason for the log
          */
-        void closed(MeshConnection connection, String reason);
+        void onClosed(MeshConnection connection, String reason);
     }
 
     MeshConnection(Context context, NetSocket socket, boolean dialled, Callbacks callbacks) {
@@ -113,7 +113,7 @@ final class MeshConnection {
     void start() {
         socket.exceptionHandler(failure -> close("broken: " + failure.getMessage()));
         socket.closeHandler(gone -> end("closed by the other end"));
-        socket.handler(this::arrived);
+        socket.handler(this::onBytes);
         if (dialled) {
             sendNow(Frames.of(Frames.HELLO, callbacks.hello().toBuffer()));
         }
@@ -142,8 +142,8 @@ final class MeshConnection {
     }
 
     /** Returns the incarnation of the peer; empty until its hello arrives. */
-    String life() {
-        return peer.map(Hello::life).orElse("");
+    String incarnation() {
+        return peer.map(Hello::incarnation).orElse("");
     }
 
     /** Returns the newest {@link Format} that both ends know. */
@@ -157,7 +157,7 @@ final class MeshConnection {
      * notices of the first hello may be outdated.
      */
     Optional<Hello> hello() {
-        return current ? peer : Optional.empty();
+        return helloIsCurrent ? peer : Optional.empty();
     }
 
     /** Whether the hello of the peer names this cluster. */
@@ -194,8 +194,8 @@ final class MeshConnection {
                 && socket.remoteAddress().host().equals(socket.localAddress().host());
     }
 
-    boolean isOf(String life) {
-        return life().equals(life);
+    boolean hasIncarnation(String incarnation) {
+        return incarnation().equals(incarnation);
     }
 
     String remote() {
@@ -204,13 +204,13 @@ final class MeshConnection {
                 : socket.remoteAddress().toString();
     }
 
-    private void arrived(Buffer bytes) {
+    private void onBytes(Buffer bytes) {
         if (closed) {
             return;
         }
         reads++;
         try {
-            reader.read(bytes, this::frame);
+            reader.read(bytes, this::onFrame);
         } catch (FrameReader.BadFrame | IllegalArgumentException unreadable) {
             close("not understood: " + unreadable.getMessage());
         } catch (RuntimeException | Error failure) {
@@ -220,7 +220,7 @@ final class MeshConnection {
         }
     }
 
-    private boolean frame(int kind, Buffer content) {
+    private boolean onFrame(int kind, Buffer content) {
         if (closed) {
             return false;
         }
@@ -232,9 +232,9 @@ final class MeshConnection {
         } else if (kind == Frames.HELLO && peer.isEmpty()) {
             Hello hello = Hello.of(content);
             peer = Optional.of(hello);
-            callbacks.greeted(this, hello);
+            callbacks.onFirstHello(this, hello);
         } else if (kind == Frames.HELLO && open) {
-            hear(Hello.of(content));
+            onLaterHello(Hello.of(content));
         } else if (kind == Frames.WELCOME && peer.isPresent() && !welcomed) {
             welcomed = true;
             openIfAgreed();
@@ -248,42 +248,42 @@ final class MeshConnection {
         return !closed;
     }
 
-    private void hear(Hello again) {
-        if (!isOf(again.life()) || !name().equals(again.name())) {
+    private void onLaterHello(Hello again) {
+        if (!hasIncarnation(again.incarnation()) || !name().equals(again.name())) {
             throw new FrameReader.BadFrame("a greeting from another member");
         }
         peer = Optional.of(again);
-        current = true;
-        callbacks.heard(this, again);
+        helloIsCurrent = true;
+        callbacks.onNotices(this, again);
     }
 
     private void message(Traffic traffic, Buffer content, boolean more) {
         FrameAssembler assembler = assemblers.get(traffic);
         if (assembler != null) {
-            assembler.take(content, more).ifPresent(message -> callbacks.message(this, traffic, message));
+            assembler.add(content, more).ifPresent(message -> callbacks.onMessage(this, traffic, message));
         }
     }
 
     /** Refuses the peer with the given reason, or accepts it if there is none. */
-    void verdict(Optional<String> refusal) {
+    void acceptOrRefuse(Optional<String> refusal) {
         if (closed) {
             return;
         }
-        Buffer answer = Buffer.buffer();
+        Buffer response = Buffer.buffer();
         if (!dialled) {
-            answer.appendBuffer(Frames.of(Frames.HELLO, callbacks.hello().toBuffer()));
+            response.appendBuffer(Frames.of(Frames.HELLO, callbacks.hello().toBuffer()));
         }
         if (refusal.isPresent()) {
             refused = true;
             // Close only once the text is written, or the peer would not learn the reason.
-            var unused = socket.write(answer.appendBuffer(Frames.of(Frames.REFUSED, Buffer.buffer(refusal.get()))))
+            var unused = socket.write(response.appendBuffer(Frames.of(Frames.REFUSED, Buffer.buffer(refusal.get()))))
                     .eventually(socket::close);
             end("refused: " + refusal.get());
             return;
         }
         accepted = true;
         if (!dialled) {
-            sendNow(answer.appendBuffer(Frames.of(Frames.WELCOME, Buffer.buffer())));
+            sendNow(response.appendBuffer(Frames.of(Frames.WELCOME, Buffer.buffer())));
         }
         openIfAgreed();
     }
@@ -297,12 +297,12 @@ final class MeshConnection {
         }
         open = true;
         reader.limit(Frames.MAX_CONTENT);
-        sayHello();
-        callbacks.opened(this);
+        sendHello();
+        callbacks.onOpened(this);
     }
 
     /** Sends a hello with the current notices of this member. */
-    void sayHello() {
+    void sendHello() {
         sendNow(Frames.of(Frames.HELLO, callbacks.hello().toBuffer()));
     }
 
@@ -333,15 +333,15 @@ final class MeshConnection {
             return; // A write completed synchronously, and the outer loop continues.
         }
         writing = true;
-        while (isOpen() && (heartbeat.isPresent() || !queue.isEmpty()) && underWayBytes < UNDER_WAY_LIMIT) {
+        while (isOpen() && (heartbeat.isPresent() || !queue.isEmpty()) && inFlightBytes < IN_FLIGHT_LIMIT) {
             Buffer out = Buffer.buffer((int) Math.min(queue.bytes(), WRITE_LIMIT));
             heartbeat.ifPresent(out::appendBuffer);
             heartbeat = Optional.empty();
             queue.takeInto(out, WRITE_LIMIT);
             int bytes = out.length();
-            underWayBytes += bytes;
+            inFlightBytes += bytes;
             socket.write(out).onComplete(written -> {
-                underWayBytes -= bytes;
+                inFlightBytes -= bytes;
                 flush();
             });
         }
@@ -350,7 +350,7 @@ final class MeshConnection {
 
     /** Whether nothing waits to be sent. */
     boolean isIdle() {
-        return queue.isEmpty() && underWayBytes == 0;
+        return queue.isEmpty() && inFlightBytes == 0;
     }
 
     private void sendNow(Buffer frames) {
@@ -393,7 +393,7 @@ final class MeshConnection {
     private void end(String reason) {
         if (!closed) {
             closed = true;
-            callbacks.closed(this, reason);
+            callbacks.onClosed(this, reason);
         }
     }
 }

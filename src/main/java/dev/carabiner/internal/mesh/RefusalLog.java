@@ -28,7 +28,7 @@ final class RefusalLog {
     }
 
     /** @param text may come from an unknown peer */
-    void note(String text) {
+    void log(String text) {
         String reason = oneLine(text);
         long now = ticker.nanoTime();
         logged.values().removeIf(at -> now - at > MINUTE_NANOS);

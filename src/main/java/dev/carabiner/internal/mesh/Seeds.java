@@ -38,7 +38,7 @@ final class Seeds {
      */
     private static final int GUESS_DIAL_LIMIT = 4;
 
-    private final List<Place> places = new ArrayList<>();
+    private final List<SeedState> states = new ArrayList<>();
     private final Resolver resolver;
     private final Dials.Dialler dialler;
     private final Predicate<String> isConnected;
@@ -55,14 +55,14 @@ final class Seeds {
         Future<List<String>> resolve(String host);
     }
 
-    private static final class Place {
+    private static final class SeedState {
         private final Seed seed;
         /** Whether the address came later from the cluster, and not from the settings. */
         private final boolean learned;
 
-        private final Backoff pauses = new Backoff(FIRST_RETRY_DELAY, LONGEST_RETRY_DELAY);
+        private final Backoff backoff = new Backoff(FIRST_RETRY_DELAY, LONGEST_RETRY_DELAY);
         /** The incarnation that responded last, by address. */
-        private final Map<String, String> lives = new HashMap<>();
+        private final Map<String, String> incarnations = new HashMap<>();
 
         /** How many addresses the host name had when it was last resolved. */
         private int addresses;
@@ -73,15 +73,15 @@ final class Seeds {
 
         private int dials;
         /** Whether a member was connected at each address after the last attempt. */
-        private boolean quiet;
+        private boolean allConnected;
 
         private boolean reported;
         private long missedSinceNanos;
         private long nextNanos;
-        private String trouble = "no response";
-        private boolean strange;
+        private String lastError = "no response";
+        private boolean hasUnknownPeer;
 
-        Place(Seed seed, boolean learned, long nowNanos) {
+        SeedState(Seed seed, boolean learned, long nowNanos) {
             this.seed = seed;
             this.learned = learned;
             this.missedSinceNanos = nowNanos;
@@ -89,7 +89,7 @@ final class Seeds {
         }
 
         /** Whether the address is configured, and neither guessed nor learned. */
-        boolean isNamed() {
+        boolean isConfigured() {
             return !seed.guessed() && !learned;
         }
     }
@@ -105,7 +105,7 @@ final class Seeds {
             Predicate<String> isConnected,
             RandomGenerator random,
             long nowNanos) {
-        seeds.forEach(seed -> places.add(new Place(seed, false, nowNanos)));
+        seeds.forEach(seed -> states.add(new SeedState(seed, false, nowNanos)));
         this.resolver = resolver;
         this.dialler = dialler;
         this.isConnected = isConnected;
@@ -124,32 +124,33 @@ final class Seeds {
             expecting = false;
             sinceNanos = nowNanos;
             // A member may have begun to listen since its address was dialled.
-            places.stream()
-                    .filter(place -> addresses.contains(place.seed.address()))
-                    .forEach(place -> {
-                        place.dialled = false;
-                        place.nextNanos = nowNanos;
+            states.stream()
+                    .filter(state -> addresses.contains(state.seed.address()))
+                    .forEach(state -> {
+                        state.dialled = false;
+                        state.nextNanos = nowNanos;
                     });
         }
-        places.removeIf(place -> place.learned && !addresses.contains(place.seed.address()));
+        states.removeIf(state -> state.learned && !addresses.contains(state.seed.address()));
         addresses.stream()
                 .filter(address ->
-                        places.stream().noneMatch(known -> known.seed.address().equals(address)))
-                .forEach(address -> places.add(new Place(new Seed(address, false), true, nowNanos)));
+                        states.stream().noneMatch(known -> known.seed.address().equals(address)))
+                .forEach(address -> states.add(new SeedState(new Seed(address, false), true, nowNanos)));
     }
 
     /** Returns the incarnations that responded last at each configured seed. */
-    List<Set<String>> found() {
-        return places.stream()
-                .filter(Place::isNamed)
-                .map(place -> Set.copyOf(place.lives.values()))
+    List<Set<String>> membersAtSeeds() {
+        return states.stream()
+                .filter(SeedState::isConfigured)
+                .map(state -> Set.copyOf(state.incarnations.values()))
                 .toList();
     }
 
     /** Whether an incarnation responded last at a configured seed with only one address. */
-    boolean isListed(String life) {
-        return places.stream()
-                .anyMatch(place -> place.isNamed() && place.addresses == 1 && place.lives.containsValue(life));
+    boolean isListed(String incarnation) {
+        return states.stream()
+                .anyMatch(state ->
+                        state.isConfigured() && state.addresses == 1 && state.incarnations.containsValue(incarnation));
     }
 
     /**
@@ -158,12 +159,12 @@ final class Seeds {
      * until they dial again.
      */
     boolean areDialled() {
-        return !expecting && places.stream().allMatch(place -> place.dialled && isConnected(place));
+        return !expecting && states.stream().allMatch(state -> state.dialled && isConnected(state));
     }
 
     /** Whether each member that responded at this seed is connected. */
-    private boolean isConnected(Place place) {
-        return place.lives.values().stream().allMatch(isConnected);
+    private boolean isConnected(SeedState state) {
+        return state.incarnations.values().stream().allMatch(isConnected);
     }
 
     /** Whether the time for the first dials is over. */
@@ -172,81 +173,82 @@ final class Seeds {
     }
 
     /** Returns the first configured seed where an unknown peer listens, with the reason. */
-    Optional<String> stranger() {
-        return places.stream()
-                .filter(place -> place.strange && place.isNamed())
-                .map(place -> place.seed.address() + " (" + place.trouble + ")")
+    Optional<String> unknownPeer() {
+        return states.stream()
+                .filter(state -> state.hasUnknownPeer && state.isConfigured())
+                .map(state -> state.seed.address() + " (" + state.lastError + ")")
                 .findFirst();
     }
 
     /** Starts the dials that are due. */
-    void look(long nowNanos) {
-        for (Place place : places) {
+    void tick(long nowNanos) {
+        for (SeedState state : states) {
             // A guessed address is not dialled again, unless its member responded but is not
             // connected, and the search is still open.
-            boolean over = place.seed.guessed() && place.dialled && (isConnected(place) || areOverdue(nowNanos));
-            if (place.quiet && !isConnected(place)) {
+            boolean over = state.seed.guessed() && state.dialled && (isConnected(state) || areOverdue(nowNanos));
+            if (state.allConnected && !isConnected(state)) {
                 // A member has gone. Its next incarnation may be there soon.
-                place.quiet = false;
-                place.missedSinceNanos = nowNanos;
-                place.nextNanos = nowNanos;
+                state.allConnected = false;
+                state.missedSinceNanos = nowNanos;
+                state.nextNanos = nowNanos;
             }
-            if (!place.dialling && !over && nowNanos - place.nextNanos >= 0) {
-                visit(place, nowNanos);
+            if (!state.dialling && !over && nowNanos - state.nextNanos >= 0) {
+                resolveAndDial(state, nowNanos);
             }
         }
     }
 
-    private void visit(Place place, long nowNanos) {
-        place.dialling = true;
-        resolver.resolve(place.seed.address().host())
+    private void resolveAndDial(SeedState state, long nowNanos) {
+        state.dialling = true;
+        resolver.resolve(state.seed.address().host())
                 .compose(hosts -> {
-                    place.addresses = hosts.size();
-                    place.lives.keySet().retainAll(hosts);
-                    return Future.join(
-                            hosts.stream().map(host -> ask(place, host)).toList());
+                    state.addresses = hosts.size();
+                    state.incarnations.keySet().retainAll(hosts);
+                    return Future.join(hosts.stream()
+                            .map(host -> dialUnlessConnected(state, host))
+                            .toList());
                 })
                 .onComplete(outcome -> {
-                    place.dialling = false;
-                    place.dials++;
+                    state.dialling = false;
+                    state.dials++;
                     boolean unclear = outcome.failed() && !Mesh.isRefused(outcome.cause());
-                    place.dialled |= !place.seed.guessed() || !unclear || place.dials >= GUESS_DIAL_LIMIT;
-                    place.strange = outcome.cause() instanceof StrangerException;
-                    if (outcome.succeeded() && isConnected(place)) {
-                        place.pauses.reset();
-                        place.quiet = true;
-                        place.nextNanos = nowNanos + RECHECK_INTERVAL_NANOS;
+                    state.dialled |= !state.seed.guessed() || !unclear || state.dials >= GUESS_DIAL_LIMIT;
+                    state.hasUnknownPeer = outcome.cause() instanceof UnknownPeerException;
+                    if (outcome.succeeded() && isConnected(state)) {
+                        state.backoff.reset();
+                        state.allConnected = true;
+                        state.nextNanos = nowNanos + RECHECK_INTERVAL_NANOS;
                     } else {
                         // Two members whose connections crossed need different delays, or their
                         // next connections cross again.
-                        place.trouble = outcome.failed()
+                        state.lastError = outcome.failed()
                                 ? String.valueOf(outcome.cause().getMessage())
                                 : "it refused one connection in favour of another, and neither is left";
-                        long pause = place.pauses.next().toNanos();
-                        place.nextNanos = nowNanos + pause / 2 + random.nextLong(pause);
-                        report(place, nowNanos);
+                        long pause = state.backoff.next().toNanos();
+                        state.nextNanos = nowNanos + pause / 2 + random.nextLong(pause);
+                        report(state, nowNanos);
                     }
                 });
     }
 
-    private Future<String> ask(Place place, String host) {
-        String known = place.lives.get(host);
+    private Future<String> dialUnlessConnected(SeedState state, String host) {
+        String known = state.incarnations.get(host);
         if (known != null && isConnected.test(known)) {
             return Future.succeededFuture(known);
         }
-        return dialler.dial(new Endpoint(host, place.seed.address().port()))
-                .onSuccess(life -> place.lives.put(host, life));
+        return dialler.dial(new Endpoint(host, state.seed.address().port()))
+                .onSuccess(incarnation -> state.incarnations.put(host, incarnation));
     }
 
-    private void report(Place place, long nowNanos) {
-        if (place.isNamed() && !place.reported && nowNanos - place.missedSinceNanos > REPORT_DELAY_NANOS) {
-            place.reported = true;
+    private void report(SeedState state, long nowNanos) {
+        if (state.isConfigured() && !state.reported && nowNanos - state.missedSinceNanos > REPORT_DELAY_NANOS) {
+            state.reported = true;
             LOG.log(
                     Level.WARNING,
                     "no member at {0}, which is listed in cluster.join: {1} (expected: the cluster.meshPort"
                             + " of a member, open to all others)",
-                    place.seed.address(),
-                    place.trouble);
+                    state.seed.address(),
+                    state.lastError);
         }
     }
 }

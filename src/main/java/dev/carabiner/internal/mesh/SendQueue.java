@@ -35,7 +35,7 @@ final class SendQueue {
         }
         backlog.messages.add(message);
         backlog.bytes += message.length();
-        bytes += Frames.HEAD + message.length();
+        bytes += Frames.HEADER_BYTES + message.length();
         return true;
     }
 
@@ -70,7 +70,7 @@ final class SendQueue {
         if (length == left) {
             backlog.messages.removeFirst();
             backlog.bytes -= message.length();
-            bytes -= Frames.HEAD + message.length();
+            bytes -= Frames.HEADER_BYTES + message.length();
             backlog.sent = 0;
         }
     }

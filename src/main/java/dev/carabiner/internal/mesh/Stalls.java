@@ -7,23 +7,23 @@ final class Stalls {
     private static final long WINDOW_NANOS = Duration.ofMinutes(1).toNanos();
 
     private long windowStart;
-    private long before;
-    private long now;
+    private long previousLongestNanos;
+    private long currentLongestNanos;
 
     Stalls(long nowNanos) {
         windowStart = nowNanos;
     }
 
-    void note(long lateNanos, long nowNanos) {
+    void record(long lateNanos, long nowNanos) {
         if (nowNanos - windowStart > WINDOW_NANOS) {
-            before = nowNanos - windowStart > 2 * WINDOW_NANOS ? 0 : now;
-            now = 0;
+            previousLongestNanos = nowNanos - windowStart > 2 * WINDOW_NANOS ? 0 : currentLongestNanos;
+            currentLongestNanos = 0;
             windowStart = nowNanos;
         }
-        now = Math.max(now, lateNanos);
+        currentLongestNanos = Math.max(currentLongestNanos, lateNanos);
     }
 
     long longestNanos() {
-        return Math.max(before, now);
+        return Math.max(previousLongestNanos, currentLongestNanos);
     }
 }

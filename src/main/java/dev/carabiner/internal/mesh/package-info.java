@@ -13,7 +13,7 @@
  * connection at once.
  *
  * <p>Each end of a connection first identifies itself ({@link Hello}). Members of another cluster,
- * with other settings, or with the name of a running member are refused ({@link Greetings}), and
+ * with other settings, or with the name of a running member are refused ({@link HandshakePolicy}), and
  * both ends log why. Then frames flow ({@link Frames}), the urgent ones first ({@link Traffic}).
  *
  * <p>A member dials the addresses from its settings ({@link Seeds}), and the members that the ring

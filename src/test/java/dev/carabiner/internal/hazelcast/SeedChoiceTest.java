@@ -2,7 +2,7 @@ package dev.carabiner.internal.hazelcast;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.carabiner.internal.mesh.Neighbour;
+import dev.carabiner.internal.mesh.DiscoveredMember;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,15 +12,15 @@ class SeedChoiceTest {
     private static final Optional<List<String>> WAITS = Optional.empty();
     private static final Optional<List<String>> STARTS = Optional.of(List.of());
 
-    private static Neighbour undecided(String name) {
-        return new Neighbour(name, "life of " + name, Optional.of(Map.of()));
+    private static DiscoveredMember undecided(String name) {
+        return new DiscoveredMember(name, "life of " + name, Optional.of(Map.of()));
     }
 
-    private static Neighbour saying(String name, String address) {
-        return new Neighbour(name, "life of " + name, Optional.of(Map.of("hazelcast", address)));
+    private static DiscoveredMember saying(String name, String address) {
+        return new DiscoveredMember(name, "life of " + name, Optional.of(Map.of("hazelcast", address)));
     }
 
-    private static Optional<List<String>> choice(boolean searched, Neighbour... others) {
+    private static Optional<List<String>> choice(boolean searched, DiscoveredMember... others) {
         return SeedChoice.addresses("m", "life of m", searched, List.of(others));
     }
 
@@ -34,14 +34,17 @@ class SeedChoiceTest {
     void members_thatStartTogether_leaveItToTheLowestName() {
         assertThat(choice(true, undecided("n"), undecided("z"))).isEqualTo(STARTS);
         assertThat(choice(true, undecided("n"), undecided("a"))).isEqualTo(WAITS);
-        assertThat(choice(true, new Neighbour("m", "a", Optional.of(Map.of())))).isEqualTo(WAITS);
-        assertThat(choice(true, new Neighbour("m", "z", Optional.of(Map.of())))).isEqualTo(STARTS);
+        assertThat(choice(true, new DiscoveredMember("m", "a", Optional.of(Map.of()))))
+                .isEqualTo(WAITS);
+        assertThat(choice(true, new DiscoveredMember("m", "z", Optional.of(Map.of()))))
+                .isEqualTo(STARTS);
     }
 
     @Test
     void neighbour_thatStartsTheClusterOrHasNotSpoken_isWaitedFor() {
         assertThat(choice(true, saying("n", "starts"))).isEqualTo(WAITS);
-        assertThat(choice(true, new Neighbour("n", "x", Optional.empty()))).isEqualTo(WAITS);
+        assertThat(choice(true, new DiscoveredMember("n", "x", Optional.empty())))
+                .isEqualTo(WAITS);
     }
 
     @Test

@@ -32,7 +32,7 @@ class MeshDecodingTest {
             for (int at = 0; at < all.length(); at += step) {
                 reader.read(all.getBuffer(at, Math.min(all.length(), at + step)), (kind, content) -> {
                     assembler
-                            .take(content, (kind & Frames.MORE) != 0)
+                            .add(content, (kind & Frames.MORE) != 0)
                             .ifPresent(message -> lengths.add(message.length()));
                     return true;
                 });
@@ -55,13 +55,13 @@ class MeshDecodingTest {
 
     @Test
     void hello_ofANewerRelease_isRead() {
-        Buffer newer = HELLO.numbered(3)
+        Buffer newer = HELLO.withNumber(3)
                 .toBuffer()
                 .toJsonObject()
                 .put("news", List.of(1))
                 .toBuffer();
 
-        assertThat(Hello.of(newer)).isEqualTo(HELLO.numbered(3));
+        assertThat(Hello.of(newer)).isEqualTo(HELLO.withNumber(3));
         assertThat(HELLO.refusal(Hello.of(newer))).isEmpty();
     }
 

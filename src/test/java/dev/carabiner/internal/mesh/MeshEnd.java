@@ -94,9 +94,9 @@ final class MeshEnd {
         }
     }
 
-    List<Neighbour> neighbours() {
+    List<DiscoveredMember> neighbours() {
         try {
-            return run(mesh::neighbours);
+            return run(mesh::discoveredMembers);
         } catch (Exception failure) {
             throw new IllegalStateException(failure);
         }

@@ -280,7 +280,7 @@ class MeshIT {
     private static Buffer hello(String cluster, String name, String life, long number, Map<String, String> agreed) {
         return Frames.of(
                 Frames.HELLO,
-                Hello.of(cluster, name, life, agreed).numbered(number).toBuffer());
+                Hello.of(cluster, name, life, agreed).withNumber(number).toBuffer());
     }
 
     @Test
@@ -326,9 +326,9 @@ class MeshIT {
         socket.closeHandler(closed -> done.tryComplete(answer.toString()));
         socket.handler(bytes -> {
             answer.appendBuffer(bytes);
-            if (answer.length() > Frames.HEAD
+            if (answer.length() > Frames.HEADER_BYTES
                     && answer.getByte(answer.length() - 1) == Frames.WELCOME
-                    && answer.getInt(answer.length() - Frames.HEAD) == 0) {
+                    && answer.getInt(answer.length() - Frames.HEADER_BYTES) == 0) {
                 done.tryComplete(answer.toString());
                 var unused = socket.close();
             }
@@ -346,11 +346,11 @@ class MeshIT {
 
         awaitConnected(a, "b");
         a.run(() -> {
-            a.mesh().notice("at", "home");
+            a.mesh().setNotice("at", "home");
             return a;
         });
 
-        Neighbour told = new Neighbour(
+        DiscoveredMember told = new DiscoveredMember(
                 "a",
                 "a",
                 Optional.of(Map.of("at", "home", "address", a.mesh().address().toString())));

@@ -101,7 +101,7 @@ class MeshTlsIT {
 
     private static boolean sees(MeshEnd end, String stranger) {
         try {
-            return end.run(end.mesh()::stranger).orElse("").contains(stranger);
+            return end.run(end.mesh()::unknownPeer).orElse("").contains(stranger);
         } catch (Exception failure) {
             throw new IllegalStateException(failure);
         }
@@ -176,6 +176,6 @@ class MeshTlsIT {
     }
 
     private static void secure(MeshEnd end, Sockets sockets) throws Exception {
-        end.run(() -> end.mesh().secure(sockets)).await(10, TimeUnit.SECONDS);
+        end.run(() -> end.mesh().updateTls(sockets)).await(10, TimeUnit.SECONDS);
     }
 }

@@ -44,7 +44,7 @@ final class SeedsTest {
     void areDialled_aMemberAnsweredButIsNotConnected_isFalseForSomeSeconds() {
         Seeds seeds = seeds(Future.succeededFuture("b"));
         assertThat(seeds.areDialled()).isFalse();
-        seeds.look(0);
+        seeds.tick(0);
         assertThat(seeds.areDialled()).isFalse();
         assertThat(seeds.areOverdue(Duration.ofMillis(2_900).toNanos())).isFalse();
         assertThat(seeds.areOverdue(Duration.ofMillis(3_100).toNanos())).isTrue();
@@ -57,13 +57,13 @@ final class SeedsTest {
         Seeds seeds = seeds(true, () -> Future.failedFuture(new ConnectException("Connection refused")));
         long late = Duration.ofMinutes(1).toNanos();
         seeds.expectAddresses();
-        seeds.look(0);
+        seeds.tick(0);
         assertThat(seeds.areDialled() || seeds.areOverdue(late)).isFalse();
 
         seeds.learn(List.of(ADDRESS), late);
         assertThat(seeds.areDialled() || seeds.areOverdue(late)).isFalse();
 
-        seeds.look(late);
+        seeds.tick(late);
         assertThat(seeds.areDialled()).isTrue();
     }
 
@@ -75,14 +75,14 @@ final class SeedsTest {
                         ? Future.succeededFuture("b")
                         : Future.failedFuture(new ConnectException("Connection refused")));
         connected.add("b");
-        seeds.look(0);
+        seeds.tick(0);
         connected.clear();
 
         try (Warnings warnings = Warnings.open()) {
-            seeds.look(Duration.ofSeconds(100).toNanos());
-            seeds.look(Duration.ofSeconds(125).toNanos());
+            seeds.tick(Duration.ofSeconds(100).toNanos());
+            seeds.tick(Duration.ofSeconds(125).toNanos());
             assertThat(warnings.with("no member at")).isEmpty();
-            seeds.look(Duration.ofSeconds(135).toNanos());
+            seeds.tick(Duration.ofSeconds(135).toNanos());
             assertThat(warnings.with("no member at")).hasSize(1);
         }
     }
@@ -96,7 +96,7 @@ final class SeedsTest {
             return Future.succeededFuture("b");
         });
         for (int millis = 0; millis < 3_000; millis += 10) {
-            seeds.look(Duration.ofMillis(millis).toNanos());
+            seeds.tick(Duration.ofMillis(millis).toNanos());
         }
         assertThat(dials.get()).isBetween(4, 12);
     }
@@ -107,15 +107,15 @@ final class SeedsTest {
         AtomicInteger dials = new AtomicInteger();
         Seeds seeds = seeds(true, () -> {
             if (dials.incrementAndGet() == 1) {
-                return Future.failedFuture(new StrangerException("no greeting within 2000 ms"));
+                return Future.failedFuture(new UnknownPeerException("no greeting within 2000 ms"));
             }
             connected.add("b");
             return Future.succeededFuture("b");
         });
-        seeds.look(0);
+        seeds.tick(0);
         assertThat(seeds.areDialled()).isFalse();
 
-        seeds.look(Duration.ofSeconds(5).toNanos());
+        seeds.tick(Duration.ofSeconds(5).toNanos());
 
         assertThat(connected).containsExactly("b");
         assertThat(seeds.areDialled()).isTrue();
@@ -123,7 +123,7 @@ final class SeedsTest {
 
     @Test
     void look_aStrangerListensAtAGuess_dialsItAFewTimesOnly() {
-        assertThat(dialsOfAGuessThatFailsWith(new StrangerException("another cluster")))
+        assertThat(dialsOfAGuessThatFailsWith(new UnknownPeerException("another cluster")))
                 .isEqualTo(4);
     }
 
@@ -140,7 +140,7 @@ final class SeedsTest {
             return Future.failedFuture(failure);
         });
         for (int second = 0; second < 60; second++) {
-            seeds.look(Duration.ofSeconds(second).toNanos());
+            seeds.tick(Duration.ofSeconds(second).toNanos());
         }
         assertThat(seeds.areDialled()).isTrue();
         return dials.get();
@@ -149,7 +149,7 @@ final class SeedsTest {
     @Test
     void areDialled_noMemberAnswered_isTrue() {
         Seeds seeds = seeds(Future.failedFuture("nothing listens"));
-        seeds.look(0);
+        seeds.tick(0);
         assertThat(seeds.areDialled()).isTrue();
     }
 
@@ -164,15 +164,15 @@ final class SeedsTest {
                 life -> true,
                 new Random(1),
                 0);
-        seeds.look(0);
+        seeds.tick(0);
         assertThat(seeds.isListed("life at 127.0.0.2")).isTrue();
 
         hosts.add("127.0.0.3");
-        seeds.look(Duration.ofSeconds(20).toNanos());
+        seeds.tick(Duration.ofSeconds(20).toNanos());
         assertThat(List.of("life at 127.0.0.2", "life at 127.0.0.3")).noneMatch(seeds::isListed);
 
         hosts.remove("127.0.0.2");
-        seeds.look(Duration.ofSeconds(40).toNanos());
+        seeds.tick(Duration.ofSeconds(40).toNanos());
         assertThat(seeds.isListed("life at 127.0.0.2")).isFalse();
         assertThat(seeds.isListed("life at 127.0.0.3")).isTrue();
     }
@@ -180,7 +180,7 @@ final class SeedsTest {
     @Test
     void isListed_atAGuessedAddress_isNoLife() {
         Seeds seeds = seeds(true, () -> Future.succeededFuture("b"));
-        seeds.look(0);
+        seeds.tick(0);
         assertThat(seeds.isListed("b")).isFalse();
     }
 }

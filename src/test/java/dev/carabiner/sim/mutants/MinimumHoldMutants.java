@@ -56,7 +56,7 @@ final class MinimumHoldMutants {
                             ENDINGS,
                             "if (lease.isInMinimumHold()) {",
                             "if (lease.isInMinimumHold()) { batch.push(new Push.LeaseLost("
-                                    + "batch.toStep().next().owner().orElseThrow(), timer.key, lease.token(), Push.Loss.EXPIRED, \"\"));")),
+                                    + "batch.toStep().nextHello().owner().orElseThrow(), timer.key, lease.token(), Push.Loss.EXPIRED, \"\"));")),
             Mutant.of(
                     "kept: a close releases plainly",
                     "A close and an undeployment send the minimum hold too.",

@@ -198,7 +198,7 @@ public final class DataDirectory {
 
     /** Returns the hello with a notice of this directory's id. */
     public Hello introduce(Hello hello) {
-        return hello.noticing(MemberIds.DIRECTORY, id);
+        return hello.withNotice(MemberIds.DIRECTORY, id);
     }
 
     String voter(String memberName) {

@@ -59,7 +59,7 @@ final class EndedIncarnations {
     }
 
     private void dial(Incarnation incarnation, Endpoint address, long nowNanos) {
-        mesh.lifeAt(address).onComplete(outcome -> {
+        mesh.incarnationAt(address).onComplete(outcome -> {
             Evidence evidence = outcome.succeeded()
                     ? outcome.result().equals(incarnation.id()) ? Evidence.NONE : Evidence.REPLACED
                     : Mesh.isRefused(outcome.cause()) ? Evidence.REFUSED : Evidence.NONE;

@@ -114,7 +114,7 @@ final class MemberIds {
                 .forEach(pairs::append);
         if (!published.contentEquals(pairs)) {
             published = pairs.toString();
-            mesh.notice(ADDRESSES, published);
+            mesh.setNotice(ADDRESSES, published);
         }
         lastSeen.keySet().retainAll(voters);
         long now = System.nanoTime();
@@ -138,6 +138,6 @@ final class MemberIds {
 
     private void dial(String id, Endpoint address) {
         dialledNanos.put(id, System.nanoTime());
-        var unused = mesh.lifeAt(address); // If the member is there, the connection stays.
+        var unused = mesh.incarnationAt(address); // If the member is there, the connection stays.
     }
 }

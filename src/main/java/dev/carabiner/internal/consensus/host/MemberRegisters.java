@@ -103,7 +103,7 @@ public final class MemberRegisters implements LiveMembers {
 
         Future<Void> start(CarabinerOptions.Cluster settings) {
             if (!location.zone().isEmpty()) {
-                mesh.notice(ZONE, location.zone());
+                mesh.setNotice(ZONE, location.zone());
             }
             ConsensusEnvironment environment = new ConsensusEnvironment(
                     timers,
@@ -194,7 +194,7 @@ public final class MemberRegisters implements LiveMembers {
         private boolean actsForLeader(ConsensusStatus now) {
             if (idle != listeners.isEmpty()) {
                 idle = listeners.isEmpty();
-                mesh.notice(IDLE, Boolean.toString(idle));
+                mesh.setNotice(IDLE, Boolean.toString(idle));
             }
             return !idle
                     && now.leader()
@@ -306,9 +306,10 @@ public final class MemberRegisters implements LiveMembers {
 
         /** Whether this member's start is about to fail. It must then store no group of its own. */
         private boolean isRefused() {
-            return mesh.outdated().isPresent()
+            return mesh.outdatedMember().isPresent()
                     || (mesh.connected().isEmpty()
-                            && (!mesh.neighbours().isEmpty() || mesh.stranger().isPresent()));
+                            && (!mesh.discoveredMembers().isEmpty()
+                                    || mesh.unknownPeer().isPresent()));
         }
 
         @Override
@@ -347,7 +348,7 @@ public final class MemberRegisters implements LiveMembers {
 
         @Override
         public int founderCount() {
-            List<Set<String>> found = mesh.found();
+            List<Set<String>> found = mesh.membersAtSeeds();
             boolean oneEach = found.stream().allMatch(at -> at.size() <= 1);
             return oneEach && found.size() >= plan.seats() ? found.size() : 0;
         }
@@ -359,7 +360,7 @@ public final class MemberRegisters implements LiveMembers {
 
         @Override
         public boolean isFounder(String id) {
-            return ids.isAmong(id, mesh.found());
+            return ids.isAmong(id, mesh.membersAtSeeds());
         }
     }
 

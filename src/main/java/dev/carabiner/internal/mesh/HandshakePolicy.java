@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Creates this member's hellos, and accepts or refuses each peer by its hello. */
-final class Greetings {
+final class HandshakePolicy {
     private static final String SAME_MEMBER = "this is the same member";
     private static final String CONNECTED_ALREADY = "connected already";
 
@@ -28,7 +28,7 @@ final class Greetings {
     private final Ticker ticker;
     private final Timers timers;
     private final Consumer<String> refusals;
-    private final Map<String, Long> numbers = new Numbers();
+    private final Map<String, Long> helloNumbers = new HelloNumbers();
     private final Map<String, Refused> refused = new HashMap<>();
     private Hello own;
     private long lastNumber;
@@ -37,13 +37,13 @@ final class Greetings {
     private record Refused(Hello hello, long atNanos) {}
 
     /** The highest hello number of each incarnation, for a bounded number of incarnations. */
-    private static final class Numbers extends LinkedHashMap<String, Long> {
+    private static final class HelloNumbers extends LinkedHashMap<String, Long> {
         private static final long serialVersionUID = 1L;
-        private static final int LIFE_LIMIT = 1_000;
+        private static final int INCARNATION_LIMIT = 1_000;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-            return size() > LIFE_LIMIT;
+            return size() > INCARNATION_LIMIT;
         }
     }
 
@@ -52,7 +52,7 @@ final class Greetings {
      *     lacks it. An incarnation in the ring wins against a same-name member
      * @param refusals receives the reason of each refusal, for the log
      */
-    Greetings(
+    HandshakePolicy(
             Hello own,
             Connections connections,
             Function<String, Optional<String>> wantedName,
@@ -72,97 +72,97 @@ final class Greetings {
     }
 
     /** Returns the hello for the next connection. */
-    Hello next() {
-        return own.numbered(++lastNumber);
+    Hello nextHello() {
+        return own.withNumber(++lastNumber);
     }
 
     /** Sets a notice in all further hellos. */
-    void notice(String notice, String text) {
-        own = own.noticing(notice, text);
+    void setNotice(String notice, String text) {
+        own = own.withNotice(notice, text);
     }
 
     /** Returns the members of this cluster that were refused recently, and so may still run. */
-    List<Hello> refusedLately() {
+    List<Hello> recentlyRefused() {
         long now = ticker.nanoTime();
         refused.values().removeIf(each -> now - each.atNanos > REFUSED_TIMEOUT_NANOS);
         return refused.values().stream().map(Refused::hello).toList();
     }
 
     /** Whether a refusal only means that the connection was redundant, which is no error. */
-    static boolean isUsual(String refusal) {
+    static boolean isRedundant(String refusal) {
         return refusal.equals(SAME_MEMBER) || refusal.equals(CONNECTED_ALREADY);
     }
 
     /** Returns the name of a member that was refused recently because its formats are too old. */
-    Optional<String> outdated() {
-        return refusedLately().stream()
+    Optional<String> outdatedMember() {
+        return recentlyRefused().stream()
                 .filter(hello -> hello.formats().newest() < own.formats().oldest())
                 .map(Hello::name)
                 .findAny();
     }
 
     /** Whether the given incarnation belongs to this cluster, and was refused recently. */
-    boolean isRefusedLately(String life) {
-        return refusedLately().stream().anyMatch(hello -> hello.life().equals(life));
+    boolean isRecentlyRefused(String incarnation) {
+        return recentlyRefused().stream().anyMatch(hello -> hello.incarnation().equals(incarnation));
     }
 
     /** Accepts or refuses a connection: at once, or within a second if its name is in use. */
-    void judge(MeshConnection connection, Hello hello) {
-        if (hello.life().equals(own.life())) {
-            connection.verdict(Optional.of(SAME_MEMBER));
+    void acceptOrRefuse(MeshConnection connection, Hello hello) {
+        if (hello.incarnation().equals(own.incarnation())) {
+            connection.acceptOrRefuse(Optional.of(SAME_MEMBER));
             return;
         }
-        if (connection.isDialled() && connections.to(hello.life()).isPresent()) {
+        if (connection.isDialled() && connections.to(hello.incarnation()).isPresent()) {
             // The peer has dialled this member meanwhile.
-            connection.verdict(Optional.of(CONNECTED_ALREADY));
+            connection.acceptOrRefuse(Optional.of(CONNECTED_ALREADY));
             return;
         }
         Optional<String> refusal = own.refusal(hello)
-                .or(() -> usurped(hello))
-                .or(() -> connection.isDialled() ? Optional.empty() : repeated(hello));
+                .or(() -> refusalForTakenId(hello))
+                .or(() -> connection.isDialled() ? Optional.empty() : refusalForReplay(hello));
         if (refusal.isPresent()) {
             refuse(connection, hello, refusal.get());
             return;
         }
-        Optional<MeshConnection> namesake =
-                connections.named(hello.name()).filter(stands -> !stands.isOf(hello.life()));
-        if (namesake.isPresent() && wantedName.apply(hello.life()).isEmpty()) {
-            probe(namesake.get(), namesake.get().reads(), connection, hello, ticker.nanoTime());
+        Optional<MeshConnection> sameName =
+                connections.named(hello.name()).filter(existing -> !existing.hasIncarnation(hello.incarnation()));
+        if (sameName.isPresent() && wantedName.apply(hello.incarnation()).isEmpty()) {
+            probe(sameName.get(), sameName.get().reads(), connection, hello, ticker.nanoTime());
         } else {
-            namesake.ifPresent(stands -> stands.close("the ring gives its name to another member"));
-            connection.verdict(Optional.empty());
+            sameName.ifPresent(existing -> existing.close("the ring gives its name to another member"));
+            connection.acceptOrRefuse(Optional.empty());
         }
     }
 
     private void refuse(MeshConnection connection, Hello hello, String reason) {
         boolean ofThisCluster = hello.cluster().equals(own.cluster());
         if (ofThisCluster) {
-            refused.put(hello.life(), new Refused(hello, ticker.nanoTime()));
+            refused.put(hello.incarnation(), new Refused(hello, ticker.nanoTime()));
         }
         // Members of all clusters on one host dial the same ports, which is not worth a warning.
         if (ofThisCluster || !connection.isLocal()) {
             refusals.accept(hello.name() + ": " + reason);
         }
-        connection.verdict(Optional.of(reason));
+        connection.acceptOrRefuse(Optional.of(reason));
     }
 
     /**
      * Refuses a peer that claims the incarnation of a member with another name. TLS proves only the
      * name, and the peer must not receive the other member's messages.
      */
-    private Optional<String> usurped(Hello hello) {
+    private Optional<String> refusalForTakenId(Hello hello) {
         return wantedName
-                .apply(hello.life())
-                .or(() -> connections.to(hello.life()).map(MeshConnection::name))
+                .apply(hello.incarnation())
+                .or(() -> connections.to(hello.incarnation()).map(MeshConnection::name))
                 .filter(name -> !name.equals(hello.name()))
                 .map(name -> "the id of " + name + " (expected: a unique id)");
     }
 
-    private Optional<String> repeated(Hello hello) {
-        if (hello.number() <= numbers.getOrDefault(hello.life(), 0L)) {
+    private Optional<String> refusalForReplay(Hello hello) {
+        if (hello.number() <= helloNumbers.getOrDefault(hello.incarnation(), 0L)) {
             return Optional.of("a replayed greeting");
         }
-        numbers.put(hello.life(), hello.number());
+        helloNumbers.put(hello.incarnation(), hello.number());
         return Optional.empty();
     }
 
@@ -170,16 +170,17 @@ final class Greetings {
      * Decides between two same-name members. The connected one keeps the name if any bytes arrive
      * from it within {@link #PROBE_TIMEOUT_NANOS}. Otherwise the newcomer replaces it.
      */
-    private void probe(MeshConnection stands, long reads, MeshConnection newcomer, Hello hello, long sinceNanos) {
-        if (stands.isClosed() || ticker.nanoTime() - sinceNanos > PROBE_TIMEOUT_NANOS) {
-            stands.close("a new incarnation of " + hello.name() + " has connected");
-            newcomer.verdict(Optional.empty());
-        } else if (stands.reads() != reads) {
+    private void probe(MeshConnection existing, long reads, MeshConnection newcomer, Hello hello, long sinceNanos) {
+        if (existing.isClosed() || ticker.nanoTime() - sinceNanos > PROBE_TIMEOUT_NANOS) {
+            existing.close("a new incarnation of " + hello.name() + " has connected");
+            newcomer.acceptOrRefuse(Optional.empty());
+        } else if (existing.reads() != reads) {
             String taken = "name: " + hello.name() + " (expected: another name, because a running member at "
-                    + stands.remote() + " has this one)";
+                    + existing.remote() + " has this one)";
             refuse(newcomer, hello, taken);
         } else {
-            Timers.Timer unused = timers.after(PROBE_INTERVAL, () -> probe(stands, reads, newcomer, hello, sinceNanos));
+            Timers.Timer unused =
+                    timers.after(PROBE_INTERVAL, () -> probe(existing, reads, newcomer, hello, sinceNanos));
         }
     }
 }

@@ -9,23 +9,23 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Buffers the messages for members that are not connected yet, up to the heartbeat timeout. */
-final class WaitingRoom {
+final class PendingMessages {
     /** More members than a cluster has. */
-    private static final int MAX_MEMBERS = 1_000;
+    private static final int MEMBER_LIMIT = 1_000;
 
-    private final Map<String, WaitingMessages> byMember = new HashMap<>();
+    private final Map<String, MemberQueue> byMember = new HashMap<>();
 
-    private static final class WaitingMessages {
+    private static final class MemberQueue {
         private final long sinceNanos;
-        private final List<WaitingMessage> messages = new ArrayList<>();
+        private final List<PendingMessage> messages = new ArrayList<>();
         private final Map<Traffic, Load> loads = new EnumMap<>(Traffic.class);
 
-        WaitingMessages(long sinceNanos) {
+        MemberQueue(long sinceNanos) {
             this.sinceNanos = sinceNanos;
         }
 
         /** Each kind of traffic has its own bounds, so large messages block no urgent one. */
-        boolean add(WaitingMessage waiting) {
+        boolean add(PendingMessage waiting) {
             Load load = loads.computeIfAbsent(waiting.traffic(), fresh -> new Load());
             long bytes = load.bytes + waiting.message().length();
             if (load.messages >= waiting.traffic().maxMessages()
@@ -44,23 +44,23 @@ final class WaitingRoom {
         private long bytes;
     }
 
-    record WaitingMessage(Traffic traffic, Buffer message) {}
+    record PendingMessage(Traffic traffic, Buffer message) {}
 
     /** Adds a message. Returns false, and adds nothing, if too much is waiting. */
     boolean add(String memberId, Traffic traffic, Buffer message, long nowNanos) {
-        WaitingMessages waiting = byMember.get(memberId);
+        MemberQueue waiting = byMember.get(memberId);
         if (waiting == null) {
-            if (byMember.size() >= MAX_MEMBERS) {
+            if (byMember.size() >= MEMBER_LIMIT) {
                 return false;
             }
-            waiting = new WaitingMessages(nowNanos);
+            waiting = new MemberQueue(nowNanos);
             byMember.put(memberId, waiting);
         }
-        return waiting.add(new WaitingMessage(traffic, message));
+        return waiting.add(new PendingMessage(traffic, message));
     }
 
     /** Removes and returns the messages for a member, oldest first. */
-    List<WaitingMessage> take(String memberId) {
+    List<PendingMessage> take(String memberId) {
         return Optional.ofNullable(byMember.remove(memberId))
                 .map(waiting -> waiting.messages)
                 .orElse(List.of());
