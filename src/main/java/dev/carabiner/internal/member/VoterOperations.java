@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 record VoterOperations(ClusterMember cluster, Supplier<Optional<RingView>> ring, long startedSeconds)
         implements ClusterOperations {
     @Override
-    public boolean isLost() {
+    public boolean isQuorumLost() {
         return cluster.raftStatus().isLost();
     }
 

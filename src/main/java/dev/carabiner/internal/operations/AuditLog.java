@@ -27,7 +27,7 @@ final class AuditLog {
     private static final Logger LOG = System.getLogger(NAME);
 
     /** The audited operations, each with the arguments that are logged. */
-    private static final Map<Op, List<String>> FIELDS = Map.of(
+    private static final Map<Op, List<String>> AUDITED_FIELDS = Map.of(
             Op.LOCK_BREAK,
             List.of("lock", "leaseId", "tokens", "reason"),
             Op.MEMBERS_DRAIN,
@@ -38,11 +38,11 @@ final class AuditLog {
     private AuditLog() {}
 
     /** Runs an operation, and logs its outcome if the operation is audited. */
-    static Future<JsonObject> noted(Caller caller, Op op, JsonObject args, Supplier<Future<JsonObject>> operation) {
-        if (!FIELDS.containsKey(op)) {
+    static Future<JsonObject> audit(Caller caller, Op op, JsonObject args, Supplier<Future<JsonObject>> operation) {
+        if (!AUDITED_FIELDS.containsKey(op)) {
             return operation.get();
         }
-        String asked = line(caller, op, args); // Built first: the caller may change its arguments later.
+        String requestLine = line(caller, op, args); // Built first: the caller may change its arguments later.
         Future<JsonObject> done;
         try {
             done = operation.get();
@@ -51,7 +51,7 @@ final class AuditLog {
         }
         return done.onComplete(outcome -> LOG.log(
                 outcome.succeeded() ? Level.INFO : Level.WARNING,
-                asked + " result=" + LogValues.quote(result(outcome))));
+                requestLine + " result=" + LogValues.quote(result(outcome))));
     }
 
     static String line(Caller caller, Op op, JsonObject args) {
@@ -60,7 +60,7 @@ final class AuditLog {
                 .append(LogValues.quote(caller.subject()))
                 .append(" from=")
                 .append(LogValues.quote(caller.from()));
-        for (String field : FIELDS.getOrDefault(op, List.of())) {
+        for (String field : AUDITED_FIELDS.getOrDefault(op, List.of())) {
             if (args.containsKey(field)) {
                 line.append(' ')
                         .append(field)

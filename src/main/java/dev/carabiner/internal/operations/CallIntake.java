@@ -11,24 +11,24 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Paces the requests of the gateways on the coordination context: only {@link #TURN_LIMIT} begin in
+ * Paces the requests of the gateways on the coordination context: only {@link #ITERATION_LIMIT} begin in
  * one iteration, and the others queue. It follows the ordering rule (see the page Architecture).
  * Renewals and releases that pass the queue do not count toward the limit.
  */
 final class CallIntake {
-    private static final int TURN_LIMIT = 512;
-    private static final int WAITING_LIMIT = 100_000;
+    private static final int ITERATION_LIMIT = 512;
+    private static final int QUEUE_LIMIT = 100_000;
 
     private final Function<String, OperationFailure> refusal;
 
     // Owned by the coordination context.
     private final Pacer pacer;
-    private final Map<String, Integer> waitingByLease = new HashMap<>();
+    private final Map<String, Integer> queuedByLease = new HashMap<>();
 
     /** @param refusal creates the error for a request that finds the queue full */
     CallIntake(Timers timers, Function<String, OperationFailure> refusal) {
         this.refusal = refusal;
-        this.pacer = new Pacer(timers, TURN_LIMIT);
+        this.pacer = new Pacer(timers, ITERATION_LIMIT);
     }
 
     /**
@@ -36,30 +36,30 @@ final class CallIntake {
      *
      * @throws OperationFailure {@code too_many} if the queue is full
      */
-    void take(String op, JsonObject args, Runnable call) {
+    void submit(String op, JsonObject args, Runnable call) {
         if (pacer.isFree()) {
             pacer.run(1, call);
             return;
         }
         List<String> leases = Upkeep.leases(op, args);
-        if (Upkeep.includes(op) && leases.stream().noneMatch(waitingByLease::containsKey)) {
+        if (Upkeep.includes(op) && leases.stream().noneMatch(queuedByLease::containsKey)) {
             call.run();
             return;
         }
-        if (pacer.waiting() >= WAITING_LIMIT) {
+        if (pacer.waiting() >= QUEUE_LIMIT) {
             throw refusal.apply(
-                    "requests waiting at this member: " + pacer.waiting() + " (expected: below " + WAITING_LIMIT + ")");
+                    "requests waiting at this member: " + pacer.waiting() + " (expected: below " + QUEUE_LIMIT + ")");
         }
-        leases.forEach(lease -> waitingByLease.merge(lease, 1, Integer::sum));
+        leases.forEach(lease -> queuedByLease.merge(lease, 1, Integer::sum));
         pacer.run(1, () -> {
             leases.forEach(
-                    lease -> waitingByLease.computeIfPresent(lease, (same, count) -> count == 1 ? null : count - 1));
+                    lease -> queuedByLease.computeIfPresent(lease, (same, count) -> count == 1 ? null : count - 1));
             call.run();
         });
     }
 
     /** Runs a task after all requests that are queued now. */
-    void afterCalls(Runnable task) {
+    void afterQueued(Runnable task) {
         pacer.run(0, task);
     }
 }

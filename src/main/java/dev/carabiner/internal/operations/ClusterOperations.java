@@ -7,7 +7,7 @@ import io.vertx.core.Future;
 /** The operations on the group of voters. They work without a quorum. */
 public interface ClusterOperations {
     /** Whether the quorum is lost, so that no register can be read or written. */
-    boolean isLost();
+    boolean isQuorumLost();
 
     /** Carries out {@code cluster.get}. */
     Future<ClusterDocument> get();

@@ -54,7 +54,7 @@ public final class CoordinatorLink implements LockLink {
 
     /** Times, counts and logs calls. */
     public interface Observer {
-        <T> Future<T> told(RequestId request, String op, Supplier<Future<T>> work);
+        <T> Future<T> observe(RequestId request, String op, Supplier<Future<T>> work);
     }
 
     private record Joined(LockMember member, LockOperations operations, SessionLeases leases) {}
@@ -74,7 +74,7 @@ public final class CoordinatorLink implements LockLink {
     /** Begins to serve calls, because the member has joined. May be called from any context. */
     public void joined(LockMember member, SharedRing ring) {
         LockOperations operations = new LockOperations(member, ring);
-        joined = Optional.of(new Joined(member, operations, new SessionLeases(member, operations, this::lost)));
+        joined = Optional.of(new Joined(member, operations, new SessionLeases(member, operations, this::onLost)));
     }
 
     @Override
@@ -84,15 +84,15 @@ public final class CoordinatorLink implements LockLink {
 
     @Override
     public Future<Grant> acquire(LeaseRequest request, long waitMillis, List<LockOptions.Held> holding) {
-        return call(Op.LOCK_ACQUIRE, here -> {
+        return call(Op.LOCK_ACQUIRE, services -> {
             bounds.check(request, waitMillis);
-            return here.leases().acquire(request, waitMillis, false, holding);
+            return services.leases().acquire(request, waitMillis, false, holding);
         });
     }
 
     @Override
     public Future<Long> renew(LeaseKey key, FencingToken token) {
-        return call(Op.LOCK_RENEW, here -> renew(here, key, token, Optional.empty()));
+        return call(Op.LOCK_RENEW, services -> renew(services, key, token, Optional.empty()));
     }
 
     @Override
@@ -104,16 +104,17 @@ public final class CoordinatorLink implements LockLink {
     public Future<RenewedAll> renewAll(List<GrantId> grants) {
         RenewAllArgs args = new RenewAllArgs(
                 grants.stream().map(grant -> lease(grant.key(), grant.token())).toList());
-        return call(Op.LOCK_RENEW_ALL, here -> here.leases().renewAll(args, principal, lock -> Optional.empty()));
+        return call(
+                Op.LOCK_RENEW_ALL, services -> services.leases().renewAll(args, principal, lock -> Optional.empty()));
     }
 
     @Override
     public Future<Long> renewFor(LeaseKey key, FencingToken token, long ttlMillis) {
-        return call(Op.LOCK_RENEW, here -> renew(here, key, token, Optional.of(bounds.ttl(ttlMillis))));
+        return call(Op.LOCK_RENEW, services -> renew(services, key, token, Optional.of(bounds.ttl(ttlMillis))));
     }
 
-    private Future<Long> renew(Joined here, LeaseKey key, FencingToken token, Optional<Duration> ttl) {
-        return here.leases()
+    private Future<Long> renew(Joined services, LeaseKey key, FencingToken token, Optional<Duration> ttl) {
+        return services.leases()
                 .renew(new RenewArgs(key.lock(), key.leaseId(), Optional.of(token), ttl), principal)
                 .map(renewed -> renewed.ttl().toMillis());
     }
@@ -121,13 +122,13 @@ public final class CoordinatorLink implements LockLink {
     @Override
     public Future<Void> release(LeaseKey key, FencingToken token) {
         ReleaseArgs args = new ReleaseArgs(lease(key, token), Duration.ZERO);
-        return call(Op.LOCK_RELEASE, here -> here.leases().release(args, principal))
+        return call(Op.LOCK_RELEASE, services -> services.leases().release(args, principal))
                 .mapEmpty();
     }
 
     @Override
     public Future<Void> releaseAfter(LeaseKey key, FencingToken token, long afterMillis) {
-        return call(Op.LOCK_RELEASE, here -> here.leases()
+        return call(Op.LOCK_RELEASE, services -> services.leases()
                         .release(new ReleaseArgs(lease(key, token), bounds.after(afterMillis)), principal))
                 .mapEmpty();
     }
@@ -139,7 +140,7 @@ public final class CoordinatorLink implements LockLink {
 
     @Override
     public Future<Void> downgrade(LeaseKey key, FencingToken token) {
-        return call(Op.LOCK_DOWNGRADE, here -> here.operations().downgrade(lease(key, token), principal))
+        return call(Op.LOCK_DOWNGRADE, services -> services.operations().downgrade(lease(key, token), principal))
                 .mapEmpty();
     }
 
@@ -150,46 +151,48 @@ public final class CoordinatorLink implements LockLink {
     @Override
     public Future<Void> cancel(LeaseKey key) {
         LeaseArgs args = new LeaseArgs(key.lock(), key.leaseId(), Optional.empty());
-        return call(Op.LOCK_CANCEL, here -> here.leases().cancel(args, principal))
+        return call(Op.LOCK_CANCEL, services -> services.leases().cancel(args, principal))
                 .mapEmpty();
     }
 
     @Override
     public Future<List<Leader>> holders(String lock) {
-        return call(Op.LOCK_GET, here -> holders(here, lock));
+        return call(Op.LOCK_GET, services -> holders(services, lock));
     }
 
     @Override
     public Future<List<Leader>> watch(String lock) {
-        return call(Op.WATCH_START, here -> {
-            here.member().watches().start(watcher, new Topic.Lock(AcquireArgs.lock(lock)));
-            return holders(here, lock);
+        return call(Op.WATCH_START, services -> {
+            services.member().watches().start(watcher, new Topic.Lock(AcquireArgs.lock(lock)));
+            return holders(services, lock);
         });
     }
 
     @Override
     public Future<NamesPage> names(String prefix, String after) {
         ListArgs args = new ListArgs(prefix, "", Optional.of(after), ListArgs.MAX_COUNT);
-        return call(Op.LOCK_NAMES, here -> new LockListing(
-                        here.operations(), here.member().shards(), here.member().ticker())
+        return call(Op.LOCK_NAMES, services -> new LockListing(
+                        services.operations(),
+                        services.member().shards(),
+                        services.member().ticker())
                 .names(args));
     }
 
     @Override
     public void unwatch(String lock) {
-        Future<Void> unused = call(Op.WATCH_STOP, here -> {
-            here.member().watches().stop(watcher, new Topic.Lock(AcquireArgs.lock(lock)));
+        Future<Void> unused = call(Op.WATCH_STOP, services -> {
+            services.member().watches().stop(watcher, new Topic.Lock(AcquireArgs.lock(lock)));
             return Future.succeededFuture();
         });
     }
 
     @Override
-    public void listen(Listener only) {
-        listener = only;
+    public void listen(Listener newListener) {
+        listener = newListener;
     }
 
-    private Future<List<Leader>> holders(Joined here, String lock) {
-        return here.operations().get(AcquireArgs.lock(lock), principal).map(document -> document.holders().stream()
+    private Future<List<Leader>> holders(Joined services, String lock) {
+        return services.operations().get(AcquireArgs.lock(lock), principal).map(document -> document.holders().stream()
                 .filter(holder -> !holder.kept())
                 .map(holder -> new Leader(holder.holder(), holder.token()))
                 .toList());
@@ -201,10 +204,10 @@ public final class CoordinatorLink implements LockLink {
         }
         RequestId id = ids.next();
         return observer.get()
-                .told(
+                .observe(
                         id,
                         op.label(),
-                        () -> serve(here -> here.member().request().during(id, () -> work.apply(here))));
+                        () -> serve(services -> services.member().request().during(id, () -> work.apply(services))));
     }
 
     private <T> Future<T> serve(Function<Joined, Future<T>> work) {
@@ -216,7 +219,7 @@ public final class CoordinatorLink implements LockLink {
         }
     }
 
-    private void lost(Push.LeaseLost push) {
+    private void onLost(Push.LeaseLost push) {
         Lease.Loss how =
                 switch (push.loss()) {
                     case EXPIRED -> Lease.Loss.EXPIRED;

@@ -54,22 +54,22 @@ public final class JoiningOperations implements Operations {
 
         @Override
         public Future<JsonObject> call(String op, JsonObject args) {
-            return session().map(open -> open.call(op, args)).orElseGet(() -> callEarly(op, args));
+            return session().map(open -> open.call(op, args)).orElseGet(() -> callBeforeJoin(op, args));
         }
 
         @Override
         public Future<JsonObject> call(RequestId request, String op, JsonObject args) {
-            return session().map(open -> open.call(request, op, args)).orElseGet(() -> callEarly(op, args));
+            return session().map(open -> open.call(request, op, args)).orElseGet(() -> callBeforeJoin(op, args));
         }
 
-        private Future<JsonObject> callEarly(String label, JsonObject args) {
+        private Future<JsonObject> callBeforeJoin(String label, JsonObject args) {
             boolean recovers = label.equals(Op.CLUSTER_GET.label()) || label.equals(Op.CLUSTER_BEGIN_ANEW.label());
-            if (!recovers || !cluster.isLost()) {
-                return Future.failedFuture(notYet());
+            if (!recovers || !cluster.isQuorumLost()) {
+                return Future.failedFuture(notJoined());
             }
             Op op = Op.parse(label);
             // Inside compose, a refusal that is thrown fails the future.
-            return AuditLog.noted(
+            return AuditLog.audit(
                     caller, op, args, () -> Future.succeededFuture().compose(now -> recover(op, args)));
         }
 
@@ -89,13 +89,13 @@ public final class JoiningOperations implements Operations {
             return session;
         }
 
-        private OperationFailure notYet() {
+        private OperationFailure notJoined() {
             return LockFailures.unavailable("this member has not joined yet: " + progress.get());
         }
 
         @Override
         public Future<JsonObject> welcome() {
-            return session().map(Session::welcome).orElseGet(() -> Future.failedFuture(notYet()));
+            return session().map(Session::welcome).orElseGet(() -> Future.failedFuture(notJoined()));
         }
 
         @Override

@@ -31,7 +31,7 @@ final class LockListing {
     /** How many holders and waiters the documents of one page may have in total. */
     static final int ENTRY_LIMIT = 10_000;
     /** How many documents are read in parallel. Those that do not fit the page are discarded. */
-    private static final int AT_ONCE = 100;
+    private static final int PARALLEL_READ_LIMIT = 100;
 
     private final LockOperations operations;
     private final Shards shards;
@@ -48,9 +48,9 @@ final class LockListing {
     }
 
     /** Reads a page of at most {@code entries} holders and waiters, or one larger document. */
-    Future<LockPage> page(ListArgs args, int entries, Principal reader) {
+    Future<LockPage> page(ListArgs args, int entryLimit, Principal reader) {
         long deadlineNanos = ticker.nanoTime() + LockCoordinator.REPLY_TIMEOUT.toNanos();
-        return select(args).compose(names -> new Reading(names, entries, deadlineNanos, reader).readFrom(0));
+        return select(args).compose(names -> new PageReader(names, entryLimit, deadlineNanos, reader).readFrom(0));
     }
 
     Future<NamesPage> names(ListArgs args) {
@@ -62,9 +62,9 @@ final class LockListing {
 
     private Future<NameSelection> select(ListArgs args) {
         int count = NameSelection.countPerShard(args, shards.count());
-        List<Future<LockReply.Names>> asked = new ArrayList<>();
+        List<Future<LockReply.Names>> replies = new ArrayList<>();
         for (int shard = 0; shard < shards.count(); shard++) {
-            asked.add(operations.ask(
+            replies.add(operations.send(
                     shard,
                     LockCoordinator.REPLY_TIMEOUT,
                     origin -> new LockCommand.Names(
@@ -72,23 +72,23 @@ final class LockListing {
                     LockReply.Names.class,
                     Function.identity()));
         }
-        return Future.all(asked).map(all -> NameSelection.of(args, all.list()));
+        return Future.all(replies).map(all -> NameSelection.of(args, all.list()));
     }
 
     /** One page while it is being read. */
-    private final class Reading {
+    private final class PageReader {
         private final List<LockName> names;
         private final Optional<LockName> next;
-        private final int bound;
+        private final int entryLimit;
         private final long deadlineNanos;
         private final Principal reader;
         private final List<LockDocument> documents = new ArrayList<>();
         private int entries;
 
-        Reading(NameSelection selection, int bound, long deadlineNanos, Principal reader) {
+        PageReader(NameSelection selection, int entryLimit, long deadlineNanos, Principal reader) {
             this.names = selection.names();
             this.next = selection.next();
-            this.bound = bound;
+            this.entryLimit = entryLimit;
             this.deadlineNanos = deadlineNanos;
             this.reader = reader;
         }
@@ -97,15 +97,15 @@ final class LockListing {
             if (first == names.size()) {
                 return pageUpTo(next);
             }
-            int last = Math.min(first + AT_ONCE, names.size());
-            Duration left = Duration.ofNanos(Math.max(0, deadlineNanos - ticker.nanoTime()));
-            List<Future<LockDocument>> asked = names.subList(first, last).stream()
-                    .map(name -> operations.get(name, left, reader))
+            int last = Math.min(first + PARALLEL_READ_LIMIT, names.size());
+            Duration remaining = Duration.ofNanos(Math.max(0, deadlineNanos - ticker.nanoTime()));
+            List<Future<LockDocument>> reads = names.subList(first, last).stream()
+                    .map(name -> operations.get(name, remaining, reader))
                     .toList();
-            return Future.all(asked).compose(all -> {
+            return Future.all(reads).compose(all -> {
                 List<LockDocument> read = all.list();
                 for (int i = 0; i < read.size(); i++) {
-                    if (!take(read.get(i))) {
+                    if (!tryAdd(read.get(i))) {
                         return pageUpTo(Optional.of(names.get(first + i - 1)));
                     }
                 }
@@ -114,12 +114,12 @@ final class LockListing {
         }
 
         /** Adds a document unless its lock is free. Returns false if it does not fit. */
-        private boolean take(LockDocument document) {
+        private boolean tryAdd(LockDocument document) {
             int size = document.holders().size() + document.waiters().size();
             if (size == 0) {
                 return true;
             }
-            if (!documents.isEmpty() && entries + size > bound) {
+            if (!documents.isEmpty() && entries + size > entryLimit) {
                 return false;
             }
             documents.add(document);

@@ -73,13 +73,13 @@ public final class LockOperations {
         LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
         OptionalLong ttl =
                 args.ttl().map(value -> OptionalLong.of(value.toMillis())).orElse(OptionalLong.empty());
-        return ask(
-                inOrder(
+        return send(
+                afterAdmission(
                         new LeaseArgs(args.lock(), args.leaseId(), args.token()),
                         principal,
-                        limit -> call(
+                        timeout -> call(
                                 CallTarget.renewal(locks.shardOf(key), List.of(key)),
-                                limit,
+                                timeout,
                                 origin -> new LockCommand.Renew(origin, key, args.token(), ttl, principal),
                                 isOpen)),
                 LockReply.Renewed.class,
@@ -98,7 +98,7 @@ public final class LockOperations {
 
     /** Renews leases of one shard with one command, and returns the reply for each. */
     Future<List<LockReply>> renewAll(int shard, List<GrantId> grants, Principal principal, BooleanSupplier isOpen) {
-        return ask(
+        return send(
                 call(
                         CallTarget.renewal(
                                 shard, grants.stream().map(GrantId::key).toList()),
@@ -113,15 +113,15 @@ public final class LockOperations {
         LeaseArgs args = release.lease();
         LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
         long afterMillis = release.after().toMillis();
-        Future<Released> released = ask(
-                about(
+        Future<Released> released = send(
+                callForLease(
                                 args,
                                 principal,
                                 origin -> afterMillis > 0
                                         ? new LockCommand.ReleaseAfter(
                                                 origin, key, args.token(), afterMillis, principal)
                                         : new LockCommand.Release(origin, key, args.token(), principal))
-                        .map(answered -> unlessInDoubt(key, answered)),
+                        .map(replied -> failIfInDoubt(key, replied)),
                 LockReply.Released.class,
                 reply -> new Released(args.lock(), args.leaseId(), reply.token().value()));
         if (afterMillis == 0 && !released.failed()) {
@@ -135,19 +135,18 @@ public final class LockOperations {
      * may have committed the release and died, and its successor has no tombstone. The mark keeps
      * the holder from treating the refusal as a lost lease.
      */
-    private static Call.Result unlessInDoubt(LeaseKey key, Call.Result answered) {
-        if (answered.retried()
-                && answered.reply() instanceof LockReply.Refused refused
-                && refused.isUnknownLease(key)) {
+    private static Call.Result failIfInDoubt(LeaseKey key, Call.Result replied) {
+        if (replied.retried() && replied.reply() instanceof LockReply.Refused refused && refused.isUnknownLease(key)) {
             throw new OperationFailure(ErrorCode.LOST, refused.message(), JsonObject.of(LockLink.REPEATED, true));
         }
-        return answered;
+        return replied;
     }
 
     public Future<Downgraded> downgrade(LeaseArgs args, Principal principal) {
         LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
-        return ask(
-                about(args, principal, origin -> new LockCommand.Downgrade(origin, key, args.token(), principal)),
+        return send(
+                callForLease(
+                        args, principal, origin -> new LockCommand.Downgrade(origin, key, args.token(), principal)),
                 LockReply.Downgraded.class,
                 reply -> new Downgraded(
                         args.lock(), args.leaseId(), reply.token().value()));
@@ -159,7 +158,7 @@ public final class LockOperations {
      */
     Future<Void> close(LeaseKey key, FencingToken token) {
         long lastAttempt = locks.lastAttempt();
-        return ask(
+        return send(
                 call(
                         CallTarget.release(locks.shardOf(key), key),
                         LockCoordinator.REPLY_TIMEOUT,
@@ -175,8 +174,11 @@ public final class LockOperations {
         // earlier attempt of the acquire may have reached the owner by another route.
         Optional<Runnable> removed =
                 args.token().isEmpty() ? locks.coordinator().cancelInBacklog(key, principal) : Optional.empty();
-        return ask(
-                        about(args, principal, origin -> new LockCommand.Cancel(origin, key, args.token(), principal)),
+        return send(
+                        callForLease(
+                                args,
+                                principal,
+                                origin -> new LockCommand.Cancel(origin, key, args.token(), principal)),
                         LockReply.Cancelled.class,
                         reply -> new Cancelled(
                                 args.lock(),
@@ -195,11 +197,11 @@ public final class LockOperations {
         return get(lock, LockCoordinator.REPLY_TIMEOUT, reader);
     }
 
-    Future<LockDocument> get(LockName lock, Duration limit, Principal reader) {
+    Future<LockDocument> get(LockName lock, Duration timeout, Principal reader) {
         int shard = locks.shards().of(lock);
-        return ask(
+        return send(
                 shard,
-                limit,
+                timeout,
                 origin -> new LockCommand.Get(origin, lock),
                 LockReply.Document.class,
                 reply -> LockDocuments.of(
@@ -208,7 +210,7 @@ public final class LockOperations {
 
     public Future<Checked> check(CheckArgs args) {
         Optional<FencingToken> token = FencingToken.parse(args.token());
-        return ask(
+        return send(
                         args.lock(),
                         origin -> new LockCommand.Check(origin, args.lock(), token.orElse(FencingToken.NONE)),
                         LockReply.Checked.class,
@@ -236,7 +238,7 @@ public final class LockOperations {
             return breakLeases(args, args.tokens(), LockCoordinator.REPLY_TIMEOUT);
         }
         long deadlineNanos = locks.ticker().nanoTime() + LockCoordinator.REPLY_TIMEOUT.toNanos();
-        return ask(
+        return send(
                         args.lock(),
                         origin -> new LockCommand.Get(origin, args.lock()),
                         LockReply.Document.class,
@@ -258,10 +260,10 @@ public final class LockOperations {
                 .toList();
     }
 
-    private Future<Broken> breakLeases(BreakArgs args, List<FencingToken> tokens, Duration limit) {
-        return ask(
+    private Future<Broken> breakLeases(BreakArgs args, List<FencingToken> tokens, Duration timeout) {
+        return send(
                 locks.shards().of(args.lock()),
-                limit,
+                timeout,
                 origin -> new LockCommand.Break(origin, args.lock(), tokens, args.reason()),
                 LockReply.Broken.class,
                 reply -> new Broken(
@@ -271,72 +273,74 @@ public final class LockOperations {
                                 .toList()));
     }
 
-    private <T extends LockReply, R> Future<R> ask(
+    private <T extends LockReply, R> Future<R> send(
             LockName lock, Function<AttemptId, LockCommand> command, Class<T> expected, Function<T, R> result) {
-        return ask(locks.shards().of(lock), LockCoordinator.REPLY_TIMEOUT, command, expected, result);
+        return send(locks.shards().of(lock), LockCoordinator.REPLY_TIMEOUT, command, expected, result);
     }
 
     /**
      * Sends one command to the owner of a shard, and converts the reply. Fails with
      * {@code unavailable} if the owner has not replied within the timeout.
      */
-    <T extends LockReply, R> Future<R> ask(
+    <T extends LockReply, R> Future<R> send(
             int shard,
-            Duration limit,
+            Duration timeout,
             Function<AttemptId, LockCommand> command,
             Class<T> expected,
             Function<T, R> result) {
-        return ask(call(CallTarget.of(shard), limit, command, () -> true), expected, result);
+        return send(call(CallTarget.of(shard), timeout, command, () -> true), expected, result);
     }
 
-    private static <T extends LockReply, R> Future<R> ask(
+    private static <T extends LockReply, R> Future<R> send(
             Future<Call.Result> call, Class<T> expected, Function<T, R> result) {
-        return call.map(answered -> {
-            if (answered.reply() instanceof LockReply.Refused refused) {
+        return call.map(replied -> {
+            if (replied.reply() instanceof LockReply.Refused refused) {
                 // These errors do not show the lock's state, so the reader does not matter.
                 throw RefusalErrors.of(refused, Principal.ANYBODY);
             }
-            return result.apply(expected.cast(answered.reply()));
+            return result.apply(expected.cast(replied.reply()));
         });
     }
 
     /** Sends a command that concerns one lease, with the priority of a release. */
-    private Future<Call.Result> about(LeaseArgs lease, Principal principal, Function<AttemptId, LockCommand> command) {
+    private Future<Call.Result> callForLease(
+            LeaseArgs lease, Principal principal, Function<AttemptId, LockCommand> command) {
         LeaseKey key = new LeaseKey(lease.lock(), lease.leaseId());
-        return inOrder(
+        return afterAdmission(
                 lease,
                 principal,
-                limit -> call(CallTarget.release(locks.shardOf(key), key), limit, command, () -> true));
+                timeout -> call(CallTarget.release(locks.shardOf(key), key), timeout, command, () -> true));
     }
 
     /**
      * Makes a call once the acquire of its lease has left the coordinator's backlog. The delay
      * counts toward the timeout. A call with a token is not delayed: it refers to an earlier grant.
      */
-    private <T> Future<T> inOrder(LeaseArgs lease, Principal principal, Function<Duration, Future<T>> call) {
-        Optional<Future<Void>> turn = lease.token().isPresent()
+    private <T> Future<T> afterAdmission(LeaseArgs lease, Principal principal, Function<Duration, Future<T>> call) {
+        Optional<Future<Void>> admission = lease.token().isPresent()
                 ? Optional.empty()
                 : locks.coordinator().whenOutOfBacklog(new LeaseKey(lease.lock(), lease.leaseId()), principal);
-        if (turn.isEmpty()) {
+        if (admission.isEmpty()) {
             return call.apply(LockCoordinator.REPLY_TIMEOUT);
         }
         long sinceNanos = locks.ticker().nanoTime();
-        return turn.get()
+        return admission
+                .get()
                 .compose(sent -> call.apply(
                         LockCoordinator.REPLY_TIMEOUT.minusNanos(locks.ticker().nanoTime() - sinceNanos)));
     }
 
     private Future<Call.Result> call(
-            CallTarget target, Duration limit, Function<AttemptId, LockCommand> command, BooleanSupplier isWanted) {
+            CallTarget target, Duration timeout, Function<AttemptId, LockCommand> command, BooleanSupplier isWanted) {
         if (locks.isBusy(target)) {
             return Future.failedFuture(locks.coordinator()
                     .capacity()
                     .refuse("requests in flight at this member: " + LockMember.CALL_LIMIT + " (expected: below "
                             + LockMember.CALL_LIMIT + ")"));
         }
-        return locks.call(target, limit, command, isWanted)
+        return locks.call(target, timeout, command, isWanted)
                 .future()
-                .recover(unanswered -> Future.failedFuture(
+                .recover(noReply -> Future.failedFuture(
                         LockFailures.unavailable("the owner of the lock did not respond; the outcome is unknown")));
     }
 }

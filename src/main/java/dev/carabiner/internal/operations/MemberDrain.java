@@ -30,7 +30,7 @@ public final class MemberDrain {
      * How long to wait for the response of the target. Leaving the ring and handing over take at
      * most 5 s, so a member that is silent for longer is unreachable.
      */
-    private static final long ANSWER_TIMEOUT_MILLIS = 7_000;
+    private static final long RESPONSE_TIMEOUT_MILLIS = 7_000;
 
     private static final String ADDRESS = "carabiner.drain.";
     private static final Logger LOG = System.getLogger(MemberDrain.class.getName());
@@ -57,11 +57,11 @@ public final class MemberDrain {
                 .onFailure(reason -> LOG.log(Level.WARNING, "this member cannot be drained remotely", reason));
     }
 
-    private interface Refusing {
+    private interface FailableRequest {
         void fail(int code, String message);
     }
 
-    private static void fail(Throwable cause, Refusing request) {
+    private static void fail(Throwable cause, FailableRequest request) {
         ErrorCode code = cause instanceof OperationFailure failure ? failure.code() : ErrorCode.UNAVAILABLE;
         request.fail(code.status(), String.valueOf(cause.getMessage()));
     }
@@ -71,10 +71,10 @@ public final class MemberDrain {
         JsonObject result = new JsonObject().put("name", args.name()).put("drained", true);
         // Refresh the ring: the target may have joined or left a moment ago.
         return ring.refresh()
-                .recover(silent -> Future.failedFuture(LockFailures.unavailable(
+                .recover(noResponse -> Future.failedFuture(LockFailures.unavailable(
                         "the ring register is not responding; the cluster may have no quorum")))
                 .map(view -> find(view, args))
-                .compose(member -> member.id().equals(memberId) ? drainSelf() : tell(member))
+                .compose(member -> member.id().equals(memberId) ? drainSelf() : forward(member))
                 .map(gone -> result);
     }
 
@@ -84,11 +84,11 @@ public final class MemberDrain {
                         ErrorCode.NOT_FOUND, "name: " + args.name() + " (expected: the name of a member)"));
     }
 
-    private Future<Void> tell(Member member) {
+    private Future<Void> forward(Member member) {
         return vertx.eventBus()
-                .request(ADDRESS + member.id(), "", new DeliveryOptions().setSendTimeout(ANSWER_TIMEOUT_MILLIS))
+                .request(ADDRESS + member.id(), "", new DeliveryOptions().setSendTimeout(RESPONSE_TIMEOUT_MILLIS))
                 .<Void>mapEmpty()
-                .recover(failure -> isRefusal(failure) ? Future.failedFuture(refused(failure)) : unlessGone(member));
+                .recover(failure -> isRefusal(failure) ? Future.failedFuture(refused(failure)) : succeedIfGone(member));
     }
 
     private static boolean isRefusal(Throwable failure) {
@@ -105,20 +105,20 @@ public final class MemberDrain {
      * Succeeds if the member that did not respond has left the ring. It may have been at the end of
      * its shutdown, when it no longer receives requests.
      */
-    private Future<Void> unlessGone(Member member) {
-        OperationFailure silent = LockFailures.unavailable(
+    private Future<Void> succeedIfGone(Member member) {
+        OperationFailure noResponse = LockFailures.unavailable(
                 member.name() + " did not respond; it may or may not be leaving (see GET /v1/members)");
         return ring.refresh()
                 .compose(view ->
                         view.members().stream().anyMatch(other -> other.id().equals(member.id()))
-                                ? Future.failedFuture(silent)
+                                ? Future.failedFuture(noResponse)
                                 : Future.<Void>succeededFuture())
-                .recover(unknown -> Future.failedFuture(silent));
+                .recover(unknown -> Future.failedFuture(noResponse));
     }
 
     private Future<Void> drainSelf() {
         // Refresh the ring here too: other members may have joined or left a moment ago.
-        return ring.refresh().otherwise(silent -> ring.view()).compose(view -> isLast(view) ? refused() : leave());
+        return ring.refresh().otherwise(noResponse -> ring.view()).compose(view -> isLast(view) ? refused() : leave());
     }
 
     private boolean isLast(RingView view) {

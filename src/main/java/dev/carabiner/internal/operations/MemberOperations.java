@@ -84,7 +84,7 @@ public final class MemberOperations implements Operations {
     private final LockBounds bounds;
     private final ClusterOperations cluster;
     private final MemberDrain drain;
-    private final RequestIds requests = new RequestIds();
+    private final RequestIds requestIds = new RequestIds();
     private final HotKeyed hotKeys;
     private final CallIntake intake;
 
@@ -118,8 +118,8 @@ public final class MemberOperations implements Operations {
     }
 
     /** Returns an id for a request that came without one. */
-    RequestId nextRequest() {
-        return requests.next();
+    RequestId nextRequestId() {
+        return requestIds.next();
     }
 
     LockMember locks() {
@@ -131,29 +131,33 @@ public final class MemberOperations implements Operations {
     }
 
     /** Creates the watch of one session. */
-    SessionWatch watch(Supplier<Principal> reader, BiConsumer<String, JsonObject> events) {
+    SessionWatch newWatch(Supplier<Principal> reader, BiConsumer<String, JsonObject> events) {
         return new SessionWatch(locks.watches(), states, locks.timers(), reader, events);
     }
 
     /** Runs a task on the coordination context, after the requests that have arrived so far. */
-    void coordinate(Runnable task) {
-        coordination.runOnContext(now -> intake.afterCalls(task));
+    void runAfterQueued(Runnable task) {
+        coordination.runOnContext(now -> intake.afterQueued(task));
     }
 
     Future<JsonObject> call(MemberSession session, RequestId request, String op, JsonObject args) {
-        CallerPromise<JsonObject> answer = CallerPromise.here(vertx);
-        return answer.completedBy(
+        CallerPromise<JsonObject> response = CallerPromise.here(vertx);
+        return response.completedBy(
                 coordination,
-                () -> intake.take(
+                () -> intake.submit(
                         op,
                         args,
                         () -> serve(
-                                session, request, op, () -> checkAndCarryOut(session, Op.parse(op), args), answer)));
+                                session,
+                                request,
+                                op,
+                                () -> authorizeAndDispatch(session, Op.parse(op), args),
+                                response)));
     }
 
     private <T> void serve(
-            MemberSession session, RequestId request, String op, Supplier<Future<T>> work, Completable<T> answer) {
-        session.begin();
+            MemberSession session, RequestId request, String op, Supplier<Future<T>> work, Completable<T> response) {
+        session.beginRequest();
         Future<T> outcome;
         try {
             session.requireServing();
@@ -162,8 +166,8 @@ public final class MemberOperations implements Operations {
             outcome = Future.failedFuture(refused);
         }
         outcome.onComplete((result, failure) -> {
-            answer.complete(result, failure == null ? null : asFailure(request, op, failure));
-            session.end();
+            response.complete(result, failure == null ? null : asFailure(request, op, failure));
+            session.endRequest();
         });
     }
 
@@ -179,7 +183,7 @@ public final class MemberOperations implements Operations {
      * Runs the retirement of a session on the coordination context. Completes on the caller's
      * context, within {@link #RETIRE_TIMEOUT}.
      */
-    Future<Void> retiring(Supplier<Future<Void>> step) {
+    Future<Void> runRetirement(Supplier<Future<Void>> step) {
         return CallerPromise.call(vertx, coordination, () -> step.get()
                 .timeout(RETIRE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .otherwiseEmpty());
@@ -187,13 +191,17 @@ public final class MemberOperations implements Operations {
 
     /** Builds the data of the event {@code welcome}. Completes on the caller's context. */
     Future<JsonObject> welcome() {
-        return CallerPromise.call(vertx, coordination, () -> cluster.get().map(here -> {
+        return CallerPromise.call(vertx, coordination, () -> cluster.get().map(document -> {
             List<String> others = ring.view().members().stream()
-                    .filter(member -> !member.name().equals(here.member()))
+                    .filter(member -> !member.name().equals(document.member()))
                     .flatMap(member -> member.http().stream())
                     .toList();
             JsonObject welcome = new WelcomeDocument(
-                            here.cluster(), here.member(), here.raft().voters(), bounds, others)
+                            document.cluster(),
+                            document.member(),
+                            document.raft().voters(),
+                            bounds,
+                            others)
                     .toJson()
                     .put("features", new JsonArray(WelcomeDocument.FEATURES));
             ring.view()
@@ -204,14 +212,14 @@ public final class MemberOperations implements Operations {
         }));
     }
 
-    private Future<JsonObject> checkAndCarryOut(MemberSession session, Op op, JsonObject args) {
-        return AuditLog.noted(session.caller(), op, args, () -> {
+    private Future<JsonObject> authorizeAndDispatch(MemberSession session, Op op, JsonObject args) {
+        return AuditLog.audit(session.caller(), op, args, () -> {
             Access.check(session.caller(), op, args);
-            return carryOut(session, op, args);
+            return dispatch(session, op, args);
         });
     }
 
-    private Future<JsonObject> carryOut(MemberSession session, Op op, JsonObject args) {
+    private Future<JsonObject> dispatch(MemberSession session, Op op, JsonObject args) {
         Principal principal = session.caller().principal();
         return switch (op) {
             case LOCK_ACQUIRE ->
@@ -230,16 +238,16 @@ public final class MemberOperations implements Operations {
             case LOCK_LIST -> listing.page(ListArgs.parse(args), principal).map(LockPage::toJson);
             case LOCK_NAMES -> listing.names(ListArgs.parse(args)).map(NamesPage::toJson);
             case LOCK_HISTORY -> locks.diagnosis().history().of(HistoryArgs.parse(args));
-            case LOCK_DEADLOCKS -> without(args, locks.diagnosis().deadlocks()::all);
+            case LOCK_DEADLOCKS -> withoutArgs(args, locks.diagnosis().deadlocks()::all);
             case LOCK_GET ->
                 lockOperations.get(LockArgs.parse(args).lock(), principal).map(LockDocument::toJson);
             case LOCK_CHECK -> lockOperations.check(CheckArgs.parse(args)).map(Checked::toJson);
             case LOCK_BREAK -> lockOperations.breakLeases(BreakArgs.parse(args)).map(Broken::toJson);
-            case RING_GET -> without(args, () -> ringGet(session));
+            case RING_GET -> withoutArgs(args, () -> ringGet(session));
             case RING_OWNER -> ringOwner(OwnerArgs.parse(args));
             case RING_DIFF -> ringDiff(DiffArgs.parse(args));
-            case MEMBERS_LIST -> without(args, this::membersList);
-            case CLUSTER_GET -> without(args, this::clusterGet);
+            case MEMBERS_LIST -> withoutArgs(args, this::membersList);
+            case CLUSTER_GET -> withoutArgs(args, this::clusterGet);
             case CLUSTER_BEGIN_ANEW ->
                 cluster.beginAnew(BeginAnewArgs.parse(args)).map(group -> JsonObject.of("group", group));
             case WATCH_START -> session.watch().start(WatchArgs.parse(args));
@@ -255,7 +263,7 @@ public final class MemberOperations implements Operations {
                 .map(renewed -> renewed.toJson(args));
     }
 
-    private static Future<JsonObject> without(JsonObject args, Supplier<Future<JsonObject>> operation) {
+    private static Future<JsonObject> withoutArgs(JsonObject args, Supplier<Future<JsonObject>> operation) {
         NoArgs unused = NoArgs.parse(args);
         return operation.get();
     }

@@ -40,13 +40,13 @@ final class MemberSession implements Session {
      * The waits whose lease id this member generated. Their caller does not know the id, and so
      * cannot resume them at another member.
      */
-    private final Set<Future<Grant>> nameless = new HashSet<>();
+    private final Set<Future<Grant>> waitsWithGeneratedId = new HashSet<>();
 
     /** Read on the coordination context, and written where a new credential arrives. */
     private volatile Caller caller;
 
     private final Promise<Void> idle = Promise.promise();
-    private int underWay;
+    private int inFlight;
     private boolean retired;
     private boolean closed;
 
@@ -54,13 +54,13 @@ final class MemberSession implements Session {
         this.operations = operations;
         this.caller = caller;
         this.events = events;
-        this.watch = operations.watch(() -> this.caller.principal(), events);
-        this.leases = new SessionLeases(operations.locks(), operations.lockOperations(), this::lost);
+        this.watch = operations.newWatch(() -> this.caller.principal(), events);
+        this.leases = new SessionLeases(operations.locks(), operations.lockOperations(), this::onLost);
     }
 
     @Override
     public Future<JsonObject> call(String op, JsonObject args) {
-        return call(operations.nextRequest(), op, args);
+        return call(operations.nextRequestId(), op, args);
     }
 
     @Override
@@ -84,17 +84,17 @@ final class MemberSession implements Session {
     }
 
     /** Counts a request as in flight. Used on the coordination context. */
-    void begin() {
-        underWay++;
+    void beginRequest() {
+        inFlight++;
     }
 
     /**
      * Counts a request as finished. Call this after the response, because a gateway that waits for
      * the session to retire may close its connection at once.
      */
-    void end() {
-        underWay--;
-        noteIdle();
+    void endRequest() {
+        inFlight--;
+        completeIfIdle();
     }
 
     /** Refuses a request if the session has been retired. */
@@ -106,30 +106,30 @@ final class MemberSession implements Session {
 
     @Override
     public Future<Void> retire() {
-        return operations.retiring(() -> {
+        return operations.runRetirement(() -> {
             retired = true;
             LockCoordinator coordinator = operations.locks().coordinator();
             new ArrayList<>(waits.entrySet()).forEach(waiting -> {
-                if (nameless.contains(waiting.getKey())) {
+                if (waitsWithGeneratedId.contains(waiting.getKey())) {
                     coordinator.callerGone(waiting.getValue(), waiting.getKey());
                 } else {
                     coordinator.redirect(waiting.getValue(), waiting.getKey());
                 }
             });
-            noteIdle();
+            completeIfIdle();
             return idle.future();
         });
     }
 
-    private void noteIdle() {
-        if (retired && underWay == 0) {
+    private void completeIfIdle() {
+        if (retired && inFlight == 0) {
             idle.tryComplete();
         }
     }
 
     @Override
     public void close(Close cause) {
-        operations.coordinate(() -> closeNow(cause));
+        operations.runAfterQueued(() -> closeNow(cause));
     }
 
     private void closeNow(Close cause) {
@@ -159,11 +159,11 @@ final class MemberSession implements Session {
         Future<Grant> grant = leases.acquire(request, args.maxWait().toMillis(), args.releaseOnClose(), args.holding());
         waits.put(grant, request.key());
         if (args.leaseId().isEmpty()) {
-            nameless.add(grant);
+            waitsWithGeneratedId.add(grant);
         }
         return grant.onComplete(outcome -> {
             waits.remove(grant);
-            nameless.remove(grant);
+            waitsWithGeneratedId.remove(grant);
         });
     }
 
@@ -172,7 +172,7 @@ final class MemberSession implements Session {
         return leases;
     }
 
-    private void lost(Push.LeaseLost loss) {
+    private void onLost(Push.LeaseLost loss) {
         // Bypasses the watch, which may buffer or drop events. A loss must be sent at once.
         events.accept(LockEvents.LOST, EventDocuments.lost(loss));
     }

@@ -38,12 +38,12 @@ record NameSelection(List<LockName> names, Optional<LockName> next) {
                 .filter(LockReply.Names::more)
                 .map(reply -> reply.names().get(reply.names().size() - 1))
                 .min(Comparator.naturalOrder());
-        String part = folded(args.contains());
+        String part = foldCase(args.contains());
         List<LockName> found = new ArrayList<>();
         for (LockReply.Names reply : replies) {
             reply.names().stream()
                     .takeWhile(name -> end.isEmpty() || name.compareTo(end.get()) <= 0)
-                    .filter(name -> part.isEmpty() || folded(name.value()).contains(part))
+                    .filter(name -> part.isEmpty() || foldCase(name.value()).contains(part))
                     .forEach(found::add);
         }
         Collections.sort(found); // Each reply is sorted already, so this merges them.
@@ -53,7 +53,7 @@ record NameSelection(List<LockName> names, Optional<LockName> next) {
     }
 
     /** Folds to upper case, because the lower case of a Greek sigma depends on the next letter. */
-    private static String folded(String text) {
+    private static String foldCase(String text) {
         return text.toUpperCase(Locale.ROOT);
     }
 }

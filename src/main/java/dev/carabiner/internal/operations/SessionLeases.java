@@ -43,7 +43,7 @@ public final class SessionLeases {
 
     private final LockMember locks;
     private final LockOperations operations;
-    private final LossSubscriptions.Holder held;
+    private final LossSubscriptions.Holder subscriptions;
 
     // Owned by the coordination context.
     private boolean closed;
@@ -51,49 +51,50 @@ public final class SessionLeases {
     public SessionLeases(LockMember locks, LockOperations operations, LossSubscriptions.LossListener listener) {
         this.locks = locks;
         this.operations = operations;
-        this.held = locks.subscriptions().open(listener);
+        this.subscriptions = locks.subscriptions().open(listener);
     }
 
     /**
      * Acquires a lease for this session, through the coordinator.
      *
-     * @param closes whether the lease ends when the client closes this session
+     * @param releaseOnClose whether the lease ends when the client closes this session
      * @param holding the leases that the caller holds while it waits, for deadlock detection
      */
     public Future<Grant> acquire(
-            LeaseRequest request, long waitMillis, boolean closes, List<LockOptions.Held> holding) {
+            LeaseRequest request, long waitMillis, boolean releaseOnClose, List<LockOptions.Held> holding) {
         return holding.isEmpty() || waitMillis == 0
-                ? acquire(request, waitMillis, closes)
-                : locks.diagnosis().waits().track(request, holding, () -> acquire(request, waitMillis, closes));
+                ? acquire(request, waitMillis, releaseOnClose)
+                : locks.diagnosis().waits().track(request, holding, () -> acquire(request, waitMillis, releaseOnClose));
     }
 
     /** Acquires a lease for a caller that declares no other leases. */
-    public Future<Grant> acquire(LeaseRequest request, long waitMillis, boolean closes) {
+    public Future<Grant> acquire(LeaseRequest request, long waitMillis, boolean releaseOnClose) {
         if (request.otherLimits() && operations.format() < OTHER_LIMITS_FORMAT) {
             return Future.failedFuture(
                     LockFailures.needsFormat("otherLimits", OTHER_LIMITS_FORMAT, operations.format()));
         }
         LeaseKey key = request.key();
-        long asked = held.onRequest(key);
+        long sequence = subscriptions.onRequest(key);
         // An acquire of a live lease renews it, and so does not wait for admission.
-        Future<Grant> grant = held.isLive(key)
+        Future<Grant> grant = subscriptions.isLive(key)
                 ? locks.coordinator().reacquireLive(request, waitMillis)
                 : locks.coordinator().acquireFor(request, waitMillis, this);
-        return grant.onSuccess(granted -> held.granted(key, asked, granted.token(), granted.ttlMillis(), closes))
-                .onFailure(failure -> refused(key, asked, failure));
+        return grant.onSuccess(granted ->
+                        subscriptions.granted(key, sequence, granted.token(), granted.ttlMillis(), releaseOnClose))
+                .onFailure(failure -> onFailure(key, sequence, failure));
     }
 
     public Future<Renewed> renew(RenewArgs args, Principal principal) {
         LeaseKey key = new LeaseKey(args.lock(), args.leaseId());
-        long asked = held.onRequest(key);
+        long sequence = subscriptions.onRequest(key);
         return operations
                 .renew(args, principal, () -> !closed)
-                .onSuccess(renewed -> held.renewed(
+                .onSuccess(renewed -> subscriptions.renewed(
                         key,
-                        asked,
+                        sequence,
                         new FencingToken(renewed.token()),
                         renewed.ttl().toMillis()))
-                .onFailure(failure -> refused(key, asked, failure));
+                .onFailure(failure -> onFailure(key, sequence, failure));
     }
 
     /**
@@ -116,21 +117,22 @@ public final class SessionLeases {
                 outcomes[i] = new RenewedAll.Failed(forbidden.get());
             } else if (inBulk && lease.token().isPresent()) {
                 byShard.computeIfAbsent(locks.shardOf(key), shard -> new ArrayList<>())
-                        .add(new Renewal(i, new GrantId(key, lease.token().get()), held.onRequest(key)));
+                        .add(new Renewal(i, new GrantId(key, lease.token().get()), subscriptions.onRequest(key)));
             } else {
                 calls.add(
                         renew(new RenewArgs(lease.lock(), lease.leaseId(), lease.token(), Optional.empty()), principal)
-                                .andThen(one -> outcomes[index] = one.succeeded()
-                                        ? new RenewedAll.Kept(one.result().ttl().toMillis())
-                                        : failed(one.cause())));
+                                .andThen(result -> outcomes[index] = result.succeeded()
+                                        ? new RenewedAll.Kept(
+                                                result.result().ttl().toMillis())
+                                        : failed(result.cause())));
             }
         }
-        byShard.forEach((shard, some) -> calls.add(operations
-                .renewAll(shard, some.stream().map(Renewal::grant).toList(), principal, () -> !closed)
+        byShard.forEach((shard, renewals) -> calls.add(operations
+                .renewAll(shard, renewals.stream().map(Renewal::grant).toList(), principal, () -> !closed)
                 .andThen(replies -> {
-                    for (int i = 0; i < some.size(); i++) {
-                        outcomes[some.get(i).index()] = replies.succeeded()
-                                ? answered(some.get(i), replies.result().get(i))
+                    for (int i = 0; i < renewals.size(); i++) {
+                        outcomes[renewals.get(i).index()] = replies.succeeded()
+                                ? onReply(renewals.get(i), replies.result().get(i))
                                 : failed(replies.cause());
                     }
                 })));
@@ -138,16 +140,16 @@ public final class SessionLeases {
     }
 
     /** One lease of a bulk renewal, with its index and its subscription's sequence number. */
-    private record Renewal(int index, GrantId grant, long asked) {}
+    private record Renewal(int index, GrantId grant, long sequence) {}
 
-    private RenewedAll.Outcome answered(Renewal renewal, LockReply reply) {
+    private RenewedAll.Outcome onReply(Renewal renewal, LockReply reply) {
         LeaseKey key = renewal.grant().key();
         if (reply instanceof LockReply.Renewed renewed) {
-            held.renewed(key, renewal.asked(), renewed.token(), renewed.ttlMillis());
+            subscriptions.renewed(key, renewal.sequence(), renewed.token(), renewed.ttlMillis());
             return new RenewedAll.Kept(renewed.ttlMillis());
         }
         OperationFailure failure = RefusalErrors.of((LockReply.Refused) reply, Principal.ANYBODY);
-        refused(key, renewal.asked(), failure);
+        onFailure(key, renewal.sequence(), failure);
         return failed(failure);
     }
 
@@ -155,24 +157,24 @@ public final class SessionLeases {
         return new RenewedAll.Failed((OperationFailure) cause);
     }
 
-    private void refused(LeaseKey key, long asked, Throwable failure) {
+    private void onFailure(LeaseKey key, long sequence, Throwable failure) {
         if (failure instanceof OperationFailure refusal && refusal.code() == ErrorCode.FORBIDDEN) {
-            held.refused(key, asked);
+            subscriptions.refused(key, sequence);
         }
     }
 
     public Future<Released> release(ReleaseArgs args, Principal principal) {
-        return operations.release(args, principal).onSuccess(released -> ended(args.lease(), released.token()));
+        return operations.release(args, principal).onSuccess(released -> onEnded(args.lease(), released.token()));
     }
 
     public Future<Cancelled> cancel(LeaseArgs args, Principal principal) {
         return operations
                 .cancel(args, principal)
-                .onSuccess(cancelled -> cancelled.token().ifPresent(token -> ended(args, token)));
+                .onSuccess(cancelled -> cancelled.token().ifPresent(token -> onEnded(args, token)));
     }
 
-    private void ended(LeaseArgs args, long token) {
-        held.ended(new LeaseKey(args.lock(), args.leaseId()), new FencingToken(token));
+    private void onEnded(LeaseArgs args, long token) {
+        subscriptions.ended(new LeaseKey(args.lock(), args.leaseId()), new FencingToken(token));
     }
 
     /**
@@ -181,7 +183,7 @@ public final class SessionLeases {
      */
     public void closedByClient() {
         closed = true;
-        held.leave().forEach((key, token) -> {
+        subscriptions.leave().forEach((key, token) -> {
             // The retries are bounded: if no owner replies, the lease expires.
             Future<Void> unused = operations.close(key, token);
         });
@@ -190,6 +192,6 @@ public final class SessionLeases {
     /** Forgets the leases of this session. The session is notified of no further loss. */
     public void close() {
         closed = true;
-        held.close();
+        subscriptions.close();
     }
 }

@@ -28,7 +28,7 @@ import java.util.function.Supplier;
  */
 final class SessionWatch implements Watches.Watcher {
     /** How many events are buffered while a state is read. */
-    static final int KEPT_BACK_LIMIT = 10_000;
+    static final int BUFFER_LIMIT = 10_000;
 
     private final Watches watches;
     private final TopicStates states;
@@ -43,9 +43,9 @@ final class SessionWatch implements Watches.Watcher {
      */
     private final Map<Topic, Long> topics = new LinkedHashMap<>();
 
-    private final ArrayDeque<Runnable> keptBack = new ArrayDeque<>();
-    private long lastCall;
-    private int reading;
+    private final ArrayDeque<Runnable> buffered = new ArrayDeque<>();
+    private long lastStart;
+    private int readsInFlight;
     private boolean ended;
 
     /** @param reader supplies the current principal of the session */
@@ -65,7 +65,7 @@ final class SessionWatch implements Watches.Watcher {
     /** Carries out {@code watch.start}. Fails, and adds no topic, if a state cannot be read. */
     Future<JsonObject> start(WatchArgs args) {
         if (ended) {
-            return Future.failedFuture(closed());
+            return Future.failedFuture(sessionClosed());
         }
         List<Topic> added = args.topics().stream()
                 .filter(topic -> !topics.containsKey(topic))
@@ -76,33 +76,35 @@ final class SessionWatch implements Watches.Watcher {
                     "topics: " + (topics.size() + added.size()) + " watched (expected: at most " + WatchArgs.MAX_TOPICS
                             + " in one session)"));
         }
-        long call = ++lastCall;
-        reading++;
+        long startNumber = ++lastStart;
+        readsInFlight++;
         for (Topic topic : args.topics()) {
-            topics.put(topic, call);
+            topics.put(topic, startNumber);
             watches.start(this, topic);
         }
         return Future.succeededFuture(args.topics())
                 .compose(topics -> states.read(topics, reader.get()))
                 .andThen(read -> {
                     if (read.failed()) {
-                        added.stream().filter(topic -> isOf(topic, call)).forEach(this::drop);
+                        added.stream()
+                                .filter(topic -> wasLastStartedBy(topic, startNumber))
+                                .forEach(this::drop);
                     }
                     // Deferred, so that the response is sent before the buffered events.
-                    Timers.Timer unused = timers.after(Duration.ZERO, this::readingEnded);
+                    Timers.Timer unused = timers.after(Duration.ZERO, this::onReadEnded);
                 })
-                .map(state -> watching().put("state", state));
+                .map(state -> watchedTopics().put("state", state));
     }
 
-    private boolean isOf(Topic topic, long call) {
+    private boolean wasLastStartedBy(Topic topic, long startNumber) {
         Long last = topics.get(topic);
-        return last != null && last == call;
+        return last != null && last == startNumber;
     }
 
     /** Carries out {@code watch.stop}. Ignores topics that are not watched. */
     JsonObject stop(WatchArgs args) {
         args.topics().forEach(this::drop);
-        return watching();
+        return watchedTopics();
     }
 
     private void drop(Topic topic) {
@@ -110,9 +112,9 @@ final class SessionWatch implements Watches.Watcher {
         watches.stop(this, topic);
     }
 
-    private JsonObject watching() {
+    private JsonObject watchedTopics() {
         if (ended) {
-            throw closed();
+            throw sessionClosed();
         }
         return new JsonObject()
                 .put(
@@ -120,7 +122,7 @@ final class SessionWatch implements Watches.Watcher {
                         new JsonArray(topics.keySet().stream().map(Topic::label).toList()));
     }
 
-    private static OperationFailure closed() {
+    private static OperationFailure sessionClosed() {
         return LockFailures.unavailable("the session is closed");
     }
 
@@ -128,7 +130,7 @@ final class SessionWatch implements Watches.Watcher {
     void end() {
         ended = true;
         new ArrayList<>(topics.keySet()).forEach(this::drop);
-        keptBack.clear();
+        buffered.clear();
     }
 
     @Override
@@ -141,18 +143,18 @@ final class SessionWatch implements Watches.Watcher {
         if (ended) {
             return;
         }
-        if (reading == 0) {
+        if (readsInFlight == 0) {
             events.accept(event, data);
-        } else if (keptBack.size() < KEPT_BACK_LIMIT) {
-            keptBack.add(() -> events.accept(event, data));
+        } else if (buffered.size() < BUFFER_LIMIT) {
+            buffered.add(() -> events.accept(event, data));
         }
         // Events beyond the limit are dropped. That is allowed, because events are only hints.
     }
 
-    private void readingEnded() {
-        reading--;
-        while (reading == 0 && !keptBack.isEmpty()) {
-            keptBack.remove().run();
+    private void onReadEnded() {
+        readsInFlight--;
+        while (readsInFlight == 0 && !buffered.isEmpty()) {
+            buffered.remove().run();
         }
     }
 }

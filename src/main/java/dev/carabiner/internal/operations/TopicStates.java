@@ -36,9 +36,9 @@ final class TopicStates {
         long lists =
                 topics.stream().filter(topic -> topic instanceof Topic.Locks).count();
         // All pages of one response together may be as long as a single page.
-        Of of = new Of(LockListing.ENTRY_LIMIT / (int) Math.max(1, lists), reader);
+        TopicReader topicReader = new TopicReader(LockListing.ENTRY_LIMIT / (int) Math.max(1, lists), reader);
         Map<String, Future<JsonObject>> read = new LinkedHashMap<>();
-        topics.forEach(topic -> read.put(topic.label(), topic.match(of)));
+        topics.forEach(topic -> read.put(topic.label(), topic.match(topicReader)));
         return Future.all(List.copyOf(read.values())).map(all -> {
             JsonObject state = new JsonObject();
             read.forEach((label, document) -> state.put(label, document.result()));
@@ -47,12 +47,12 @@ final class TopicStates {
     }
 
     /** Reads one topic. */
-    private final class Of implements Topic.Cases<Future<JsonObject>> {
+    private final class TopicReader implements Topic.Cases<Future<JsonObject>> {
         private final int entries;
 
         private final Principal reader;
 
-        private Of(int entries, Principal reader) {
+        private TopicReader(int entries, Principal reader) {
             this.entries = entries;
             this.reader = reader;
         }

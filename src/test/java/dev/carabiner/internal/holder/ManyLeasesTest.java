@@ -45,7 +45,7 @@ final class ManyLeasesTest {
     private CoordinatorLink link() {
         CoordinatorLink.Observer counting = new CoordinatorLink.Observer() {
             @Override
-            public <T> Future<T> told(RequestId request, String op, Supplier<Future<T>> work) {
+            public <T> Future<T> observe(RequestId request, String op, Supplier<Future<T>> work) {
                 requests.add(op);
                 return work.get();
             }

@@ -53,7 +53,7 @@ class AuditLogTest {
 
     @Test
     void noted_break_isOneLineWithWhoWhatWhyAndTheResult() {
-        assertThat(AuditLog.noted(
+        assertThat(AuditLog.audit(
                                 OPS,
                                 Op.LOCK_BREAK,
                                 BREAK,
@@ -80,7 +80,7 @@ class AuditLogTest {
     @Test
     void noted_drainThatIsRefused_isALineToo() {
         OperationFailure refused = new OperationFailure(ErrorCode.FORBIDDEN, "members.drain: not allowed");
-        assertThat(AuditLog.noted(OPS, Op.MEMBERS_DRAIN, new JsonObject().put("name", "node-1"), () -> {
+        assertThat(AuditLog.audit(OPS, Op.MEMBERS_DRAIN, new JsonObject().put("name", "node-1"), () -> {
                             throw refused;
                         })
                         .cause())
@@ -104,7 +104,7 @@ class AuditLogTest {
 
     @Test
     void noted_anythingElse_isNoLine() {
-        assertThat(AuditLog.noted(OPS, Op.LOCK_RELEASE, BREAK, () -> Future.succeededFuture(new JsonObject()))
+        assertThat(AuditLog.audit(OPS, Op.LOCK_RELEASE, BREAK, () -> Future.succeededFuture(new JsonObject()))
                         .succeeded())
                 .isTrue();
         assertThat(lines).isEmpty();

@@ -17,7 +17,7 @@ final class CallIntakeTest {
     private final List<String> run = new ArrayList<>();
 
     private void take(String op, String id) {
-        intake.take("lock." + op, JsonObject.of("lock", "L", "leaseId", id), () -> run.add(op + " " + id));
+        intake.submit("lock." + op, JsonObject.of("lock", "L", "leaseId", id), () -> run.add(op + " " + id));
     }
 
     @Test
@@ -25,7 +25,7 @@ final class CallIntakeTest {
         IntStream.range(0, 2_000).forEach(i -> take("acquire", "a" + i));
         take("release", "a1999");
         take("renew", "other");
-        intake.afterCalls(() -> run.add("close"));
+        intake.afterQueued(() -> run.add("close"));
         time.settle();
         assertThat(run).hasSize(513).endsWith("acquire a511", "renew other");
 

@@ -195,13 +195,13 @@ final class SessionWatchTest {
     void start_whileStatesAreRead_keepsNoMoreThanItsBound() {
         cluster.lose((to, message) -> message instanceof MemberMessage.Replies);
         Future<JsonObject> reading = start(LOCK);
-        for (int i = 0; i < SessionWatch.KEPT_BACK_LIMIT + 10; i++) {
+        for (int i = 0; i < SessionWatch.BUFFER_LIMIT + 10; i++) {
             session.onEvent(
                     "lock.changed", new JsonObject().put("cause", "granted").put("leaseId", "" + i));
         }
         cluster.time.passMillis(2_000);
         assertThat(reading.failed()).isTrue();
-        assertThat(story).hasSize(SessionWatch.KEPT_BACK_LIMIT);
+        assertThat(story).hasSize(SessionWatch.BUFFER_LIMIT);
         assertThat(story.get(0)).isEqualTo("granted 0");
     }
 }

@@ -125,7 +125,7 @@ final class EndingMutants {
                     edit(
                             "LockOperations",
                             "Duration.ofNanos(deadlineNanos - locks.ticker().nanoTime())));",
-                            "Duration.ofMillis(300)).recover(unanswered -> breakLeases(args)));")),
+                            "Duration.ofMillis(300)).recover(noReply -> breakLeases(args)));")),
             Mutant.of(
                     "a renewal is repeated after its socket has closed",
                     "A lease that ends with its socket ends when that socket closes.",

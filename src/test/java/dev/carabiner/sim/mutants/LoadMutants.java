@@ -22,7 +22,7 @@ final class LoadMutants {
                     "a release passes its acquire in the backlog",
                     "Requests for one lease id keep their order.",
                     failing("BacklogTest#release_behindItsAcquire_doesNotPassIt"),
-                    edit("LockOperations", "if (turn.isEmpty())", "if (true)")),
+                    edit("LockOperations", "if (admission.isEmpty())", "if (true)")),
             Mutant.of(
                     "a release passes its acquire in the inbox",
                     "Commands for one lease id keep their order.",

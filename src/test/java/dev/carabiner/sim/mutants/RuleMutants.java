@@ -32,7 +32,7 @@ final class RuleMutants {
                     edit(
                             "Holders",
                             "permits(held).hasRoomFor(request)",
-                            "held.size() + request.permits() <= request.limit()")),
+                            "held.size() + request.permits() <= request.timeout()")),
             Mutant.of(
                     "writers beside readers",
                     "An exclusive holder is alone.",
