@@ -12,7 +12,7 @@ import dev.carabiner.internal.ports.StopReason.Remedy;
  */
 public record Stopped(String reason, boolean mayJoinAnew) {
     static Stopped of(StopReason end) {
-        return new Stopped(end.reason(), end.remedy() == Remedy.NEW_LIFE);
+        return new Stopped(end.reason(), end.remedy() == Remedy.NEW_INCARNATION);
     }
 
     @Override

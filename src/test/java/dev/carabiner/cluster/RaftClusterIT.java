@@ -245,7 +245,7 @@ class RaftClusterIT {
 
         StopReason end = await(killed.member().stopped());
         assertThat(end.reason()).contains("Hazelcast has stopped");
-        assertThat(end.remedy()).isEqualTo(StopReason.Remedy.NEW_LIFE);
+        assertThat(end.remedy()).isEqualTo(StopReason.Remedy.NEW_INCARNATION);
         awaitUntil("a hint", () -> hints.get() > 0);
         awaitUntil(
                 "its removal", () -> !cluster.node(0).member().registers().ids().contains(killed.id()));

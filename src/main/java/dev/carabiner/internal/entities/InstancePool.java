@@ -108,7 +108,7 @@ final class InstancePool {
                 .toList();
         old.forEach(EntityInstance::evict);
         if (old.size() == SWEEP_LIMIT) {
-            sweepAfter(Timers.NEXT_TURN);
+            sweepAfter(Timers.NEXT_ITERATION);
             return;
         }
         // Otherwise one entity that hangs would use up the room for the messages of all, or for their instances.

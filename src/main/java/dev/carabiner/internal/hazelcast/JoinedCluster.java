@@ -68,14 +68,14 @@ final class JoinedCluster implements AutoCloseable {
             // the start apply again.
             admission.refusal().ifPresent(this::stop);
         } else if (event.getState() == LifecycleState.SHUTDOWN && !leaving) {
-            stopped.tryComplete(StopReason.mendedByNewLife("Hazelcast has stopped; its log says why"));
+            stopped.tryComplete(StopReason.needsNewIncarnation("Hazelcast has stopped; its log says why"));
             ending.listener().run();
         }
     }
 
     private void stop(String reason) {
         LOG.log(System.Logger.Level.ERROR, "stopping after a merge: {0}", reason);
-        stopped.tryComplete(StopReason.forGood(reason));
+        stopped.tryComplete(StopReason.needsNewProcess(reason));
         if (!ending.endsHazelcast()) {
             ending.listener().run();
             return;

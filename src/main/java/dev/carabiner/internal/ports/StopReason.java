@@ -13,7 +13,7 @@ public record StopReason(String reason, Remedy remedy) {
          * Close the member, and join again at the same addresses: in a new Vert.x of the same
          * process, or in a new process.
          */
-        NEW_LIFE,
+        NEW_INCARNATION,
         /**
          * End the process. An operator has to investigate, or a supervisor has to start a new
          * process.
@@ -21,11 +21,11 @@ public record StopReason(String reason, Remedy remedy) {
         NEW_PROCESS
     }
 
-    public static StopReason mendedByNewLife(String reason) {
-        return new StopReason(reason, Remedy.NEW_LIFE);
+    public static StopReason needsNewIncarnation(String reason) {
+        return new StopReason(reason, Remedy.NEW_INCARNATION);
     }
 
-    public static StopReason forGood(String reason) {
+    public static StopReason needsNewProcess(String reason) {
         return new StopReason(reason, Remedy.NEW_PROCESS);
     }
 

@@ -8,14 +8,14 @@ import java.time.Duration;
  */
 public interface Timers {
     /** The shortest delay that lets the event loop read its sockets and run its timers first. */
-    Duration NEXT_TURN = Duration.ofNanos(1);
+    Duration NEXT_ITERATION = Duration.ofNanos(1);
 
     /**
      * Returns the delay after a small piece of work that has a deadline. Other tasks run after each
      * piece, but sockets are read only after every 16th, because a busy loop iterates slowly.
      */
     static Duration afterPiece(int number) {
-        return number % 16 == 0 ? NEXT_TURN : Duration.ZERO;
+        return number % 16 == 0 ? NEXT_ITERATION : Duration.ZERO;
     }
 
     /**

@@ -29,7 +29,7 @@ final class CallIntakeTest {
         time.settle();
         assertThat(run).hasSize(513).endsWith("acquire a511", "renew other");
 
-        time.pass(Timers.NEXT_TURN);
+        time.pass(Timers.NEXT_ITERATION);
         assertThat(run).hasSize(1_025);
 
         time.passMillis(1);
