@@ -400,7 +400,7 @@ final class SocketLink {
         @Override
         public Boolean failure(ServerMessage.Failure message) {
             message.id().flatMap(calls::remove).ifPresent(call -> call.refuse(message.failure()));
-            return message.failure().code() == ErrorCode.UNAVAILABLE && !LockFailures.isOfFormat(message.failure());
+            return message.failure().code() == ErrorCode.UNAVAILABLE && !LockFailures.isFormatTooOld(message.failure());
         }
 
         @Override

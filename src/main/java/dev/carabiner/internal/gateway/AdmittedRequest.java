@@ -1,6 +1,6 @@
 package dev.carabiner.internal.gateway;
 
-import dev.carabiner.internal.protocol.Upkeep;
+import dev.carabiner.internal.protocol.RenewalsAndReleases;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Objects;
@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
  * @param target the target as the client sent it, below the path at which the router is mounted.
  *     Routes take names from it, never from the context, whose paths are normalised
  * @param base the path of the router as clients see it, without a slash at the end
- * @param rates has counted the request already, unless it is {@link Upkeep}
+ * @param rates has counted the request already, unless it is {@link RenewalsAndReleases}
  */
 public record AdmittedRequest(
         RoutingContext context,

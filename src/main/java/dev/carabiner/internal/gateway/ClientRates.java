@@ -2,7 +2,7 @@ package dev.carabiner.internal.gateway;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
-import dev.carabiner.internal.protocol.Upkeep;
+import dev.carabiner.internal.protocol.RenewalsAndReleases;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.Map;
@@ -75,7 +75,7 @@ public final class ClientRates {
         this.upkeep = perSecond.isPresent() ? Optional.of(new UpkeepCharges(this)) : Optional.empty();
     }
 
-    /** Returns what counts {@link Upkeep}; empty if there is no limit. */
+    /** Returns what counts {@link RenewalsAndReleases}; empty if there is no limit. */
     public Optional<UpkeepCharges> upkeep() {
         return upkeep;
     }

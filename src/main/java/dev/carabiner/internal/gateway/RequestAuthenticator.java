@@ -6,7 +6,7 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.access.Authenticator;
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.protocol.BadRequests;
-import dev.carabiner.internal.protocol.Upkeep;
+import dev.carabiner.internal.protocol.RenewalsAndReleases;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
@@ -100,7 +100,7 @@ public final class RequestAuthenticator {
     }
 
     /**
-     * Finds out who has sent a request, and counts the request. The {@link Upkeep} of a known caller
+     * Finds out who has sent a request, and counts the request. The {@link RenewalsAndReleases} of a known caller
      * is left to its route.
      *
      * @throws OperationFailure {@code too_many}
@@ -114,7 +114,8 @@ public final class RequestAuthenticator {
         boolean known = sender.caller().isPresent();
         if (known && opensSocket(target.segments())) {
             rates.takeLogin(sender.key(), now);
-        } else if (!known || !Upkeep.isRoute(context.request().method().name(), target.segments())) {
+        } else if (!known
+                || !RenewalsAndReleases.isRoute(context.request().method().name(), target.segments())) {
             rates.take(sender.key(), now);
         }
         return sender;

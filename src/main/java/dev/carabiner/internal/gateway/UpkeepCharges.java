@@ -3,15 +3,15 @@ package dev.carabiner.internal.gateway;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.protocol.RenewalsAndReleases;
 import dev.carabiner.internal.protocol.RenewedAll;
-import dev.carabiner.internal.protocol.Upkeep;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Counts {@link Upkeep} against the rate afterwards, when its outcome shows whether it was needed.
+ * Counts {@link RenewalsAndReleases} against the rate afterwards, when its outcome shows whether it was needed.
  * A due renewal, the end of a lease or a wait, and what the member could not serve are free. May be
  * used by several threads at once.
  */
@@ -22,12 +22,12 @@ public final class UpkeepCharges {
     /**
      * One request for upkeep.
      *
-     * @param leases as {@link Upkeep#leases} returns them
+     * @param leases as {@link RenewalsAndReleases#leases} returns them
      */
     public record Item(ClientKey client, String op, List<String> leases) {
         /** Reads a request. */
         public static Item of(ClientKey client, String op, JsonObject args) {
-            return new Item(client, op, Upkeep.leases(op, args));
+            return new Item(client, op, RenewalsAndReleases.leases(op, args));
         }
     }
 
@@ -49,7 +49,8 @@ public final class UpkeepCharges {
         long[] needed = item.leases.stream()
                 .mapToLong(lease -> known.hash(item.client, lease))
                 .distinct()
-                .filter(hash -> known.isIdle(hash) && (!Upkeep.renews(item.op) || known.isDue(hash, millis(nowNanos))))
+                .filter(hash -> known.isIdle(hash)
+                        && (!RenewalsAndReleases.renews(item.op) || known.isDue(hash, millis(nowNanos))))
                 .toArray();
         if (needed.length == 0 || 2 * needed.length < item.leases.size()) {
             return false;
@@ -67,7 +68,7 @@ public final class UpkeepCharges {
 
     /** Notes the result of an acquire. */
     public void granted(ClientKey client, JsonObject grant, long nowNanos) {
-        Upkeep.lease(grant).ifPresent(lease -> known.granted(known.hash(client, lease), millis(nowNanos)));
+        RenewalsAndReleases.lease(grant).ifPresent(lease -> known.granted(known.hash(client, lease), millis(nowNanos)));
     }
 
     /**
@@ -99,7 +100,7 @@ public final class UpkeepCharges {
         if (outcome.failed()) {
             return noteFailure(hash, outcome.cause());
         }
-        if (Upkeep.renews(op)) {
+        if (RenewalsAndReleases.renews(op)) {
             return known.renewed(hash, outcome.result().getLong("ttl"), nowMillis);
         }
         if (op.equals(Op.LOCK_DOWNGRADE.label())) {
@@ -113,7 +114,7 @@ public final class UpkeepCharges {
     }
 
     private boolean noteInBulk(long hash, RenewedAll.Outcome outcome, long nowMillis) {
-        return outcome instanceof RenewedAll.Kept kept
+        return outcome instanceof RenewedAll.Succeeded kept
                 ? known.renewed(hash, kept.ttlMillis(), nowMillis)
                 : noteFailure(hash, ((RenewedAll.Failed) outcome).why());
     }

@@ -3,7 +3,7 @@ package dev.carabiner.internal.operations;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.timing.Pacer;
 import dev.carabiner.internal.ports.Timers;
-import dev.carabiner.internal.protocol.Upkeep;
+import dev.carabiner.internal.protocol.RenewalsAndReleases;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
@@ -41,8 +41,8 @@ final class CallIntake {
             pacer.run(1, call);
             return;
         }
-        List<String> leases = Upkeep.leases(op, args);
-        if (Upkeep.includes(op) && leases.stream().noneMatch(queuedByLease::containsKey)) {
+        List<String> leases = RenewalsAndReleases.leases(op, args);
+        if (RenewalsAndReleases.includes(op) && leases.stream().noneMatch(queuedByLease::containsKey)) {
             call.run();
             return;
         }

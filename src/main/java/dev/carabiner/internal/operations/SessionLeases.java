@@ -122,7 +122,7 @@ public final class SessionLeases {
                 calls.add(
                         renew(new RenewArgs(lease.lock(), lease.leaseId(), lease.token(), Optional.empty()), principal)
                                 .andThen(result -> outcomes[index] = result.succeeded()
-                                        ? new RenewedAll.Kept(
+                                        ? new RenewedAll.Succeeded(
                                                 result.result().ttl().toMillis())
                                         : failed(result.cause())));
             }
@@ -146,7 +146,7 @@ public final class SessionLeases {
         LeaseKey key = renewal.grant().key();
         if (reply instanceof LockReply.Renewed renewed) {
             subscriptions.renewed(key, renewal.sequence(), renewed.token(), renewed.ttlMillis());
-            return new RenewedAll.Kept(renewed.ttlMillis());
+            return new RenewedAll.Succeeded(renewed.ttlMillis());
         }
         OperationFailure failure = RefusalErrors.of((LockReply.Refused) reply, Principal.ANYBODY);
         onFailure(key, renewal.sequence(), failure);

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BadRequests {
     /** How many UTF-16 units of a value to show: enough to recognise it, too few to flood a log. */
-    private static final int SHOWN = 64;
+    private static final int SHOWN_LIMIT = 64;
 
     private BadRequests() {}
 
@@ -57,11 +57,11 @@ public final class BadRequests {
 
     /** The first 64 characters of a text, with those replaced that disturb a terminal or log. */
     public static String printable(String text) {
-        boolean cut = text.length() > SHOWN;
+        boolean cut = text.length() > SHOWN_LIMIT;
         // If the cut splits a surrogate pair, the remaining half is replaced as unprintable.
-        String kept = cut ? text.substring(0, SHOWN) : text;
-        StringBuilder shown = new StringBuilder(kept.length() + 1);
-        kept.codePoints().map(c -> prints(c) ? c : 0xFFFD).forEach(shown::appendCodePoint);
+        String head = cut ? text.substring(0, SHOWN_LIMIT) : text;
+        StringBuilder shown = new StringBuilder(head.length() + 1);
+        head.codePoints().map(c -> prints(c) ? c : 0xFFFD).forEach(shown::appendCodePoint);
         return cut ? shown.append('…').toString() : shown.toString();
     }
 

@@ -27,7 +27,7 @@ public final class LockFailures {
     /**
      * Whether an error is one of {@link #needsFormat}: the member is healthy, and has done nothing.
      */
-    public static boolean isOfFormat(OperationFailure failure) {
+    public static boolean isFormatTooOld(OperationFailure failure) {
         return failure.details().containsKey(FORMAT);
     }
 

@@ -21,7 +21,7 @@ public record RenewedAll(List<Outcome> outcomes) {
     public sealed interface Outcome {}
 
     /** The lease was renewed, with this time to live. */
-    public record Kept(long ttlMillis) implements Outcome {}
+    public record Succeeded(long ttlMillis) implements Outcome {}
 
     /** The lease was not renewed, or that is not known. */
     public record Failed(OperationFailure why) implements Outcome {}
@@ -36,32 +36,32 @@ public record RenewedAll(List<Outcome> outcomes) {
      * @throws OperationFailure {@code unavailable} if that is the outcome for each lease. A client
      *     may then try another member
      */
-    public JsonObject toJson(RenewAllArgs asked) {
+    public JsonObject toJson(RenewAllArgs args) {
         if (outcomes.stream()
                 .allMatch(one -> one instanceof Failed failed && failed.why().code() == ErrorCode.UNAVAILABLE)) {
             throw ((Failed) outcomes.get(0)).why();
         }
-        Optional<Kept> usual = outcomes.stream()
-                .filter(Kept.class::isInstance)
-                .map(Kept.class::cast)
+        Optional<Succeeded> usual = outcomes.stream()
+                .filter(Succeeded.class::isInstance)
+                .map(Succeeded.class::cast)
                 .findFirst();
         JsonArray others = new JsonArray();
         JsonArray failures = new JsonArray();
         for (int i = 0; i < outcomes.size(); i++) {
             if (outcomes.get(i) instanceof Failed failed) {
-                failures.add(entry(asked, i).put("error", failed.why().toJson()));
-            } else if (outcomes.get(i) instanceof Kept kept
-                    && kept.ttlMillis() != usual.orElseThrow().ttlMillis()) {
-                others.add(entry(asked, i).put("ttl", kept.ttlMillis()));
+                failures.add(entry(args, i).put("error", failed.why().toJson()));
+            } else if (outcomes.get(i) instanceof Succeeded renewed
+                    && renewed.ttlMillis() != usual.orElseThrow().ttlMillis()) {
+                others.add(entry(args, i).put("ttl", renewed.ttlMillis()));
             }
         }
         JsonObject json = new JsonObject().put("renewed", outcomes.size() - failures.size());
-        usual.ifPresent(kept -> json.put("ttl", kept.ttlMillis()));
+        usual.ifPresent(renewed -> json.put("ttl", renewed.ttlMillis()));
         return json.put("otherTtl", others).put("failed", failures);
     }
 
-    private static JsonObject entry(RenewAllArgs asked, int index) {
-        LeaseArgs lease = asked.leases().get(index);
+    private static JsonObject entry(RenewAllArgs args, int index) {
+        LeaseArgs lease = args.leases().get(index);
         return JsonObject.of(
                 "index",
                 index,
@@ -73,10 +73,10 @@ public record RenewedAll(List<Outcome> outcomes) {
 
     /** Reads the response to a request for {@code count} leases. */
     public static RenewedAll parse(JsonObject json, int count) {
-        List<Outcome> outcomes = new ArrayList<>(Collections.nCopies(count, new Kept(json.getLong("ttl", 0L))));
+        List<Outcome> outcomes = new ArrayList<>(Collections.nCopies(count, new Succeeded(json.getLong("ttl", 0L))));
         for (Object item : json.getJsonArray("otherTtl")) {
             JsonObject other = (JsonObject) item;
-            outcomes.set(other.getInteger("index"), new Kept(other.getLong("ttl")));
+            outcomes.set(other.getInteger("index"), new Succeeded(other.getLong("ttl")));
         }
         for (Object item : json.getJsonArray("failed")) {
             JsonObject failed = (JsonObject) item;

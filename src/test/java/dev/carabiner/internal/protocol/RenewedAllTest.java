@@ -22,9 +22,9 @@ final class RenewedAllTest {
     void toJson_listsOnlyWhatDiffers_andReadsBack() {
         RenewedAll all = new RenewedAll(List.of(
                 new RenewedAll.Failed(new OperationFailure(ErrorCode.LOST, "gone")),
-                new RenewedAll.Kept(30_000),
-                new RenewedAll.Kept(5_000),
-                new RenewedAll.Kept(30_000)));
+                new RenewedAll.Succeeded(30_000),
+                new RenewedAll.Succeeded(5_000),
+                new RenewedAll.Succeeded(30_000)));
         RenewAllArgs asked = args(Collections.nCopies(4, LEASE));
 
         JsonObject json = new JsonObject(all.toJson(asked).encode());

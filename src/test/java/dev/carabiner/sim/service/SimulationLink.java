@@ -135,7 +135,7 @@ final class SimulationLink implements LockLink {
 
     private static Future<Long> ttlOf(Future<RenewedAll> answer, int index) {
         return answer.map(all -> all.outcomes().get(index))
-                .compose(one -> one instanceof RenewedAll.Kept kept
+                .compose(one -> one instanceof RenewedAll.Succeeded kept
                         ? Future.succeededFuture(kept.ttlMillis())
                         : Future.failedFuture(((RenewedAll.Failed) one).why()));
     }

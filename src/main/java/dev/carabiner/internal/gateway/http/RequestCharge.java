@@ -5,13 +5,13 @@ import dev.carabiner.internal.gateway.AdmittedRequest;
 import dev.carabiner.internal.gateway.ClientKey;
 import dev.carabiner.internal.gateway.UpkeepCharges;
 import dev.carabiner.internal.protocol.Op;
-import dev.carabiner.internal.protocol.Upkeep;
+import dev.carabiner.internal.protocol.RenewalsAndReleases;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Counts the {@link Upkeep} that arrives over HTTP, which the checks at the entry leave out. */
+/** Counts the {@link RenewalsAndReleases} that arrives over HTTP, which the checks at the entry leave out. */
 final class RequestCharge {
     private RequestCharge() {}
 
@@ -28,7 +28,7 @@ final class RequestCharge {
         if (op == Op.LOCK_ACQUIRE) {
             return call.get().onSuccess(grant -> charges.granted(client, grant, System.nanoTime()));
         }
-        if (!Upkeep.includes(op.label())) {
+        if (!RenewalsAndReleases.includes(op.label())) {
             return call.get();
         }
         UpkeepCharges.Item item = UpkeepCharges.Item.of(client, op.label(), args);
@@ -41,7 +41,7 @@ final class RequestCharge {
 
     /** Counts upkeep that was refused before it became a call, and returns the failure to answer with. */
     static Throwable refused(AdmittedRequest request, Op op, Throwable cause) {
-        return Upkeep.includes(op.label()) ? take(request).orElse(cause) : cause;
+        return RenewalsAndReleases.includes(op.label()) ? take(request).orElse(cause) : cause;
     }
 
     private static Optional<Throwable> take(AdmittedRequest request) {

@@ -4,7 +4,7 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.gateway.ws.ReadBackpressure.Reason;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;
-import dev.carabiner.internal.protocol.Upkeep;
+import dev.carabiner.internal.protocol.RenewalsAndReleases;
 
 /**
  * Bounds the requests in flight on one socket. A wait may take an hour, so waits have their own
@@ -40,7 +40,7 @@ final class InFlightLimit {
      * @throws OperationFailure {@code too_many} for a wait over the limit
      */
     Runnable begin(Subprotocol.Request request) {
-        if (Upkeep.includes(request.op())) {
+        if (RenewalsAndReleases.includes(request.op())) {
             return beginRenewalOrRelease();
         }
         return isWait(request) ? beginWait() : beginOrdinary();

@@ -1,8 +1,8 @@
 package dev.carabiner.internal.gateway.ws;
 
 import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.protocol.RenewalsAndReleases;
 import dev.carabiner.internal.protocol.RequestFrame;
-import dev.carabiner.internal.protocol.Upkeep;
 import dev.carabiner.internal.protocol.WholeNumber;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -46,7 +46,7 @@ final class QueuedMessage {
         this.sinceNanos = nowNanos;
         this.waitMillis = WholeNumber.of(args.getValue("wait")).orElse(0L);
         this.kind = kindOf(parsed.op(), waitMillis);
-        this.leases = Upkeep.leases(parsed.op(), args);
+        this.leases = RenewalsAndReleases.leases(parsed.op(), args);
         this.lock = isAcquire() && args.getValue("lock") instanceof String name ? name : "";
         long chars = leases.stream().mapToLong(String::length).sum() + text.length() + lock.length();
         this.bytes = Character.BYTES * chars + OVERHEAD_BYTES * (1L + leases.size());
@@ -71,6 +71,6 @@ final class QueuedMessage {
         if (op.equals(RequestFrame.PING)) {
             return Kind.PING;
         }
-        return Upkeep.includes(op) ? Kind.RENEWAL_OR_RELEASE : Kind.OTHER;
+        return RenewalsAndReleases.includes(op) ? Kind.RENEWAL_OR_RELEASE : Kind.OTHER;
     }
 }

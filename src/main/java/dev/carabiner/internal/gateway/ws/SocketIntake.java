@@ -7,8 +7,8 @@ import dev.carabiner.internal.gateway.ws.QueuedMessage.Kind;
 import dev.carabiner.internal.gateway.ws.ReadBackpressure.Reason;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.protocol.RenewalsAndReleases;
 import dev.carabiner.internal.protocol.RequestFrame;
-import dev.carabiner.internal.protocol.Upkeep;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -180,7 +180,7 @@ final class SocketIntake {
             beginLogin(message, rates.borrow(principal.key(), System.nanoTime()));
         } else if (message.op().equals(RequestFrame.AUTH)) {
             beginLogin(message, rates.borrowLogin(principal.key(), System.nanoTime()));
-        } else if (Upkeep.includes(message.op())) {
+        } else if (RenewalsAndReleases.includes(message.op())) {
             readRenewalOrRelease(text, message);
         } else if (backlog.isEmpty() && mayAdmit(Kind.OTHER)) {
             payAndBegin(message, RequestAdmission.PAID);
@@ -224,7 +224,7 @@ final class SocketIntake {
         if (queued.leases.stream().noneMatch(backlog::containsLease)
                 && rates.upkeep().map(charges -> charges.tryPass(item, now)).orElse(true)) {
             outlet.begin(message, new RequestAdmission(0, 0, queued.cancelled));
-        } else if (Upkeep.renews(message.op())
+        } else if (RenewalsAndReleases.renews(message.op())
                 || isOfLiveLease(queued)
                 || queued.leases.stream().noneMatch(backlog::hasOrdinaryAcquire)) {
             backlog.addUrgent(queued);

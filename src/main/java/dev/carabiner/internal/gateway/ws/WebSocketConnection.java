@@ -13,8 +13,8 @@ import dev.carabiner.internal.gateway.ws.ReadBackpressure.Reason;
 import dev.carabiner.internal.operations.Session;
 import dev.carabiner.internal.operations.Session.Close;
 import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.protocol.RenewalsAndReleases;
 import dev.carabiner.internal.protocol.RequestFrame;
-import dev.carabiner.internal.protocol.Upkeep;
 import dev.carabiner.internal.vertx.Channels;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
@@ -279,7 +279,7 @@ final class WebSocketConnection {
             Subprotocol.Request request,
             RequestAdmission admission,
             Future<JsonObject> outcome) {
-        if (Upkeep.includes(request.op())) {
+        if (RenewalsAndReleases.includes(request.op())) {
             UpkeepCharges.Item item = UpkeepCharges.Item.of(principal.key(), request.op(), request.args());
             outcome.onComplete(done -> charges.settle(item, admission.rateTokens(), done, System.nanoTime()));
         } else if (request.op().equals(Op.LOCK_ACQUIRE.label())) {

@@ -323,7 +323,7 @@ public final class Acquisition implements LockRequest {
         unknown |= ServiceErrors.isRetried(failure);
         boolean waiting = context.nanoTime() - deadlineNanos < 0;
         Optional<Duration> retryAfter = LockFailures.retryAfter(failure);
-        if (request.otherLimits() && failure instanceof OperationFailure error && LockFailures.isOfFormat(error)) {
+        if (request.otherLimits() && failure instanceof OperationFailure error && LockFailures.isFormatTooOld(error)) {
             fail(ServiceErrors.forCaller(failure)); // Retries would hide the need to upgrade.
         } else if (code == ErrorCode.UNAVAILABLE) {
             unknown = true;

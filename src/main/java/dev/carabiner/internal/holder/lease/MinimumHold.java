@@ -46,6 +46,7 @@ record MinimumHold(HolderContext context, LockLink link, LeaseKey key, LinkedLea
     /** Whether the member is of format 3, or some other member of its cluster is. */
     private static boolean isTooOld(Throwable failure) {
         return failure instanceof OperationFailure refused
-                && (LockFailures.isOfFormat(refused) || ErrorDetails.of(refused).isUnknown("after"));
+                && (LockFailures.isFormatTooOld(refused)
+                        || ErrorDetails.of(refused).isUnknown("after"));
     }
 }

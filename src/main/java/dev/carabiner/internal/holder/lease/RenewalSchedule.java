@@ -255,7 +255,7 @@ public final class RenewalSchedule {
             GrantId first = entries.get(0).grant;
             Future<RenewedAll> response = entries.size() == 1
                     ? link.renew(first.key(), first.token())
-                            .map(ttl -> new RenewedAll(List.of(new RenewedAll.Kept(ttl))))
+                            .map(ttl -> new RenewedAll(List.of(new RenewedAll.Succeeded(ttl))))
                     : link.renewAll(entries.stream().map(entry -> entry.grant).toList());
             response.onComplete(outcome -> context.run(() -> onResponse(outcome)));
         }
@@ -271,7 +271,7 @@ public final class RenewalSchedule {
                 Entry entry = entries.get(i);
                 if (response.failed()) {
                     failed(entry, response.cause());
-                } else if (response.result().outcomes().get(i) instanceof RenewedAll.Kept renewed) {
+                } else if (response.result().outcomes().get(i) instanceof RenewedAll.Succeeded renewed) {
                     entry.listener.renewed(sentNanos, renewed.ttlMillis());
                 } else if (response.result().outcomes().get(i) instanceof RenewedAll.Failed failed) {
                     failed(entry, failed.why());

@@ -36,7 +36,7 @@ public final class ServiceErrors {
     static boolean hadNoEffect(Throwable failure) {
         return failure instanceof OperationFailure refused
                 && !isRetried(refused)
-                && (code(refused) != ErrorCode.UNAVAILABLE || LockFailures.isOfFormat(refused));
+                && (code(refused) != ErrorCode.UNAVAILABLE || LockFailures.isFormatTooOld(refused));
     }
 
     /** The failure as the caller gets it. */

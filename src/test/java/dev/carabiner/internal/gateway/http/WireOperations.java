@@ -188,8 +188,8 @@ public final class WireOperations implements Operations {
     private static JsonObject renewedAll() {
         LeaseArgs lease = new LeaseArgs(LOCK, LEASE, Optional.empty());
         return new RenewedAll(List.of(
-                        new RenewedAll.Kept(TTL.toMillis()),
-                        new RenewedAll.Kept(5_000),
+                        new RenewedAll.Succeeded(TTL.toMillis()),
+                        new RenewedAll.Succeeded(5_000),
                         new RenewedAll.Failed(failed(ErrorCode.LOST))))
                 .toJson(new RenewAllArgs(List.of(lease, lease, lease)));
     }

@@ -11,7 +11,7 @@ import java.util.Set;
  * Recognises renewals, releases, cancels and downgrades, which may pass acquires under the ordering
  * rule (see the page Architecture).
  */
-public final class Upkeep {
+public final class RenewalsAndReleases {
     private static final Set<String> OPS = Set.of(
             Op.LOCK_RENEW.label(),
             Op.LOCK_RENEW_ALL.label(),
@@ -21,7 +21,7 @@ public final class Upkeep {
     private static final Set<String> LAST_SEGMENTS = Set.of("renew", "release", "cancel", "downgrade");
     private static final List<String> BULK_PATH = List.of("v1", "leases", "renew");
 
-    private Upkeep() {}
+    private RenewalsAndReleases() {}
 
     public static boolean includes(String op) {
         return OPS.contains(op);
