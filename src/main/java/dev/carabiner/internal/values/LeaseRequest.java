@@ -91,7 +91,7 @@ public record LeaseRequest(
      * Whether one lock can serve both requests: as a semaphore whose limits agree, or for readers
      * and writers, but not as a mix.
      */
-    public boolean fitsBeside(LeaseRequest other) {
+    public boolean canUseSameLockAs(LeaseRequest other) {
         return (mode == LockMode.PERMIT) == (other.mode == LockMode.PERMIT)
                 && (limit == other.limit || otherLimits || other.otherLimits);
     }

@@ -179,7 +179,7 @@ final class Acquires {
     /** Refuses a request whose mode or limit conflicts with the holders or the older waits. */
     private Optional<LockReply.Refused> modeConflict(LeaseRequest request, Optional<Ticket> ticket) {
         Optional<LockReply.Refused> refused = grants.inUseBefore(request.key().lock(), ticket)
-                .filter(other -> !other.fitsBeside(request))
+                .filter(other -> !other.canUseSameLockAs(request))
                 .map(Refusals::inUse);
         return refused.isPresent() || !request.fixesLimit()
                 ? refused
@@ -190,7 +190,7 @@ final class Acquires {
 
     private Optional<Waiter> firstConflictingWait(LeaseRequest request) {
         LockName lock = request.key().lock();
-        Predicate<Waiter> conflicts = waiter -> !waiter.request.fitsBeside(request);
+        Predicate<Waiter> conflicts = waiter -> !waiter.request.canUseSameLockAs(request);
         return soft.waits.head(lock).filter(conflicts).or(() -> soft.waits
                 .firstWithFixedLimit(lock)
                 .filter(conflicts));

@@ -129,7 +129,7 @@ public record ShardState(
         check(lease.key().lock().equals(lock), "a lease stands under its own lock");
         check(lease.token().compareTo(before) > 0, "tokens of a lock rise");
         check(lease.token().compareTo(lastToken) <= 0, "no token beyond the last");
-        check(lease.request().fitsBeside(held.get(0).request()), "modes of a lock fit");
+        check(lease.request().canUseSameLockAs(held.get(0).request()), "modes of a lock fit");
         check(at == 0 || lease.request().mode() != LockMode.EXCLUSIVE, "no exclusive holder beside shared ones");
     }
 
