@@ -50,7 +50,7 @@ public final class Carabiner {
     /**
      * How many ports the gateway tries, from the default port upwards, if the options name no port.
      */
-    private static final int PORTS_TRIED = 100;
+    private static final int PORT_SEARCH_LIMIT = 100;
 
     /** How often the gateway checks whether the certificate files have changed. */
     private static final Duration CERTIFICATE_CHECK_INTERVAL = Duration.ofSeconds(5);
@@ -72,7 +72,7 @@ public final class Carabiner {
         this.service = service;
         this.gateways = gateways;
         this.http = http;
-        this.locks = service.locks(ObservedOperations.behind(Gateway.JAVA, service.operations(), observer)::told);
+        this.locks = service.locks(ObservedOperations.behind(Gateway.JAVA, service.operations(), observer)::observe);
         this.stopped = service.stopped().map(Stopped::of); // Mapped once: this future lives as long as the member.
         this.keyed = new Keyed(service::keyed, locks);
         this.ring = new Ring(vertx, service.name(), service::ring);
@@ -125,7 +125,7 @@ public final class Carabiner {
                 .withClusterManager(manager)
                 .buildClustered()
                 .onFailure(opened::fail)
-                .onSuccess(vertx -> closingOnFailure(vertx, openGateways(vertx, options, tls), opened));
+                .onSuccess(vertx -> closeOnFailure(vertx, openGateways(vertx, options, tls), opened));
         return opened.future();
     }
 
@@ -145,26 +145,26 @@ public final class Carabiner {
             closed.succeed();
         });
         MemberService service = MemberService.of(vertx, observation.locks());
-        Readiness readiness = () -> Future.succeededFuture(new Readiness.Verdict(service.objections()));
-        GatewayInstrumentation watch = observation.watch(service::stats);
-        return Gateways.open(vertx, service.operations(), readiness, gatewaySettings(options, tls), watch)
+        Readiness readiness = () -> Future.succeededFuture(new Readiness.Verdict(service.reasonsNotReady()));
+        GatewayInstrumentation instrumentation = observation.watch(service::stats);
+        return Gateways.open(vertx, service.operations(), readiness, gatewaySettings(options, tls), instrumentation)
                 .map(gateways -> {
                     Carabiner opened = new Carabiner(
                             vertx,
                             service,
                             gateways,
-                            options.http().port().map(asked -> url(options, gateways.actualPort())),
+                            options.http().port().map(configured -> url(options, gateways.actualPort())),
                             observation.gateways());
                     // If the application closes Vert.x directly, callers of these locks would
                     // otherwise wait for ever.
                     service.whenLeaving(() ->
                             opened.keyed.close().eventually(opened.locks::close).andThen(closed -> service.endKeyed()));
-                    service.whenDrained(() -> opened.close().onFailure(Carabiner::noteFailure));
+                    service.whenDrained(() -> opened.close().onFailure(Carabiner::logShutdownFailure));
                     return opened;
                 });
     }
 
-    private static void noteFailure(Throwable failure) {
+    private static void logShutdownFailure(Throwable failure) {
         LOG.log(System.Logger.Level.WARNING, "drained, but did not shut down gracefully", failure);
     }
 
@@ -172,8 +172,8 @@ public final class Carabiner {
         CarabinerOptions.Http http = options.http();
         OptionalInt port = http.port().stream().mapToInt(Port::number).findFirst();
         int range = http.port()
-                .filter(asked -> !asked.named() && !asked.isAny())
-                .map(asked -> Math.min(PORTS_TRIED, 65_536 - asked.number()))
+                .filter(configured -> !configured.named() && !configured.isAny())
+                .map(configured -> Math.min(PORT_SEARCH_LIMIT, 65_536 - configured.number()))
                 .orElse(1);
         return new GatewaySettings(
                 http.host(),
@@ -209,7 +209,7 @@ public final class Carabiner {
             return Future.failedFuture(new IllegalStateException("member: closed (expected: an open one)"));
         }
         Promise<Carabiner> joined = Promise.promise();
-        closingOnFailure(vertx, service.join(http).map(in -> this), joined);
+        closeOnFailure(vertx, service.join(http).map(in -> this), joined);
         return joined.future();
     }
 
@@ -217,7 +217,7 @@ public final class Carabiner {
      * Reports the outcome through a promise without a context: a promise that belongs to a Vert.x
      * context does not complete once that Vert.x is closed.
      */
-    private static <T> void closingOnFailure(Vertx vertx, Future<T> step, Promise<T> outcome) {
+    private static <T> void closeOnFailure(Vertx vertx, Future<T> step, Promise<T> outcome) {
         step.onSuccess(outcome::complete)
                 .onFailure(failure -> vertx.close().onComplete(closed -> outcome.fail(failure)));
     }

@@ -64,18 +64,18 @@ public final class Keyed {
     private static final Duration LEASE_TTL = Duration.ofSeconds(10);
     private static final Duration HANDOVER_WAIT_LIMIT = Duration.ofSeconds(3);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
-    private static final int SHARDS = 4096;
+    private static final int SHARD_LIMIT = 4096;
 
     /**
      * The prefix of the lock names of shards. It keeps them apart from the application's own locks:
      * if an application locked {@code orders/3} for another purpose, shard 3 of {@code orders}
      * would never run, or the application would wait for ever.
      */
-    private static final String SHARD_LOCKS = "carabiner.shards/";
+    private static final String SHARD_LOCK_PREFIX = "carabiner.shards/";
 
     private final Supplier<KeyedMessaging> messaging;
     private final LinkedLocks locks;
-    private final Set<ShardLoops> works = ConcurrentHashMap.newKeySet();
+    private final Set<ShardLoops> shardGroups = ConcurrentHashMap.newKeySet();
 
     /**
      * @param messaging supplies the messaging of this member; throws until the member has joined
@@ -130,7 +130,8 @@ public final class Keyed {
      */
     @SuppressWarnings("unchecked") // As on the event bus: sender and handler agree on what the reply is.
     public <R> Future<Message<R>> request(String address, String key, @Nullable Object body, DeliveryOptions options) {
-        return (Future<Message<R>>) (Future<?>) messaging.get().request(address, key, body, options, Keyed::explained);
+        return (Future<Message<R>>)
+                (Future<?>) messaging.get().request(address, key, body, options, Keyed::toKeyedException);
     }
 
     /**
@@ -149,7 +150,7 @@ public final class Keyed {
      *     an empty body, even if the caller ignores the future.
      */
     public Future<Void> send(String address, String key, @Nullable Object body, DeliveryOptions options) {
-        return messaging.get().send(address, key, body, options, Keyed::explained);
+        return messaging.get().send(address, key, body, options, Keyed::toKeyedException);
     }
 
     /**
@@ -169,7 +170,7 @@ public final class Keyed {
         PartitionLocks names = PartitionLocks.ofEntities(name, options.partitions());
         Objects.requireNonNull(factory, "factory: null (expected: a function that loads an entity)");
         LockOptions leases = LockOptions.defaults().withTtl(options.ttl());
-        EntityMessaging entities = new EntityMessaging(messaging.get(), name, options, Keyed::explained);
+        EntityMessaging entities = new EntityMessaging(messaging.get(), name, options, Keyed::toKeyedException);
         entities.host(factory, delivery -> new KeyedMessage<>(new Delivered(delivery)), host -> locks.groups()
                 .join(names, leases, host));
         return entities;
@@ -183,7 +184,7 @@ public final class Keyed {
     /** Sends to the entities of this name, and hosts none. */
     public Entities entities(String name) {
         PartitionLocks unused = PartitionLocks.ofEntities(name, 1); // Checks the name.
-        return new EntityMessaging(messaging.get(), name, EntityOptions.defaults(), Keyed::explained);
+        return new EntityMessaging(messaging.get(), name, EntityOptions.defaults(), Keyed::toKeyedException);
     }
 
     /**
@@ -216,61 +217,62 @@ public final class Keyed {
      * loses its shards sooner.
      */
     public ShardWork shards(String name, int count, Duration ttl, ShardHandler handler) {
-        if (count < 1 || count > SHARDS) {
-            throw new IllegalArgumentException("count: " + count + " (expected: 1 to " + SHARDS + ")");
+        if (count < 1 || count > SHARD_LIMIT) {
+            throw new IllegalArgumentException("count: " + count + " (expected: 1 to " + SHARD_LIMIT + ")");
         }
         LockName unused = new LockName(lockOf(name, count - 1)); // Throws here, not later in each shard.
-        KeyedMessaging here = messaging.get();
+        KeyedMessaging joined = messaging.get();
         // Short waits: a member that no longer owns a shard soon stops waiting for its lease.
         LockOptions options = LockOptions.defaults().withTtl(ttl).waitingFor(HANDOVER_WAIT_LIMIT);
-        ShardLoops work = new ShardLoops(here.context(), count, (shard, timers) -> {
+        ShardLoops work = new ShardLoops(joined.context(), count, (shard, timers) -> {
             String key = name + "/" + shard;
-            ShardLoop.Ports ports = new ShardLoop.Ports(locks::acquireForWork, () -> here.owns(key), timers);
+            ShardLoop.Ports ports = new ShardLoop.Ports(locks::acquireForWork, () -> joined.owns(key), timers);
             return new ShardLoop(lockOf(name, shard), shard, options, handler, ports);
         });
-        works.add(work);
-        Runnable forget = here.onRingChange(work::reconcile);
+        shardGroups.add(work);
+        Runnable unsubscribe = joined.onRingChange(work::reconcile);
         ShardAlarm alarm = new ShardAlarm(
                 IntStream.range(0, count).mapToObj(shard -> lockOf(name, shard)).toList(),
-                () -> locks.groups().heldNames(SHARD_LOCKS + name + "/"),
-                shard -> here.ownerName(name + "/" + shard).orElse("nobody"),
-                new ContextTimers(here.context()));
-        Contexts.run(here.context(), alarm::begin, () -> {});
+                () -> locks.groups().heldNames(SHARD_LOCK_PREFIX + name + "/"),
+                shard -> joined.ownerName(name + "/" + shard).orElse("nobody"),
+                new ContextTimers(joined.context()));
+        Contexts.run(joined.context(), alarm::begin, () -> {});
         work.onClosed(() -> {
             alarm.end();
-            forget.run();
-            works.remove(work);
+            unsubscribe.run();
+            shardGroups.remove(work);
         });
         work.reconcile();
         return work;
     }
 
     private static String lockOf(String name, int shard) {
-        return SHARD_LOCKS + name + "/" + shard;
+        return SHARD_LOCK_PREFIX + name + "/" + shard;
     }
 
     /** Stops all shards on this member because it is leaving. Completes within 5 s. */
     Future<Void> close() {
-        List<Future<Void>> ends = works.stream().map(ShardLoops::close).toList();
+        List<Future<Void>> ends = shardGroups.stream().map(ShardLoops::close).toList();
         return ends.isEmpty()
                 ? Future.succeededFuture()
                 : Future.join(ends).<Void>mapEmpty().timeout(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private static Throwable explained(Throwable failure) {
-        if (failure instanceof OperationFailure ours) {
+    private static Throwable toKeyedException(Throwable failure) {
+        if (failure instanceof OperationFailure operationFailure) {
             KeyedException.Reason reason =
-                    switch (ours.code()) {
+                    switch (operationFailure.code()) {
                         case TIMEOUT -> KeyedException.Reason.TIMEOUT;
                         case TOO_LARGE -> KeyedException.Reason.TOO_LARGE;
                         default -> KeyedException.Reason.UNAVAILABLE;
                     };
-            long version = ours.details().getLong("ringVersion", 0L);
-            return new KeyedException(reason, ours.code().status(), String.valueOf(ours.getMessage()), version);
+            long version = operationFailure.details().getLong("ringVersion", 0L);
+            return new KeyedException(
+                    reason, operationFailure.code().status(), String.valueOf(operationFailure.getMessage()), version);
         }
-        if (failure instanceof ReplyException handlers) {
-            String text = String.valueOf(handlers.getMessage());
-            return new KeyedException(KeyedException.Reason.HANDLER, handlers.failureCode(), text, 0);
+        if (failure instanceof ReplyException handlerFailure) {
+            String text = String.valueOf(handlerFailure.getMessage());
+            return new KeyedException(KeyedException.Reason.HANDLER, handlerFailure.failureCode(), text, 0);
         }
         return failure;
     }

@@ -99,7 +99,7 @@ public final class Ring {
         private final Context context;
         private final Handler<RingChange> handler;
         private final MemberRing ring;
-        private final Runnable forget;
+        private final Runnable unsubscribe;
         private volatile boolean cancelled;
 
         // Owned by the context.
@@ -110,14 +110,14 @@ public final class Ring {
             this.handler = handler;
             this.ring = ring;
             this.last = ring.now();
-            this.forget = ring.onChange(this::wake);
+            this.unsubscribe = ring.onChange(this::wake);
         }
 
         void wake() {
-            Contexts.run(context, this::look, () -> {});
+            Contexts.run(context, this::reportChange, () -> {});
         }
 
-        private void look() {
+        private void reportChange() {
             MemberRing.Snapshot next = ring.now();
             if (next.version() > last.version() && !cancelled) {
                 RingChange change = RingChange.between(last, next);
@@ -129,7 +129,7 @@ public final class Ring {
         @Override
         public void cancel() {
             cancelled = true;
-            forget.run();
+            unsubscribe.run();
             Contexts.forget(context, this);
         }
 

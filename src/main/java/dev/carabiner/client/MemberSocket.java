@@ -121,13 +121,13 @@ final class MemberSocket {
             cutChannel(); // The client gave it up during the handshake.
             return;
         }
-        silence.heard(System.nanoTime());
+        silence.onReceived(System.nanoTime());
         Channels.joinWrites(Channels.of(socket).channel());
         listener.opened(this);
     }
 
     private void onFrame(WebSocketFrame frame) {
-        silence.heard(System.nanoTime());
+        silence.onReceived(System.nanoTime());
         if (frame.isClose() && !over) {
             // Reported now, not when the connection closes: that is up to the member, and takes
             // another round trip.

@@ -20,8 +20,8 @@ import java.util.Set;
 public final class CarabinerOptions {
     private static final Duration MAX_DURATION = Duration.ofDays(30);
     private static final Duration LONGEST_TIMEOUT = Duration.ofSeconds(10);
-    private static final int RATE_FOR_STRANGERS = 1_000;
-    private static final int RATE_FOR_SUBJECTS = 10_000;
+    private static final int UNAUTHENTICATED_RATE_LIMIT = 1_000;
+    private static final int AUTHENTICATED_RATE_LIMIT = 10_000;
     private static final String AUTO = "auto";
     private static final Set<String> ALL_ADDRESSES = Set.of("0.0.0.0", "::");
 
@@ -95,9 +95,9 @@ public final class CarabinerOptions {
                 settings.bytes(OptionKey.LIMITS_FRAME, 1 << 10, 16 << 20),
                 settings.bytes(OptionKey.LIMITS_BODY, 1 << 10, 64 << 20),
                 settings.integer(OptionKey.LIMITS_CONNECTIONS, 1, 1_000_000),
-                rate(settings, http, RATE_FOR_STRANGERS),
+                rate(settings, http, UNAUTHENTICATED_RATE_LIMIT),
                 settings.bytes(OptionKey.LIMITS_HEADERS, 1 << 10, 1 << 20));
-        this.subjectRate = rate(settings, http, RATE_FOR_SUBJECTS);
+        this.subjectRate = rate(settings, http, AUTHENTICATED_RATE_LIMIT);
         this.detection = detection(settings);
         this.log = new Log(
                 settings.oneOf(OptionKey.LOG_FORMAT, List.of("text", "json")),
@@ -184,11 +184,11 @@ public final class CarabinerOptions {
     }
 
     private static OptionalInt rate(Settings settings, Http http, int usual) {
-        boolean said = !settings.text(OptionKey.LIMITS_RATE).isEmpty();
+        boolean configured = !settings.text(OptionKey.LIMITS_RATE).isEmpty();
         // Without a port, an application serves the gateway, perhaps to remote clients.
         boolean local = http.isLoopback() && http.port().isPresent();
-        OptionalInt unsaid = local ? OptionalInt.empty() : OptionalInt.of(usual);
-        return said ? settings.integerOrNone(OptionKey.LIMITS_RATE, 1, 1_000_000) : unsaid;
+        OptionalInt byDefault = local ? OptionalInt.empty() : OptionalInt.of(usual);
+        return configured ? settings.integerOrNone(OptionKey.LIMITS_RATE, 1, 1_000_000) : byDefault;
     }
 
     private static Detection detection(Settings settings) {

@@ -48,7 +48,7 @@ public final class LockMetrics implements MeterBinder {
 
     @Override
     public void bindTo(MeterRegistry registry) {
-        locks.observe(new Bound(registry)::asked);
+        locks.observe(new Bound(registry)::onAcquire);
     }
 
     private final class Bound {
@@ -85,7 +85,7 @@ public final class LockMetrics implements MeterBinder {
             }
         }
 
-        private void asked(Future<List<LinkedLease>> acquire) {
+        private void onAcquire(Future<List<LinkedLease>> acquire) {
             Timer.Sample wait = Timer.start(registry);
             waiting.incrementAndGet();
             acquire.onSuccess(leases -> leases.forEach(this::granted)).onComplete(outcome -> {

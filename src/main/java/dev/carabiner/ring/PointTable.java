@@ -155,7 +155,7 @@ final class PointTable {
                 sorted[from] = (sorted[from] ^ Long.MIN_VALUE) & mask();
             }
             next[number] = edit.apply(next[number], sorted, from, to);
-            tellBefore(next, number);
+            updatePredecessors(next, number);
             to = from;
         }
         return new PointTable(next, width, newSize);
@@ -169,7 +169,7 @@ final class PointTable {
      * Updates the segments before this one with the owner that follows them. That is one segment,
      * and more if it has no points.
      */
-    private static void tellBefore(long[][] segments, int number) {
+    private static void updatePredecessors(long[][] segments, int number) {
         int first = Segment.first(segments[number]);
         int before = number;
         do {

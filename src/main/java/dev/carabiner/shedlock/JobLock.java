@@ -14,7 +14,8 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 /** The lease of one run of a job, until it is unlocked or extended. */
 final class JobLock extends AbstractSimpleLock {
     private static final long RETRY_DELAY_MILLIS = 250;
-    private static final Set<String> PASSING = Set.of(ErrorCode.UNAVAILABLE.label(), ErrorCode.TOO_MANY.label());
+    private static final Set<String> RETRYABLE_CODES =
+            Set.of(ErrorCode.UNAVAILABLE.label(), ErrorCode.TOO_MANY.label());
 
     private final BlockingLease lease;
 
@@ -79,7 +80,7 @@ final class JobLock extends AbstractSimpleLock {
                 lease.renew(ttl);
                 return;
             } catch (LockException failure) {
-                if (!PASSING.contains(failure.code())) {
+                if (!RETRYABLE_CODES.contains(failure.code())) {
                     throw failure;
                 }
                 Thread.sleep(RETRY_DELAY_MILLIS);

@@ -53,9 +53,9 @@ final class RestartingMember {
     int run() throws InterruptedException {
         OrderlyStop stop = OrderlyStop.arm(terminal, this::close, () -> ExitStatus.OK);
         try {
-            Optional<CarabinerOptions> next = live(options);
+            Optional<CarabinerOptions> next = runIncarnation(options);
             while (next.isPresent()) {
-                next = liveAnew(next.get());
+                next = restart(next.get());
             }
             return ExitStatus.OK;
         } catch (ExecutionException failure) {
@@ -82,12 +82,12 @@ final class RestartingMember {
      * times: the member was in the cluster with these settings before, so the obstacle is likely to
      * pass, and there may be no supervisor to start a new process.
      */
-    private Optional<CarabinerOptions> liveAnew(CarabinerOptions settings)
+    private Optional<CarabinerOptions> restart(CarabinerOptions settings)
             throws InterruptedException, ExecutionException, EndedException {
         for (int attempt = 1; ; attempt++) {
             TimeUnit.MILLISECONDS.sleep(PAUSES.get(attempt - 1).toMillis());
             try {
-                return live(settings);
+                return runIncarnation(settings);
             } catch (ExecutionException failure) {
                 if (attempt == PAUSES.size() || isMistaken(failure)) {
                     throw failure;
@@ -105,7 +105,7 @@ final class RestartingMember {
      * Runs one incarnation, from opening to close. Returns the settings for the next, if there is
      * to be one.
      */
-    private Optional<CarabinerOptions> live(CarabinerOptions settings)
+    private Optional<CarabinerOptions> runIncarnation(CarabinerOptions settings)
             throws InterruptedException, ExecutionException, EndedException {
         current = Carabiner.open(new VertxOptions(), settings);
         Carabiner member = await(current, () -> "opening the cluster port and looking for other members");

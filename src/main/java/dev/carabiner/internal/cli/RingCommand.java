@@ -106,6 +106,6 @@ final class RingCommand implements Callable<Integer> {
     }
 
     private void print(JsonObject json, List<String> lines) {
-        flags.show(terminal, json, told -> lines.forEach(terminal.out()::println));
+        flags.show(terminal, json, shown -> lines.forEach(terminal.out()::println));
     }
 }

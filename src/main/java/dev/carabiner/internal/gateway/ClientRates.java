@@ -30,10 +30,10 @@ public final class ClientRates {
     public static final long DELAY_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final int MAX_CLIENTS = 10_000;
-    private static final int TURN_TOKENS = 32;
+    private static final int BORROW_LIMIT = 32;
 
     /** Below this rate, a socket that borrows several tokens delays the others too long. */
-    private static final int TURNS_FROM_RATE = 500;
+    private static final int MIN_RATE_FOR_BORROW_LIMIT = 500;
 
     /** The longest time that a client stays in debt after a charged renewal or release. */
     private static final long DEBT_LIMIT_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -122,7 +122,7 @@ public final class ClientRates {
         if (perSecond.isEmpty()) {
             return OptionalLong.of(0);
         }
-        long limitNanos = turnOf(client) > 1 ? 2 * DELAY_LIMIT_NANOS : DELAY_LIMIT_NANOS;
+        long limitNanos = borrowLimitOf(client) > 1 ? 2 * DELAY_LIMIT_NANOS : DELAY_LIMIT_NANOS;
         return bucketsOf(client, nowNanos).requests.borrow(nowNanos, limitNanos);
     }
 
@@ -131,8 +131,8 @@ public final class ClientRates {
      * With only one, a busy event loop would serve a socket once in each iteration, and the first
      * socket would take the rest.
      */
-    public int turnOf(ClientKey client) {
-        return rateOf(client) < TURNS_FROM_RATE ? 1 : TURN_TOKENS;
+    public int borrowLimitOf(ClientKey client) {
+        return rateOf(client) < MIN_RATE_FOR_BORROW_LIMIT ? 1 : BORROW_LIMIT;
     }
 
     /** Counts a further credential of a known caller, as {@link #borrow} counts a request. */

@@ -51,7 +51,7 @@ public final class ConnectionLimiter {
         private boolean asked;
         private boolean last;
         private OptionalLong closingSinceNanos = OptionalLong.empty();
-        private int underWay;
+        private int inFlight;
         private long idleSinceNanos;
 
         private Use(boolean refused, long nowNanos) {
@@ -69,7 +69,7 @@ public final class ConnectionLimiter {
             // the answer.
             long timeout = TimeUnit.SECONDS.toNanos(
                     last ? LAST_REQUEST_TIMEOUT_SECONDS : asked ? IDLE_TIMEOUT_SECONDS : FIRST_REQUEST_TIMEOUT_SECONDS);
-            return !upgraded && underWay == 0 && nowNanos - idleSinceNanos > timeout;
+            return !upgraded && inFlight == 0 && nowNanos - idleSinceNanos > timeout;
         }
     }
 
@@ -122,7 +122,7 @@ public final class ConnectionLimiter {
         if (use == null || use.last || use.closingSinceNanos.isPresent()) {
             return false;
         }
-        use.underWay++;
+        use.inFlight++;
         use.asked = true;
         if (use.refused) {
             throw new OperationFailure(
@@ -146,7 +146,7 @@ public final class ConnectionLimiter {
     public void end(HttpConnection connection, long nowNanos) {
         Use use = open.get(connection);
         if (use != null) {
-            use.underWay--;
+            use.inFlight--;
             use.idleSinceNanos = nowNanos;
             if (use.refused) {
                 close(connection, use, nowNanos);

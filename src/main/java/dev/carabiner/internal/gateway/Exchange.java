@@ -94,10 +94,10 @@ public record Exchange(HttpServerRequest request, Map<String, String> query) {
 
     /** The delay in whole seconds: 1 unless the failure gives another. */
     private static String retryAfter(JsonObject body) {
-        boolean told = body.getValue("error") instanceof JsonObject error
+        boolean hasRetryAfter = body.getValue("error") instanceof JsonObject error
                 && error.getValue("details") instanceof JsonObject details
                 && details.getValue("retryAfter") instanceof Long;
-        return told
+        return hasRetryAfter
                 ? body.getJsonObject("error")
                         .getJsonObject("details")
                         .getValue("retryAfter")

@@ -52,16 +52,16 @@ public final class ObservedOperations implements Operations {
 
     /**
      * Opens a session whose calls are not observed. Observe the work that they serve with
-     * {@link #told}.
+     * {@link #observe}.
      */
     public Session openQuietly(Caller caller, BiConsumer<String, JsonObject> events) {
         return operations.open(caller, events);
     }
 
     /** Observes the work as one call of that operation, however many calls it makes. */
-    public <T> Future<T> told(RequestId request, String op, Supplier<Future<T>> work) {
+    public <T> Future<T> observe(RequestId request, String op, Supplier<Future<T>> work) {
         long began = System.nanoTime();
-        return work.get().onComplete(outcome -> answered(request, op, System.nanoTime() - began, outcome));
+        return work.get().onComplete(outcome -> recordOutcome(request, op, System.nanoTime() - began, outcome));
     }
 
     /** Counts a request that was refused before it became a call. */
@@ -78,7 +78,7 @@ public final class ObservedOperations implements Operations {
         return cause instanceof OperationFailure failure ? failure.code() : ErrorCode.INTERNAL;
     }
 
-    private void answered(RequestId request, String name, long nanos, AsyncResult<?> outcome) {
+    private void recordOutcome(RequestId request, String name, long nanos, AsyncResult<?> outcome) {
         Optional<Op> op = Op.find(name);
         if (outcome.succeeded()) {
             op.ifPresent(known -> observer.succeeded(gateway, known, nanos));
@@ -115,7 +115,7 @@ public final class ObservedOperations implements Operations {
 
         @Override
         public Future<JsonObject> call(RequestId request, String op, JsonObject args) {
-            return told(request, op, () -> Failures.call(session, request, op, args));
+            return observe(request, op, () -> Failures.call(session, request, op, args));
         }
 
         @Override

@@ -71,7 +71,7 @@ public final class RequestAuthenticator {
     }
 
     /** The sender of a request that anybody may make. */
-    public Sender stranger(ClientSide client) {
+    public Sender anonymous(ClientSide client) {
         return new Sender(client, Optional.empty(), Optional.empty(), this);
     }
 

@@ -38,7 +38,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class BusTls {
     private static final long HANDSHAKE_TIMEOUT_SECONDS = 5;
-    private static final Duration LOOK_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration CERTIFICATE_CHECK_INTERVAL = Duration.ofSeconds(5);
 
     private final CarabinerOptions.Cluster cluster;
     private final Optional<Own> own;
@@ -134,7 +134,7 @@ final class BusTls {
                     vertx, ours.files, ours.identity, fresh -> use(fresh, ours.files, mesh, bus, name));
             mesh.context().runOnContext(here -> {
                 certificates.tick();
-                vertx.setPeriodic(LOOK_INTERVAL.toMillis(), later -> certificates.tick());
+                vertx.setPeriodic(CERTIFICATE_CHECK_INTERVAL.toMillis(), later -> certificates.tick());
             });
         });
     }

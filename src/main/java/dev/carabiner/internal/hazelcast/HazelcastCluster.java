@@ -154,7 +154,7 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
         // then takes no call until that migration has timed out.
         tellNodeInfo(described)
                 .recover(failure -> isTransient(failure) ? tellNodeInfo(described) : Future.failedFuture(failure))
-                .compose(told -> admission.check())
+                .compose(published -> admission.check())
                 .onSuccess(admitted -> {
                     if (!setup().meshDiscovers()) {
                         MeshNodes.follow(vertx(), mesh().get(), this::getNodes, this::getNodeInfo);
@@ -165,9 +165,9 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
     }
 
     private Future<Void> tellNodeInfo(NodeInfo info) {
-        Promise<Void> told = Contexts.promise(vertx());
-        super.setNodeInfo(info, told);
-        return told.future();
+        Promise<Void> published = Contexts.promise(vertx());
+        super.setNodeInfo(info, published);
+        return published.future();
     }
 
     /**
@@ -220,7 +220,7 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
                         .compose(found -> joinHazelcast())
                 : joinHazelcast().compose(here -> openMeshBesideHazelcast());
         joined.onSuccess(here -> tellHazelcastAddress())
-                .compose(told -> admit())
+                .compose(published -> admit())
                 .recover(failure ->
                         closeMesh().transform(closed -> terminate()).transform(ended -> Future.failedFuture(failure)))
                 .onComplete(promise);

@@ -33,7 +33,7 @@ final class HazelcastNode {
             return of(hazelcast)
                     .filter(node -> node.getState() == NodeState.SHUT_DOWN)
                     .isPresent();
-        } catch (HazelcastInstanceNotActiveException told) {
+        } catch (HazelcastInstanceNotActiveException notActive) {
             return false;
         }
     }

@@ -43,14 +43,14 @@ final class JoinedCluster implements AutoCloseable {
         this.stopped = stopped;
         this.ending = ending;
         this.listener = hazelcast.getLifecycleService().addLifecycleListener(this::lifecycleChanged);
-        Contexts.create(vertx).runOnContext(now -> vertx.setPeriodic(CHECK_INTERVAL_MILLIS, this::lookForItsEnd));
+        Contexts.create(vertx).runOnContext(now -> vertx.setPeriodic(CHECK_INTERVAL_MILLIS, this::checkForSilentEnd));
     }
 
     /**
      * Terminates Hazelcast in order if it has ended silently. Only then does it notify its
      * listeners, and release the instance.
      */
-    private void lookForItsEnd(long timer) {
+    private void checkForSilentEnd(long timer) {
         if (leaving || stopped.future().isComplete()) {
             vertx.cancelTimer(timer);
         } else if (HazelcastNode.hasEndedSilently(hazelcast)) {

@@ -32,18 +32,18 @@ final class JointStop {
         long deadlineNanos = System.nanoTime() + STAY_TIMEOUT.toNanos();
         mesh.context().runOnContext(now -> {
             mesh.setNotice(NOTICE, FINISHED);
-            look(mesh, deadlineNanos, done);
+            poll(mesh, deadlineNanos, done);
         });
         return done.future();
     }
 
-    private static void look(Mesh mesh, long deadlineNanos, Promise<Void> done) {
+    private static void poll(Mesh mesh, long deadlineNanos, Promise<Void> done) {
         List<String> others = mesh.discoveredMembers().stream()
                 .map(other ->
                         other.notices().map(notices -> notices.get(NOTICE)).orElse(""))
                 .toList();
         if (others.contains(HOLDING) && !others.contains("") && System.nanoTime() - deadlineNanos < 0) {
-            var unused = new ContextTimers(mesh.context()).after(POLL_INTERVAL, () -> look(mesh, deadlineNanos, done));
+            var unused = new ContextTimers(mesh.context()).after(POLL_INTERVAL, () -> poll(mesh, deadlineNanos, done));
         } else {
             done.complete();
         }

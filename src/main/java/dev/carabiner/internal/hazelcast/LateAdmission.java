@@ -64,9 +64,9 @@ final class LateAdmission {
         if (node == null) {
             return Future.succeededFuture(Optional.empty());
         }
-        Promise<NodeInfo> told = Contexts.promise(vertx);
-        manager.getNodeInfo(node, told);
-        return told.future()
+        Promise<NodeInfo> nodeInfo = Contexts.promise(vertx);
+        manager.getNodeInfo(node, nodeInfo);
+        return nodeInfo.future()
                 .map(info -> Optional.ofNullable(info.metadata())
                         .map(metadata -> metadata.getJsonObject(SETTINGS))
                         .flatMap(theirs -> settings.difference(other, theirs::getString)))

@@ -34,9 +34,9 @@ final class LocalConsumers {
      * Reports now and after each change whether there are consumers. The state is read on
      * {@code context}, because changes may overtake each other.
      */
-    void onChange(Executor context, Consumer<Boolean> told) {
-        Runnable tell = () -> context.execute(() -> told.accept(!present.isEmpty()));
-        listener = tell;
-        tell.run();
+    void onChange(Executor context, Consumer<Boolean> subscriber) {
+        Runnable report = () -> context.execute(() -> subscriber.accept(!present.isEmpty()));
+        listener = report;
+        report.run();
     }
 }

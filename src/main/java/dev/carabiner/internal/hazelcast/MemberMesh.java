@@ -34,7 +34,7 @@ final class MemberMesh {
 
     private static final long CLOSE_TIMEOUT_SECONDS = 3;
     /** How long to redial an unknown peer, because a leaving member briefly looks like one. */
-    private static final Duration STRANGER_TIMEOUT = Duration.ofSeconds(6);
+    private static final Duration UNKNOWN_PEER_TIMEOUT = Duration.ofSeconds(6);
 
     private static final long POLL_INTERVAL_MILLIS = 20;
 
@@ -131,12 +131,13 @@ final class MemberMesh {
     }
 
     private static Future<Void> found(Vertx vertx, Mesh mesh, long sinceNanos) {
-        Optional<String> stranger = mesh.unknownPeer();
-        if (!mesh.discoveredMembers().isEmpty() || (stranger.isEmpty() && mesh.hasSearched())) {
+        Optional<String> unknownPeer = mesh.unknownPeer();
+        if (!mesh.discoveredMembers().isEmpty() || (unknownPeer.isEmpty() && mesh.hasSearched())) {
             return Future.succeededFuture();
         }
-        if (System.nanoTime() - sinceNanos > STRANGER_TIMEOUT.toNanos()) {
-            return stranger.map(text -> Future.<Void>failedFuture(new IllegalStateException("cluster.join: " + text
+        if (System.nanoTime() - sinceNanos > UNKNOWN_PEER_TIMEOUT.toNanos()) {
+            return unknownPeer
+                    .map(text -> Future.<Void>failedFuture(new IllegalStateException("cluster.join: " + text
                             + " (expected: the cluster.meshPort of a member with the same cluster.name and"
                             + " cluster.tls, and a certificate from the same CA)")))
                     .orElseGet(Future::succeededFuture);

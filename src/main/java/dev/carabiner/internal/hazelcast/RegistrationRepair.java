@@ -47,7 +47,7 @@ final class RegistrationRepair implements AutoCloseable {
     private volatile boolean closed;
 
     // Owned by the running check; there is only one at a time.
-    private volatile boolean looking;
+    private volatile boolean checking;
     private Iterator<Consumer> next;
 
     private RegistrationRepair(
@@ -58,7 +58,7 @@ final class RegistrationRepair implements AutoCloseable {
         this.node = node;
         this.consumers = consumers;
         this.next = consumers.iterator();
-        this.timer = Contexts.setPeriodic(Contexts.create(vertx), CHECK_INTERVAL_MILLIS, tick -> look());
+        this.timer = Contexts.setPeriodic(Contexts.create(vertx), CHECK_INTERVAL_MILLIS, tick -> tick());
     }
 
     /**
@@ -95,20 +95,20 @@ final class RegistrationRepair implements AutoCloseable {
         vertx.cancelTimer(timer);
     }
 
-    private void look() {
-        if (looking) {
+    private void tick() {
+        if (checking) {
             return;
         }
-        looking = true;
-        vertx.<Integer>executeBlocking(this::restore, false).onComplete(looked -> {
-            looking = false;
-            if (looked.failed()) {
-                LOG.log(System.Logger.Level.DEBUG, "own entries not looked at", looked.cause());
-            } else if (looked.result() > 0) {
+        checking = true;
+        vertx.<Integer>executeBlocking(this::restore, false).onComplete(restored -> {
+            checking = false;
+            if (restored.failed()) {
+                LOG.log(System.Logger.Level.DEBUG, "own entries not looked at", restored.cause());
+            } else if (restored.result() > 0) {
                 LOG.log(
                         System.Logger.Level.WARNING,
                         "{0} entries of this member were missing from the cluster''s maps and have been restored",
-                        looked.result());
+                        restored.result());
             }
         });
     }

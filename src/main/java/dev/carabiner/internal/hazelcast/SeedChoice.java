@@ -25,18 +25,18 @@ final class SeedChoice {
      * Decides for one member. Ask again later if this returns empty.
      *
      * @param name of this member
-     * @param life the id of this member's incarnation
+     * @param incarnation the id of this member's incarnation
      * @param searched whether it has had time to find the others
      * @return the addresses to join, none if this member starts the cluster; empty if it
      *     has to wait
      */
     static Optional<List<String>> addresses(
-            String name, String life, boolean searched, Collection<DiscoveredMember> neighbours) {
+            String name, String incarnation, boolean searched, Collection<DiscoveredMember> neighbours) {
         List<String> addresses = addresses(neighbours);
         if (!addresses.isEmpty()) {
             return Optional.of(addresses);
         }
-        boolean first = neighbours.stream().allMatch(other -> isAfter(other, name, life));
+        boolean first = neighbours.stream().allMatch(other -> isAfter(other, name, incarnation));
         return searched && first ? Optional.of(List.of()) : Optional.empty();
     }
 
@@ -51,13 +51,13 @@ final class SeedChoice {
     }
 
     /** Whether another member waits for this one, and has not begun to start the cluster itself. */
-    private static boolean isAfter(DiscoveredMember other, String name, String life) {
+    private static boolean isAfter(DiscoveredMember other, String name, String incarnation) {
         boolean undecided =
                 other.notices().filter(known -> !known.containsKey(NOTICE)).isPresent();
         return undecided
                 && Comparator.comparing(DiscoveredMember::name)
                                 .thenComparing(DiscoveredMember::incarnation)
-                                .compare(other, new DiscoveredMember(name, life, Optional.empty()))
+                                .compare(other, new DiscoveredMember(name, incarnation, Optional.empty()))
                         > 0;
     }
 }

@@ -26,7 +26,7 @@ final class UnknownParticipants {
     /** How long a member that has joined Hazelcast may take to say so over the mesh. */
     static final Duration NOTICE_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final long LOOK_INTERVAL_MILLIS = 500;
+    private static final long CHECK_INTERVAL_MILLIS = 500;
     private static final Logger LOG = System.getLogger(UnknownParticipants.class.getName());
 
     private final BooleanSupplier leads;
@@ -55,12 +55,12 @@ final class UnknownParticipants {
         UnknownParticipants participants = new UnknownParticipants(leads);
         Vertx vertx = mesh.context().owner();
         mesh.context()
-                .runOnContext(now -> vertx.setPeriodic(LOOK_INTERVAL_MILLIS, timer -> {
+                .runOnContext(now -> vertx.setPeriodic(CHECK_INTERVAL_MILLIS, timer -> {
                     if (mesh.isClosed()) {
                         vertx.cancelTimer(timer);
                         return;
                     }
-                    List<Participant> unknown = participants.look(
+                    List<Participant> unknown = participants.check(
                             others(cluster.getMembers()),
                             SeedChoice.addresses(mesh.discoveredMembers()),
                             System.nanoTime());
@@ -87,7 +87,7 @@ final class UnknownParticipants {
      *
      * @param memberAddresses where Hazelcast listens at the members that are connected
      */
-    List<Participant> look(Collection<Participant> present, Collection<String> memberAddresses, long nowNanos) {
+    List<Participant> check(Collection<Participant> present, Collection<String> memberAddresses, long nowNanos) {
         firstSeenNanos.keySet().retainAll(leads.getAsBoolean() ? present : List.of());
         settled.retainAll(present);
         present.forEach(one -> firstSeenNanos.putIfAbsent(one, nowNanos));

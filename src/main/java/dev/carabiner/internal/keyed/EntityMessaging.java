@@ -43,21 +43,21 @@ public final class EntityMessaging implements Entities {
     private final String address;
     private final SenderKey senderKey;
     private final EntityOptions options;
-    private final UnaryOperator<Throwable> told;
+    private final UnaryOperator<Throwable> translate;
     private volatile Optional<Hosting> hosting = Optional.empty();
 
     /** Finds the sender of a context. All objects of one name share it, and so keep one order. */
     private record SenderKey(KeyedMember member, String address) {}
 
-    /** @param told translates a failure for the users */
+    /** @param translate translates a failure for the users */
     public EntityMessaging(
-            KeyedMessaging messaging, String name, EntityOptions options, UnaryOperator<Throwable> told) {
+            KeyedMessaging messaging, String name, EntityOptions options, UnaryOperator<Throwable> translate) {
         this.messaging = messaging;
         this.member = messaging.member();
         this.address = "carabiner.entities/" + name;
         this.senderKey = new SenderKey(member, address);
         this.options = options;
-        this.told = told;
+        this.translate = translate;
     }
 
     /**
@@ -151,7 +151,7 @@ public final class EntityMessaging implements Entities {
     }
 
     private Future<Message<Object>> submit(KeyedRequest request) {
-        return messaging.submit(request, told, (context, traced, answer) -> senderOf(context)
+        return messaging.submit(request, translate, (context, traced, answer) -> senderOf(context)
                 .submit(new Outgoing(context, traced, answer), options.maxWaiting()));
     }
 

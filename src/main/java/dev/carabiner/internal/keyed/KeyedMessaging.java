@@ -87,12 +87,16 @@ public final class KeyedMessaging {
      *     details; with a {@link io.vertx.core.eventbus.ReplyException} if the handler failed the
      *     request; with an {@link IllegalArgumentException} if there is no codec for the body. Each
      *     failure first passes through {@code translate}
-     * @param told translates a failure for the users of the caller. It is applied here, because
+     * @param translate translates a failure for the users of the caller. It is applied here, because
      *     another future around this one would cost every request some time
      */
     public Future<Message<Object>> request(
-            String address, String key, @Nullable Object body, DeliveryOptions options, UnaryOperator<Throwable> told) {
-        return submit(newRequest(address, key, body, options, false), told);
+            String address,
+            String key,
+            @Nullable Object body,
+            DeliveryOptions options,
+            UnaryOperator<Throwable> translate) {
+        return submit(newRequest(address, key, body, options, false), translate);
     }
 
     /**
@@ -100,8 +104,12 @@ public final class KeyedMessaging {
      * taken the message.
      */
     public Future<Void> send(
-            String address, String key, @Nullable Object body, DeliveryOptions options, UnaryOperator<Throwable> told) {
-        return submit(newRequest(address, key, body, options, true), told).mapEmpty();
+            String address,
+            String key,
+            @Nullable Object body,
+            DeliveryOptions options,
+            UnaryOperator<Throwable> translate) {
+        return submit(newRequest(address, key, body, options, true), translate).mapEmpty();
     }
 
     static KeyedRequest newRequest(
@@ -115,9 +123,9 @@ public final class KeyedMessaging {
         return new KeyedRequest(address, key, body, options, send, false);
     }
 
-    private Future<Message<Object>> submit(KeyedRequest request, UnaryOperator<Throwable> told) {
+    private Future<Message<Object>> submit(KeyedRequest request, UnaryOperator<Throwable> translate) {
         return submit(
-                request, told, (context, traced, answer) -> laneOf(context).submit(traced, answer));
+                request, translate, (context, traced, answer) -> laneOf(context).submit(traced, answer));
     }
 
     /** Sends a request. Runs on the context of the caller, and gets its root. */
@@ -125,14 +133,14 @@ public final class KeyedMessaging {
         void accept(Context root, KeyedRequest request, Completable<KeyedContent> answer);
     }
 
-    Future<Message<Object>> submit(KeyedRequest request, UnaryOperator<Throwable> told, Lane send) {
+    Future<Message<Object>> submit(KeyedRequest request, UnaryOperator<Throwable> translate, Lane send) {
         Context context = sender();
         Promise<Message<Object>> promise = Contexts.promise(context);
         Completable<KeyedContent> answer = (reply, failure) -> {
             if (failure == null) {
                 promise.complete(new KeyedReply(request.address(), reply));
             } else {
-                promise.fail(told.apply(failure));
+                promise.fail(translate.apply(failure));
             }
         };
         KeyedRequest traced = KeyedTraces.sent(context, request, promise.future());

@@ -26,7 +26,7 @@ final class KeyedRefusals {
      */
     private static final int UNKNOWN = -ErrorCode.TIMEOUT.status();
 
-    private static final Pattern TOLD = Pattern.compile("(\\d{1,18}):(.*)", Pattern.DOTALL);
+    private static final Pattern REFUSAL_TEXT = Pattern.compile("(\\d{1,18}):(.*)", Pattern.DOTALL);
 
     private KeyedRefusals() {}
 
@@ -85,9 +85,9 @@ final class KeyedRefusals {
         return failureCode == REFUSED || failureCode == UNKNOWN;
     }
 
-    private static OperationFailure told(ReplyException answer) {
+    private static OperationFailure decodeRefusal(ReplyException answer) {
         ErrorCode code = answer.failureCode() == REFUSED ? ErrorCode.UNAVAILABLE : ErrorCode.TIMEOUT;
-        Matcher text = TOLD.matcher(String.valueOf(answer.getMessage()));
+        Matcher text = REFUSAL_TEXT.matcher(String.valueOf(answer.getMessage()));
         // If the text does not have our form, the sender still gets it.
         return text.matches()
                 ? new OperationFailure(
@@ -105,7 +105,7 @@ final class KeyedRefusals {
         }
         String to = "address " + request.address() + ", key " + request.key() + ", member " + memberId + ": ";
         return switch (reply.failureType()) {
-            case RECIPIENT_FAILURE -> isReserved(reply.failureCode()) ? told(reply) : reply;
+            case RECIPIENT_FAILURE -> isReserved(reply.failureCode()) ? decodeRefusal(reply) : reply;
             case NO_HANDLERS -> unavailable(to + "it has no consumer for this address", routes.version());
             case TIMEOUT ->
                 unknown(

@@ -45,7 +45,7 @@ final class OrderedSender<R> {
 
     private final Map<KeyedStream.Id, KeyedStream<R>> streams = new HashMap<>();
     private long unsortedVersion;
-    private int underWay;
+    private int inFlight;
     private int waiting;
     private boolean busy;
 
@@ -82,10 +82,10 @@ final class OrderedSender<R> {
     /**
      * Bounds of a lane.
      *
-     * @param underWay the most messages that are not settled
+     * @param inFlight the most messages that are not settled
      * @param waiting the most of them that wait for earlier messages
      */
-    record Limits(int underWay, int waiting) {
+    record Limits(int inFlight, int waiting) {
         /** A message in flight takes about half a kilobyte besides its body. */
         static final Limits DEFAULT = new Limits(100_000, 10_000);
     }
@@ -97,7 +97,7 @@ final class OrderedSender<R> {
 
     /** Whether earlier messages of this key are not settled yet. */
     boolean isFollowing(String address, String key) {
-        if (underWay == 0) {
+        if (inFlight == 0) {
             return false;
         }
         sort();
@@ -105,8 +105,8 @@ final class OrderedSender<R> {
     }
 
     /** Returns the number of messages that are not settled. */
-    int underWay() {
-        return underWay;
+    int inFlight() {
+        return inFlight;
     }
 
     /**
@@ -135,8 +135,8 @@ final class OrderedSender<R> {
             refuse(answer, noOwner(request, routes));
             return;
         }
-        if (underWay > limits.underWay()) {
-            refuse(answer, full("in flight", underWay - 1, routes));
+        if (inFlight > limits.inFlight()) {
+            refuse(answer, full("in flight", inFlight - 1, routes));
             return;
         }
         if (routes.version() != unsortedVersion) {
@@ -174,8 +174,8 @@ final class OrderedSender<R> {
     }
 
     private void count(int change) {
-        underWay += change;
-        boolean isBusy = underWay > 0;
+        inFlight += change;
+        boolean isBusy = inFlight > 0;
         if (busy != isBusy) {
             busy = isBusy;
             ports.busy().accept(isBusy);

@@ -28,7 +28,7 @@ final class MemberHealth {
     /** Owned by the check in progress. */
     private ReadyRecord ready = ReadyRecord.NEW;
 
-    private volatile List<String> objections = List.of();
+    private volatile List<String> reasonsNotReady = List.of();
 
     /** @param obstacles why this member cannot do its work; empty if it can */
     private record Finding(List<String> obstacles, boolean othersWork) {}
@@ -48,7 +48,7 @@ final class MemberHealth {
     private void note(Finding finding, Timers timers, BooleanSupplier leaving) {
         long now = ticker.nanoTime();
         ready = ready.after(finding.obstacles().isEmpty(), finding.othersWork(), now);
-        objections = ready.objections(finding.obstacles(), now);
+        reasonsNotReady = ready.reasonsNotReady(finding.obstacles(), now);
         Timers.Timer unused = timers.within(CHECK_INTERVAL, () -> {
             if (!leaving.getAsBoolean()) {
                 find().onSuccess(next -> note(next, timers, leaving));
@@ -57,8 +57,8 @@ final class MemberHealth {
     }
 
     /** Tells people why no clients should be sent to this member, as of the last check; empty if they should. */
-    List<String> objections() {
-        return objections;
+    List<String> reasonsNotReady() {
+        return reasonsNotReady;
     }
 
     private Future<Finding> find() {

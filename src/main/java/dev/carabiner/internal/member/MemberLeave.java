@@ -42,7 +42,7 @@ final class MemberLeave {
     private static final Duration WITHDRAWAL_TIMEOUT = Duration.ofMillis(500);
 
     /** After how many checks of its shards, 20 ms apart, a leaving member reminds the others. */
-    private static final int LOOKS_PER_NUDGE = 10;
+    private static final int CHECKS_PER_NUDGE = 10;
 
     private final Vertx vertx;
     private final ClusterMember cluster;
@@ -105,7 +105,7 @@ final class MemberLeave {
         return done.completedBy(coordination(), () -> awaitIdle(deadline, 0, done));
     }
 
-    private void awaitIdle(long deadlineNanos, int looksBefore, Completable<Void> done) {
+    private void awaitIdle(long deadlineNanos, int checksBefore, Completable<Void> done) {
         LockMember member = locks.member();
         if (isLast() || member.isIdle()) {
             // Owners keep a wait for some seconds after its last reclaim. Reclaim all waits once
@@ -116,11 +116,11 @@ final class MemberLeave {
             done.fail(LockFailures.unavailable("shards not taken over within " + HANDOVER_TIMEOUT.toSeconds() + " s: "
                     + member.serving() + " (the member leaves anyway)"));
         } else {
-            int looks = 1 + looksBefore;
-            if (looks % LOOKS_PER_NUDGE == 0) {
+            int checks = 1 + checksBefore;
+            if (checks % CHECKS_PER_NUDGE == 0) {
                 member.announceRing();
             }
-            vertx.setTimer(20, again -> awaitIdle(deadlineNanos, looks, done));
+            vertx.setTimer(20, again -> awaitIdle(deadlineNanos, checks, done));
         }
     }
 

@@ -246,7 +246,7 @@ public final class MemberService {
             LockVerticle locks =
                     new LockVerticle(memberId, ring, settings.locks(), registers::shard, observer, cluster.mesh());
             return shutdown.deploy(locks).compose(locksHere -> {
-                MemberDrain drain = new MemberDrain(vertx, ring, memberId, this::leaveAsTold);
+                MemberDrain drain = new MemberDrain(vertx, ring, memberId, this::drainSelf);
                 MemberLeave leave =
                         new MemberLeave(vertx, cluster, membership, locks, List.of(locksHere, membershipHere));
                 ring.onChange(leave::ringChanged);
@@ -336,9 +336,9 @@ public final class MemberService {
     }
 
     /** The reasons why this member is not ready for clients, for people; empty if it is ready. */
-    public List<String> objections() {
+    public List<String> reasonsNotReady() {
         return joined.filter(here -> !leaving.get())
-                .map(here -> here.health().objections())
+                .map(here -> here.health().reasonsNotReady())
                 .orElseGet(() -> List.of(progress()));
     }
 
@@ -374,7 +374,7 @@ public final class MemberService {
         beforeLeaving = action;
     }
 
-    private Future<Void> leaveAsTold() {
+    private Future<Void> drainSelf() {
         cluster.registers().giveUpSeat();
         Future<Void> over = handOver();
         drained.run();

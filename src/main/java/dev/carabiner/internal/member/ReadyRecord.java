@@ -37,7 +37,7 @@ record ReadyRecord(boolean served, OptionalLong aloneSinceNanos) {
     }
 
     /** Returns the obstacles if they make this member not ready, and otherwise an empty list. */
-    List<String> objections(List<String> obstacles, long nowNanos) {
+    List<String> reasonsNotReady(List<String> obstacles, long nowNanos) {
         boolean tolerated = aloneSinceNanos.isEmpty() || nowNanos - aloneSinceNanos.getAsLong() < TOLERANCE.toNanos();
         return served && tolerated ? List.of() : obstacles;
     }

@@ -140,7 +140,7 @@ final class ShutdownSequence {
      */
     private Future<Void> applicationStopped() {
         Promise<Void> stopped = Promise.promise();
-        lookAtApplication(stopped);
+        pollApplication(stopped);
         if (!stopped.future().isComplete()) {
             // Vert.x never stops a verticle whose child has failed to stop. By then it has asked all.
             vertx.timer(1, TimeUnit.SECONDS)
@@ -150,11 +150,11 @@ final class ShutdownSequence {
         return stopped.future();
     }
 
-    private void lookAtApplication(Promise<Void> stopped) {
+    private void pollApplication(Promise<Void> stopped) {
         if (!Contexts.isClosing(vertx) || own.containsAll(vertx.deploymentIDs())) {
             stopped.complete();
         } else {
-            vertx.setTimer(POLL_INTERVAL_MILLIS, again -> lookAtApplication(stopped));
+            vertx.setTimer(POLL_INTERVAL_MILLIS, again -> pollApplication(stopped));
         }
     }
 }

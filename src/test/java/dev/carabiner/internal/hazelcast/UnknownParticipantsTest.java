@@ -19,23 +19,23 @@ class UnknownParticipantsTest {
     @Test
     void follower_whichNeedNotBeConnectedToAll_reportsNothing() {
         leads = false;
-        assertThat(unknown.look(FIRST, List.of(), 0)).isEmpty();
-        assertThat(unknown.look(FIRST, List.of(), TIMEOUT_NANOS)).isEmpty();
+        assertThat(unknown.check(FIRST, List.of(), 0)).isEmpty();
+        assertThat(unknown.check(FIRST, List.of(), TIMEOUT_NANOS)).isEmpty();
     }
 
     @Test
     void participant_atTheAddressOfNoMember_isReportedOnce() {
-        assertThat(unknown.look(FIRST, List.of(), 0)).isEmpty();
-        assertThat(unknown.look(FIRST, List.of(), TIMEOUT_NANOS)).isEqualTo(FIRST);
-        assertThat(unknown.look(FIRST, List.of(), 2 * TIMEOUT_NANOS)).isEmpty();
+        assertThat(unknown.check(FIRST, List.of(), 0)).isEmpty();
+        assertThat(unknown.check(FIRST, List.of(), TIMEOUT_NANOS)).isEqualTo(FIRST);
+        assertThat(unknown.check(FIRST, List.of(), 2 * TIMEOUT_NANOS)).isEmpty();
     }
 
     @Test
     void member_thatHasDied_isNotReportedButAStrangerAtItsAddressIs() {
-        assertThat(unknown.look(FIRST, List.of(ADDRESS), 0)).isEmpty();
-        assertThat(unknown.look(FIRST, List.of(), TIMEOUT_NANOS)).isEmpty();
+        assertThat(unknown.check(FIRST, List.of(ADDRESS), 0)).isEmpty();
+        assertThat(unknown.check(FIRST, List.of(), TIMEOUT_NANOS)).isEmpty();
 
-        assertThat(unknown.look(SECOND, List.of(), TIMEOUT_NANOS)).isEmpty();
-        assertThat(unknown.look(SECOND, List.of(), 2 * TIMEOUT_NANOS)).isEqualTo(SECOND);
+        assertThat(unknown.check(SECOND, List.of(), TIMEOUT_NANOS)).isEmpty();
+        assertThat(unknown.check(SECOND, List.of(), 2 * TIMEOUT_NANOS)).isEqualTo(SECOND);
     }
 }

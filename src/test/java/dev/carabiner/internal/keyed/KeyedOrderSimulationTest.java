@@ -88,7 +88,7 @@ final class KeyedOrderSimulationTest {
             }
             time.pass(Duration.ofSeconds(60));
             assertThat(answers).as("seed %s", seed).allMatch(Future::isComplete);
-            nodes.values().forEach(node -> assertThat(node.lane.underWay()).isZero());
+            nodes.values().forEach(node -> assertThat(node.lane.inFlight()).isZero());
         }
 
         private KeyedRequest post(Said said, boolean forwarded) {

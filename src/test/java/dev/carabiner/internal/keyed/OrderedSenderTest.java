@@ -143,12 +143,12 @@ final class OrderedSenderTest {
         owner(1, "a");
         List<Future<String>> asked = List.of(submit("x", "1"), submit("y", "2"), submit("x", "3"), submit("z", "4"));
         for (int next : new int[] {1, 0, 3, 2}) {
-            assertThat(lane.underWay()).isPositive();
+            assertThat(lane.inFlight()).isPositive();
             sent.get(next).answer().complete("done " + next);
         }
 
         assertThat(asked).extracting(Future::result).containsExactly("done 0", "done 1", "done 2", "done 3");
-        assertThat(lane.underWay()).isZero();
+        assertThat(lane.inFlight()).isZero();
         assertThat(busy).containsExactly(true, false);
     }
 
@@ -187,7 +187,7 @@ final class OrderedSenderTest {
         assertFails(second, ErrorCode.UNAVAILABLE);
         sent.get(0).answer().complete("");
         assertThat(sent).hasSize(1);
-        assertThat(lane.underWay()).isZero();
+        assertThat(lane.inFlight()).isZero();
     }
 
     @Test
@@ -216,7 +216,7 @@ final class OrderedSenderTest {
         sent.get(0).answer().complete("after all");
         sent.get(1).answer().complete("two");
         assertThat(second.result()).isEqualTo("two");
-        assertThat(lane.underWay()).isZero();
+        assertThat(lane.inFlight()).isZero();
         assertThat(busy).containsExactly(true, false);
     }
 
@@ -259,7 +259,7 @@ final class OrderedSenderTest {
         sent.get(0).answer().complete("");
 
         assertFails(second, ErrorCode.UNAVAILABLE);
-        assertThat(lane.underWay()).isZero();
+        assertThat(lane.inFlight()).isZero();
     }
 
     @Test
@@ -281,7 +281,7 @@ final class OrderedSenderTest {
         unsendable = new IllegalArgumentException("No codec");
 
         assertThat(submit("key", "1").cause()).isSameAs(unsendable);
-        assertThat(lane.underWay()).isZero();
+        assertThat(lane.inFlight()).isZero();
         assertThat(lane.isFollowing("address", "key")).isFalse();
     }
 
@@ -295,7 +295,7 @@ final class OrderedSenderTest {
         sent.get(0).answer().complete("");
 
         assertThat(later).allMatch(Future::failed);
-        assertThat(lane.underWay()).isZero();
+        assertThat(lane.inFlight()).isZero();
         assertThat(busy).containsExactly(true, false);
     }
 }

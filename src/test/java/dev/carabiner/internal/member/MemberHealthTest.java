@@ -34,19 +34,19 @@ final class MemberHealthTest {
         state = State.LOST;
         time.pass(Duration.ofMinutes(5));
 
-        assertThat(health.objections()).isEmpty();
+        assertThat(health.reasonsNotReady()).isEmpty();
     }
 
     @Test
     void objections_ofAMemberThatWorkedOnlyBetweenTwoProbes_areNone() {
         joinRingOf();
-        assertThat(health.objections()).containsExactly("the ring has too few active members");
+        assertThat(health.reasonsNotReady()).containsExactly("the ring has too few active members");
         changeRingTo("m1");
         time.pass(Duration.ofSeconds(2));
         state = State.LOST;
         time.pass(Duration.ofSeconds(2));
 
-        assertThat(health.objections()).isEmpty();
+        assertThat(health.reasonsNotReady()).isEmpty();
     }
 
     @Test
@@ -55,7 +55,7 @@ final class MemberHealthTest {
         changeRingTo("m2");
         time.pass(ReadyRecord.TOLERANCE.plusSeconds(2));
 
-        assertThat(health.objections()).containsExactly("this member is not in the ring");
+        assertThat(health.reasonsNotReady()).containsExactly("this member is not in the ring");
     }
 
     @Test
@@ -64,7 +64,7 @@ final class MemberHealthTest {
         for (int failure = 0; failure < 2; failure++) {
             changeRingTo("m2");
             time.pass(Duration.ofSeconds(20));
-            assertThat(health.objections()).isEmpty();
+            assertThat(health.reasonsNotReady()).isEmpty();
             changeRingTo("m1");
             time.pass(Duration.ofSeconds(4));
         }

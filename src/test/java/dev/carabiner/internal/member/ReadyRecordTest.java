@@ -14,7 +14,7 @@ final class ReadyRecordTest {
 
     private List<String> check(boolean works, boolean othersWork, long seconds) {
         ready = ready.after(works, othersWork, seconds * SECOND);
-        return ready.objections(works ? List.of() : LOST, seconds * SECOND);
+        return ready.reasonsNotReady(works ? List.of() : LOST, seconds * SECOND);
     }
 
     @Test

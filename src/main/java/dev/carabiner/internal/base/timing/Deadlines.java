@@ -20,7 +20,7 @@ public final class Deadlines {
     private final Timers timers;
 
     // Owned by the context of the timers.
-    private final Map<Promise<?>, Timers.Timer> open = new LinkedHashMap<>();
+    private final Map<Promise<?>, Timers.Timer> pending = new LinkedHashMap<>();
     private Optional<Throwable> closed = Optional.empty();
 
     public Deadlines(Timers timers) {
@@ -42,16 +42,16 @@ public final class Deadlines {
             return Future.failedFuture(closed.get());
         }
         Promise<T> promise = Promise.promise();
-        open.put(promise, timers.after(limit, () -> {
-            open.remove(promise);
+        pending.put(promise, timers.after(limit, () -> {
+            pending.remove(promise);
             promise.fail(new OperationFailure(
                     ErrorCode.UNAVAILABLE, what + ": no response within " + limit.toMillis() + " ms"));
         }));
-        call.onComplete((answer, failure) -> {
-            Timers.Timer deadline = open.remove(promise);
+        call.onComplete((result, failure) -> {
+            Timers.Timer deadline = pending.remove(promise);
             if (deadline != null) { // Otherwise the call has timed out, or this object has closed.
                 deadline.cancel();
-                promise.complete(answer, failure);
+                promise.complete(result, failure);
             }
         });
         return promise.future();
@@ -60,8 +60,8 @@ public final class Deadlines {
     /** Fails all pending calls, and all later ones, with this failure. */
     public void close(Throwable why) {
         closed = Optional.of(why);
-        List<Map.Entry<Promise<?>, Timers.Timer>> ended = List.copyOf(open.entrySet());
-        open.clear();
+        List<Map.Entry<Promise<?>, Timers.Timer>> ended = List.copyOf(pending.entrySet());
+        pending.clear();
         ended.forEach(wait -> wait.getValue().cancel());
         ended.forEach(wait -> wait.getKey().fail(why));
     }

@@ -49,11 +49,11 @@ public final class Pacer {
         // Schedule the reset at half the budget, so that a steady trickle of tasks never waits.
         if (!scheduled && (2 * spent >= budget || !waiting.isEmpty())) {
             scheduled = true;
-            Timers.Timer unused = timers.after(Timers.NEXT_ITERATION, this::nextTurn);
+            Timers.Timer unused = timers.after(Timers.NEXT_ITERATION, this::nextIteration);
         }
     }
 
-    private void nextTurn() {
+    private void nextIteration() {
         scheduled = false;
         spent = 0;
         while (!waiting.isEmpty() && spent < budget) {

@@ -10,10 +10,10 @@ import java.time.Duration;
 public final class PeerSilence {
     private final long pingNanos;
     private final long silenceNanos;
-    private long heardNanos;
+    private long receivedNanos;
     private long pingedNanos;
     /** When the oldest ping without a response was sent. */
-    private long askedNanos;
+    private long oldestPingNanos;
 
     /**
      * @param ping how long the peer may be silent before it is pinged, and how long it has to
@@ -23,37 +23,37 @@ public final class PeerSilence {
     public PeerSilence(Duration ping, Duration silence, long nowNanos) {
         this.pingNanos = ping.toNanos();
         this.silenceNanos = silence.toNanos();
-        this.heardNanos = nowNanos;
+        this.receivedNanos = nowNanos;
         this.pingedNanos = nowNanos;
-        this.askedNanos = nowNanos;
+        this.oldestPingNanos = nowNanos;
     }
 
     /** Records that a frame arrived from the peer. A pong counts too. */
-    public void heard(long nowNanos) {
-        heardNanos = nowNanos;
+    public void onReceived(long nowNanos) {
+        receivedNanos = nowNanos;
     }
 
     /** Whether the caller must send a ping now. Counts it as sent. */
     public boolean takePing(long nowNanos) {
-        if (nowNanos - Math.max(heardNanos, pingedNanos) <= pingNanos) {
+        if (nowNanos - Math.max(receivedNanos, pingedNanos) <= pingNanos) {
             return false;
         }
-        askedNanos = isAsked() ? askedNanos : nowNanos;
+        oldestPingNanos = isPingPending() ? oldestPingNanos : nowNanos;
         pingedNanos = nowNanos;
         return true;
     }
 
     /** Whether the peer has been silent for too long, whether or not it was pinged. */
     public boolean isOverdue(long nowNanos) {
-        return nowNanos - heardNanos > silenceNanos;
+        return nowNanos - receivedNanos > silenceNanos;
     }
 
     /** Whether the peer counts as gone. */
     public boolean isGone(long nowNanos) {
-        return isOverdue(nowNanos) && isAsked() && nowNanos - askedNanos > pingNanos;
+        return isOverdue(nowNanos) && isPingPending() && nowNanos - oldestPingNanos > pingNanos;
     }
 
-    private boolean isAsked() {
-        return pingedNanos - heardNanos > 0;
+    private boolean isPingPending() {
+        return pingedNanos - receivedNanos > 0;
     }
 }

@@ -16,13 +16,13 @@ final class ProcessTree {
     }
 
     /** Remembers the present descendants. */
-    void look() {
+    void scan() {
         Set.copyOf(seen).forEach(one -> one.descendants().forEach(seen::add));
     }
 
     /** Returns the processes that still run. */
     Set<ProcessHandle> running() {
-        look();
+        scan();
         return seen.stream().filter(ProcessTree::isRunning).collect(Collectors.toUnmodifiableSet());
     }
 

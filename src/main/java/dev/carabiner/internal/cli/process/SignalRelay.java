@@ -53,7 +53,7 @@ final class SignalRelay {
         if (Signals.isFromTerminal(name)) {
             return;
         }
-        tree.look(); // Some of these processes may lose their parent now.
+        tree.scan(); // Some of these processes may lose their parent now.
         statuses.add(Signals.exitStatus(name));
         if (!send(name, Set.of(command))) {
             boolean asked = command.destroy();

@@ -126,7 +126,7 @@ public final class Signals {
 
     private static void handle(String name, Consumer<String> listener) throws ReflectiveOperationException {
         Class<?> handler = Class.forName("sun.misc.SignalHandler");
-        Object told = Proxy.newProxyInstance(
+        Object signalHandler = Proxy.newProxyInstance(
                 Signals.class.getClassLoader(), new Class<?>[] {handler}, (proxy, method, arguments) -> {
                     if (method.getName().equals("handle")) {
                         if (!name.equals(OF_THE_RECORDER) || !isRecording()) {
@@ -137,7 +137,7 @@ public final class Signals {
                     return method.getName().equals("equals") ? Boolean.valueOf(proxy == arguments[0]) : (Object) 0;
                 });
         try {
-            type().getMethod("handle", type(), handler).invoke(null, signal(name), told);
+            type().getMethod("handle", type(), handler).invoke(null, signal(name), signalHandler);
         } catch (InvocationTargetException refused) {
             throw new IllegalArgumentException(name, refused.getCause());
         }

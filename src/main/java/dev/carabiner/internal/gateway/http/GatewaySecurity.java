@@ -30,9 +30,9 @@ public record GatewaySecurity(
      * The TLS settings.
      *
      * @param identity the contents of the files at startup
-     * @param look how often to check the files again
+     * @param checkInterval how often to check the files again
      */
-    public record Tls(TlsFiles files, TlsIdentity identity, Duration look) {}
+    public record Tls(TlsFiles files, TlsIdentity identity, Duration checkInterval) {}
 
     public GatewaySecurity {
         names = List.copyOf(names);

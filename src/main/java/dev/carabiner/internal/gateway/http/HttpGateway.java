@@ -41,7 +41,7 @@ public final class HttpGateway {
     private final Set<PendingRequest> requests = new HashSet<>();
     private final Promise<Void> idle = Promise.promise();
     private boolean closing;
-    private int underWay;
+    private int inFlight;
 
     /** One request in progress, with its versioned read if it has one. */
     private record PendingRequest(Session session, Optional<VersionedRead> read) {}
@@ -92,8 +92,9 @@ public final class HttpGateway {
             read = reads.of(endpoint.op(), args);
             // Only versioned reads use events; other requests ignore them.
             session = read.isPresent()
-                    ? operations.openQuietly(caller, (event, told) -> read.get().note())
-                    : operations.open(caller, (event, told) -> {});
+                    ? operations.openQuietly(
+                            caller, (event, content) -> read.get().note())
+                    : operations.open(caller, (event, content) -> {});
         } catch (RuntimeException refused) {
             operations.refused(endpoint.op(), refused);
             exchange.fail(RequestCharge.refused(admitted, endpoint.op(), refused));
@@ -103,7 +104,7 @@ public final class HttpGateway {
         requests.add(request);
         open.opened();
         admitted.whenGone(() -> end(request, Close.BY_CLIENT));
-        underWay++;
+        inFlight++;
         Future<JsonObject> outcome =
                 RequestCharge.call(admitted, endpoint.op(), args, () -> carryOut(exchange, request, op, args));
         outcome.onComplete(done -> {
@@ -117,14 +118,15 @@ public final class HttpGateway {
             } else {
                 exchange.answer(done.result());
             }
-            underWay--;
+            inFlight--;
             noteIdle();
         });
     }
 
     private Future<JsonObject> carryOut(Exchange exchange, PendingRequest request, String op, JsonObject args) {
         return request.read
-                .map(read -> operations.told(exchange.id(), op, () -> reads.run(read, request.session, exchange.id())))
+                .map(read ->
+                        operations.observe(exchange.id(), op, () -> reads.run(read, request.session, exchange.id())))
                 .orElseGet(() -> Failures.call(request.session, exchange.id(), op, args));
     }
 
@@ -133,7 +135,7 @@ public final class HttpGateway {
     }
 
     private void noteIdle() {
-        if (closing && underWay == 0) {
+        if (closing && inFlight == 0) {
             idle.tryComplete();
         }
     }

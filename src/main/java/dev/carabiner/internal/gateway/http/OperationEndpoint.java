@@ -80,7 +80,7 @@ record OperationEndpoint(
     Throwable explained(Throwable cause, JsonObject args) {
         boolean refused = cause instanceof OperationFailure failure && BEFORE_READING.contains(failure.code());
         return refused && FREQUENT.contains(op)
-                ? schema.objection(args).map(Throwable.class::cast).orElse(cause)
+                ? schema.findViolation(args).map(Throwable.class::cast).orElse(cause)
                 : cause;
     }
 

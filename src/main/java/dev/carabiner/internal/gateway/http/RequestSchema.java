@@ -79,13 +79,13 @@ final class RequestSchema {
     /** As {@link #checkNames}, and checks the values too. */
     void check(JsonObject args) {
         checkNames(args);
-        objection(args).ifPresent(refused -> {
+        findViolation(args).ifPresent(refused -> {
             throw refused;
         });
     }
 
     /** Returns the {@code bad_request} for the first value that the contract does not allow. */
-    Optional<OperationFailure> objection(JsonObject args) {
+    Optional<OperationFailure> findViolation(JsonObject args) {
         OutputUnit result = validator.validate(args);
         return result.getValid() ? Optional.empty() : Optional.of(refusal(result, args));
     }

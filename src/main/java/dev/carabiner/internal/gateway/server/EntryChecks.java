@@ -151,8 +151,9 @@ final class EntryChecks {
             }
             prepared = probe ? Future.succeededFuture() : authenticator.prepare(request);
             admission = () -> {
-                Sender sender =
-                        probe ? authenticator.stranger(client) : authenticator.senderOf(context, target, client, rates);
+                Sender sender = probe
+                        ? authenticator.anonymous(client)
+                        : authenticator.senderOf(context, target, client, rates);
                 RequestAuthenticator.refuseInQuery(target.query());
                 AdmittedRequest.admit(context, target, client, sender, base, rates);
             };

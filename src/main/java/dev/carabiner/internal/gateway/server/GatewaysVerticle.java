@@ -171,7 +171,7 @@ final class GatewaysVerticle extends VerticleBase {
         CertificateWatch certificates = new CertificateWatch(
                 vertx, tls.files(), tls.identity(), fresh -> server.updateSSLOptions(GatewayTls.options(fresh)));
         certificates.tick();
-        vertx.setPeriodic(tls.look().toMillis(), id -> certificates.tick());
+        vertx.setPeriodic(tls.checkInterval().toMillis(), id -> certificates.tick());
     }
 
     private HttpServer server(EntryChecks checks, Router router) {

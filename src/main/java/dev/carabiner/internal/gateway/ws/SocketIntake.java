@@ -268,7 +268,9 @@ final class SocketIntake {
     private void payAndBegin(ParsedMessage message, RequestAdmission admission) {
         OptionalLong due = rates.borrow(principal.key(), System.nanoTime());
         long nanos = due.orElse(ClientRates.DELAY_LIMIT_NANOS);
-        if (nanos == 0 || nanos >= ClientRates.DELAY_LIMIT_NANOS || ++borrowed >= rates.turnOf(principal.key())) {
+        if (nanos == 0
+                || nanos >= ClientRates.DELAY_LIMIT_NANOS
+                || ++borrowed >= rates.borrowLimitOf(principal.key())) {
             borrowed = 0;
             pauseAdmission(nanos);
         }

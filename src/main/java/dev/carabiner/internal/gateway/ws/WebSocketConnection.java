@@ -350,7 +350,7 @@ final class WebSocketConnection {
     }
 
     private void resetSilence() {
-        silence.heard(System.nanoTime());
+        silence.onReceived(System.nanoTime());
     }
 
     /** Closes the connection from this side. */

@@ -4,7 +4,7 @@ import dev.carabiner.LockException;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.holder.lease.HolderContext;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
-import dev.carabiner.internal.vertx.VerticleTurn;
+import dev.carabiner.internal.vertx.TaskSuspension;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.Objects;
@@ -96,7 +96,7 @@ public final class BlockedThreads {
     private static void parkUntilInterrupt(CompletableFuture<?> future) {
         Thread thread = Thread.currentThread();
         var unused = future.whenComplete((result, failure) -> LockSupport.unpark(thread));
-        VerticleTurn.giveAwayDuring(() -> {
+        TaskSuspension.suspendDuring(() -> {
             while (!future.isDone() && !thread.isInterrupted()) {
                 LockSupport.park(future);
             }

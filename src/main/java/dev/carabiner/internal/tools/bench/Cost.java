@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 /** Measures what processes use, together with the servers that they have started. */
 final class Cost {
     /** The fields of an answer that are figures as they are. */
-    private static final Map<String, Figure> TOLD = Map.of(
+    private static final Map<String, Figure> REPORTED_FIGURES = Map.of(
             "p50",
             Figure.P50,
             "p99",
@@ -44,7 +44,7 @@ final class Cost {
         Map<Figure, Double> figures = new EnumMap<>(Figure.class);
         figures.put(Figure.RATE, rate);
         figures.put(Figure.MEAN, order.getInteger("callers") * 1e6 / rate);
-        TOLD.forEach((field, figure) ->
+        REPORTED_FIGURES.forEach((field, figure) ->
                 Optional.ofNullable(done.getDouble(field)).ifPresent(value -> figures.put(figure, value)));
         // This fails if a member has ended, which the callers need not have noticed.
         figures.put(Figure.ALLOCATED, (allocated(all) - allocatedBefore) / operations);

@@ -94,8 +94,8 @@ final class WaitBench {
 
     private record Weight(double heapBytes, double threads) {
         static Weight of(BenchProcess member) throws TimeoutException {
-            JsonObject told = member.ask(Order.WEIGH.json());
-            return new Weight(told.getDouble("heap"), told.getDouble("threads"));
+            JsonObject reported = member.ask(Order.WEIGH.json());
+            return new Weight(reported.getDouble("heap"), reported.getDouble("threads"));
         }
 
         Weight minus(Weight other) {

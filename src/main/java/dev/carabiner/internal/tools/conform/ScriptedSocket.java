@@ -206,7 +206,7 @@ final class ScriptedSocket {
 
     void tell(String event, JsonObject content) {
         if (socket.isServing()) {
-            run.log(new Entry.Told(run.now(), number, event, content.copy().getMap()));
+            run.log(new Entry.EventSent(run.now(), number, event, content.copy().getMap()));
             send(new JsonObject().put("event", event).put("data", content));
         }
     }
@@ -222,7 +222,7 @@ final class ScriptedSocket {
             if (message.containsKey("id")) {
                 JsonObject event =
                         new JsonObject().put("event", "conform.unknown").put("data", new JsonObject());
-                run.log(new Entry.Told(run.now(), number, "conform.unknown", event.getMap()));
+                run.log(new Entry.EventSent(run.now(), number, "conform.unknown", event.getMap()));
                 socket.send(event);
             }
         }

@@ -14,7 +14,7 @@ class PeerSilenceTest {
     void aPeerThatAnswersItsPings_isNeverGone() {
         for (int second = 1; second <= 60; second++) {
             if (silence.takePing(second * SECOND)) {
-                silence.heard(second * SECOND + 1);
+                silence.onReceived(second * SECOND + 1);
             }
             assertThat(silence.isGone(second * SECOND + 2)).isFalse();
         }

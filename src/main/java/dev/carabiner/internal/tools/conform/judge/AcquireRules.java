@@ -3,9 +3,9 @@ package dev.carabiner.internal.tools.conform.judge;
 import static dev.carabiner.internal.tools.conform.judge.Findings.TOLERANCE;
 import static dev.carabiner.internal.tools.conform.judge.Findings.seconds;
 
+import dev.carabiner.internal.tools.conform.judge.Entry.EventSent;
 import dev.carabiner.internal.tools.conform.judge.Entry.Report;
 import dev.carabiner.internal.tools.conform.judge.Entry.Reported;
-import dev.carabiner.internal.tools.conform.judge.Entry.Told;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -66,11 +66,11 @@ final class AcquireRules {
                 .findFirst();
         return answered.or(() -> transcript
                 .first(
-                        Told.class,
+                        EventSent.class,
                         one -> one.event().equals("lock.lost")
                                 && leaseId.equals(one.content().get("leaseId"))
                                 && isNewest(leaseId, JudgedRequest.numberIn(one.content(), "token")))
-                .map(Told::at));
+                .map(EventSent::at));
     }
 
     private boolean isNewest(String leaseId, long token) {

@@ -20,9 +20,9 @@ public sealed interface Entry {
     /**
      * The client may send requests over the socket from now on.
      *
-     * @param toldOfOthers whether the member has told it where another member is
+     * @param namesOtherMembers whether the member has told it where another member is
      */
-    record Welcomed(long at, int socket, boolean toldOfOthers) implements Entry {}
+    record Welcomed(long at, int socket, boolean namesOtherMembers) implements Entry {}
 
     /** The credential of the socket ends at {@code until}, and the member has said so. */
     record Limited(long at, int socket, long until) implements Entry {}
@@ -42,7 +42,7 @@ public sealed interface Entry {
     record Answered(long at, int socket, Object id, String error, Map<String, Object> result) implements Entry {}
 
     /** The member sent an event. */
-    record Told(long at, int socket, String event, Map<String, Object> content) implements Entry {}
+    record EventSent(long at, int socket, String event, Map<String, Object> content) implements Entry {}
 
     /** From now on, the member neither reads nor writes on this socket. */
     record Silenced(long at, int socket) implements Entry {}

@@ -1,9 +1,9 @@
 package dev.carabiner.internal.tools.conform.judge;
 
 import dev.carabiner.internal.tools.conform.judge.Entry.Answered;
+import dev.carabiner.internal.tools.conform.judge.Entry.EventSent;
 import dev.carabiner.internal.tools.conform.judge.Entry.Report;
 import dev.carabiner.internal.tools.conform.judge.Entry.Reported;
-import dev.carabiner.internal.tools.conform.judge.Entry.Told;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -87,14 +87,14 @@ record HeldPeriod(Reported start, JudgedRequest grant, Optional<Reported> stop, 
     /** When the member first told the client that this lease is lost. */
     Optional<Long> loss(Transcript transcript) {
         Stream<Long> events =
-                transcript.all(Told.class).stream().filter(this::isLoss).map(Told::at);
+                transcript.all(EventSent.class).stream().filter(this::isLoss).map(EventSent::at);
         Stream<Long> answers = transcript.requests("lock.renew").stream()
                 .filter(one -> one.isFor(leaseId()) && one.failedWith("lost"))
                 .map(HeldPeriod::knownAt);
         return Stream.concat(events, answers).min(Comparator.naturalOrder());
     }
 
-    boolean isLoss(Told event) {
+    boolean isLoss(EventSent event) {
         return event.event().equals("lock.lost")
                 && leaseId().equals(event.content().get("leaseId"))
                 && JudgedRequest.numberIn(event.content(), "token") == start.token();

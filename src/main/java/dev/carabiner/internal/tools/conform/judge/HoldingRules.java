@@ -4,9 +4,9 @@ import static dev.carabiner.internal.tools.conform.judge.Findings.TOLERANCE;
 import static dev.carabiner.internal.tools.conform.judge.Findings.seconds;
 
 import dev.carabiner.internal.tools.conform.judge.Entry.Closed;
+import dev.carabiner.internal.tools.conform.judge.Entry.EventSent;
 import dev.carabiner.internal.tools.conform.judge.Entry.Report;
 import dev.carabiner.internal.tools.conform.judge.Entry.Reported;
-import dev.carabiner.internal.tools.conform.judge.Entry.Told;
 import dev.carabiner.internal.tools.conform.judge.HeldPeriod.Term;
 import java.util.List;
 import java.util.Optional;
@@ -103,7 +103,7 @@ final class HoldingRules {
     }
 
     private void judgeEarlyStop(HeldPeriod period, long stop, Term known) {
-        List<Told> foreign = foreignLosses(period, stop);
+        List<EventSent> foreign = foreignLosses(period, stop);
         String reason = foreign.isEmpty()
                 ? "a renewal that fails does not end it"
                 : "lock.lost named another lease or another token";
@@ -114,8 +114,8 @@ final class HoldingRules {
                         + seconds(known.end()) + ", for " + reason + ")");
     }
 
-    private List<Told> foreignLosses(HeldPeriod period, long until) {
-        return transcript.all(Told.class).stream()
+    private List<EventSent> foreignLosses(HeldPeriod period, long until) {
+        return transcript.all(EventSent.class).stream()
                 .filter(one -> one.event().equals("lock.lost") && !period.isLoss(one))
                 .filter(one -> period.includes(one.at()) && one.at() <= until)
                 .toList();

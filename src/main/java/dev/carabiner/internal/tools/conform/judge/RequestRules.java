@@ -3,10 +3,10 @@ package dev.carabiner.internal.tools.conform.judge;
 import static dev.carabiner.internal.tools.conform.judge.Findings.seconds;
 
 import dev.carabiner.internal.tools.conform.judge.Entry.Closed;
+import dev.carabiner.internal.tools.conform.judge.Entry.EventSent;
 import dev.carabiner.internal.tools.conform.judge.Entry.Malformed;
 import dev.carabiner.internal.tools.conform.judge.Entry.Opened;
 import dev.carabiner.internal.tools.conform.judge.Entry.Report;
-import dev.carabiner.internal.tools.conform.judge.Entry.Told;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -31,7 +31,7 @@ final class RequestRules {
             judgeId(requests.get(i), requests.subList(0, i), transcript, findings);
             judgeForm(requests.get(i), findings);
         }
-        transcript.all(Told.class).stream()
+        transcript.all(EventSent.class).stream()
                 .filter(one -> !KNOWN_EVENTS.contains(one.event()))
                 .forEach(one -> judgeComposure(one, transcript, findings));
         transcript.all(Opened.class).stream()
@@ -63,7 +63,7 @@ final class RequestRules {
         }
     }
 
-    private static void judgeComposure(Told unknown, Transcript transcript, Findings findings) {
+    private static void judgeComposure(EventSent unknown, Transcript transcript, Findings findings) {
         Optional<Closed> closing = transcript
                 .closing(unknown.socket())
                 .filter(end -> end.by() == Entry.Side.CLIENT && end.at() >= unknown.at())

@@ -70,7 +70,7 @@ final class SocketRules {
                         + next.map(one -> "connected " + (one.at() - end.at()) + " ms later")
                                 .orElse("did not connect again")
                         + " (expected: within " + RECONNECT + " ms)");
-        if (next.isPresent() && welcome.get().toldOfOthers()) {
+        if (next.isPresent() && welcome.get().namesOtherMembers()) {
             String left = transcript
                     .first(Opened.class, one -> one.socket() == end.socket())
                     .map(Opened::member)

@@ -60,7 +60,7 @@ final class TranscriptText {
             case "ask" -> new Entry.Asked(at, socket, words[3], words[4], fields(words, 5));
             case "ok" -> new Entry.Answered(at, socket, words[3], "", fields(words, 4));
             case "error" -> new Entry.Answered(at, socket, words[3], words[4], Map.of());
-            case "tell" -> new Entry.Told(at, socket, words[3], fields(words, 4));
+            case "tell" -> new Entry.EventSent(at, socket, words[3], fields(words, 4));
             case "silence" -> new Entry.Silenced(at, socket);
             case "limit" -> new Entry.Limited(at, socket, Long.parseLong(words[3]));
             case "close" ->

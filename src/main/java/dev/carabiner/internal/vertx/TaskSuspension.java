@@ -13,14 +13,14 @@ import java.util.concurrent.CountDownLatch;
  * <p>{@code Future.await()} does that too, but an interrupt makes it return while the task is still
  * suspended. Vert.x later resumes the task that has ended, and the verticle never runs again.
  */
-public final class VerticleTurn {
-    private VerticleTurn() {}
+public final class TaskSuspension {
+    private TaskSuspension() {}
 
     /**
      * Suspends the current task during a wait, and then resumes it. Outside a verticle with virtual
      * threads, it just runs the wait. An interrupt stays set.
      */
-    public static void giveAwayDuring(Runnable wait) {
+    public static void suspendDuring(Runnable wait) {
         if (!(Vertx.currentContext() instanceof ContextInternal context
                 && context.threadingModel() == ThreadingModel.VIRTUAL_THREAD
                 && context.executor() instanceof WorkerExecutor tasks
@@ -31,15 +31,15 @@ public final class VerticleTurn {
         WorkerExecutor.Execution execution;
         try {
             execution = tasks.currentExecution();
-        } catch (IllegalStateException hasNoTurn) {
+        } catch (IllegalStateException notRunningATask) {
             wait.run();
             return;
         }
-        CountDownLatch turn = execution.trySuspend();
+        CountDownLatch resumed = execution.trySuspend();
         wait.run();
-        if (turn != null) { // Otherwise the verticle has ended.
+        if (resumed != null) { // Otherwise the verticle has ended.
             resume(execution);
-            await(turn, context);
+            await(resumed, context);
         }
     }
 
@@ -52,12 +52,12 @@ public final class VerticleTurn {
         }
     }
 
-    private static void await(CountDownLatch turn, ContextInternal context) {
+    private static void await(CountDownLatch resumed, ContextInternal context) {
         boolean interrupted = false;
         // A verticle that has ended resumes no task. It interrupts its tasks instead.
-        while (turn.getCount() > 0 && !(interrupted && Contexts.isClosed(context))) {
+        while (resumed.getCount() > 0 && !(interrupted && Contexts.isClosed(context))) {
             try {
-                turn.await();
+                resumed.await();
             } catch (InterruptedException interrupt) {
                 interrupted = true;
             }
