@@ -76,7 +76,7 @@ final class CommitMutants {
                     "an open outcome is a success",
                     "A write that was not answered may never be applied.",
                     edit(COMMIT, "later(this::attempt);", """
-                            ShardState hoped = content.withCommitId(attempts.iterator().nextHello());
+                            ShardState hoped = content.withCommitId(attempts.iterator().next());
                             outcome.complete(Optional.of(StoredShard.snapshot(hoped, dev.carabiner.internal.base.binary.Format.NEWEST)));""")),
             Mutant.of(
                     "another member's value is a success",

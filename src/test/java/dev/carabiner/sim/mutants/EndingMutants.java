@@ -62,7 +62,7 @@ final class EndingMutants {
                     edit(
                             ENDINGS,
                             "held.filter(lease -> isLastWithdrawal(lease, invocation));",
-                            "held.filter(lease -> invocation.round() >= 0);")),
+                            "held.filter(lease -> invocation.number() >= 0);")),
             Mutant.of(
                     "a withdrawal ends what was renewed",
                     "A coordinator never ends a lease that was renewed.",

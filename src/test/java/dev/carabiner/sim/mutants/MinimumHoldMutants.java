@@ -22,7 +22,7 @@ final class MinimumHoldMutants {
                             ENDINGS,
                             "LockReply releaseAfter(LockCommand.ReleaseAfter command) {",
                             "LockReply releaseAfter(LockCommand.ReleaseAfter command) { Optional.ofNullable(soft.timers.get(command.key()))"
-                                    + ".map(timer -> timer.lease).filter(HeldLease::isKept).ifPresent(kept -> batch.releaseAfter(kept, kept.keptMillis()));")),
+                                    + ".map(timer -> timer.lease).filter(HeldLease::isInMinimumHold).ifPresent(kept -> batch.startMinimumHold(kept, kept.minimumHoldMillis()));")),
             Mutant.of(
                     "kept: still in use",
                     "A kept lease is released to every command of its holder.",
@@ -56,7 +56,7 @@ final class MinimumHoldMutants {
                             ENDINGS,
                             "if (lease.isInMinimumHold()) {",
                             "if (lease.isInMinimumHold()) { batch.push(new Push.LeaseLost("
-                                    + "batch.toStep().nextHello().owner().orElseThrow(), timer.key, lease.token(), Push.Loss.EXPIRED, \"\"));")),
+                                    + "batch.toStep().next().owner().orElseThrow(), timer.key, lease.token(), Push.Loss.EXPIRED, \"\"));")),
             Mutant.of(
                     "kept: a close releases plainly",
                     "A close and an undeployment send the minimum hold too.",

@@ -32,7 +32,7 @@ final class RuleMutants {
                     edit(
                             "Holders",
                             "permits(held).hasRoomFor(request)",
-                            "held.size() + request.permits() <= request.timeout()")),
+                            "held.size() + request.permits() <= request.limit()")),
             Mutant.of(
                     "writers beside readers",
                     "An exclusive holder is alone.",
@@ -184,7 +184,7 @@ final class RuleMutants {
                     edit(
                             RULES,
                             "return command instanceof LockCommand.Get",
-                            "return command.origin().round() < 0 && command instanceof LockCommand.Get")),
+                            "return command.origin().number() < 0 && command instanceof LockCommand.Get")),
             Mutant.of(
                     "grant before the reclaims of the batch",
                     "A wait that has reached its owner is not passed by a later one.",
@@ -197,7 +197,7 @@ final class RuleMutants {
                     edit(
                             RULES,
                             "return command instanceof LockCommand.Break;",
-                            "return command.origin().round() < 0 && command instanceof LockCommand.Break;")));
+                            "return command.origin().number() < 0 && command instanceof LockCommand.Break;")));
 
     private RuleMutants() {}
 }

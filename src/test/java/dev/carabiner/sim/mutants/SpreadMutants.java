@@ -24,7 +24,7 @@ final class SpreadMutants {
                     "a partition that did not stop is released",
                     "No lease is released under work that may run.",
                     SIMULATION,
-                    edit("PartitionRuns", "lease.abandon();", "lease.applySeal();")),
+                    edit("PartitionRuns", "lease.abandon();", "lease.close();")),
             Mutant.of(
                     "the youngest participants get the remainder",
                     "A change moves the fewest partitions.",
