@@ -2,6 +2,7 @@ package dev.carabiner;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -139,36 +140,12 @@ public record LockOptions(
 
     /** The same options, for exclusive use. */
     public LockOptions exclusive() {
-        return new LockOptions(
-                Mode.EXCLUSIVE,
-                1,
-                1,
-                ttl,
-                waiting,
-                renewing,
-                holder,
-                endsWithVerticle,
-                atLeast,
-                atMost,
-                holding,
-                otherLimits);
+        return withMode(Mode.EXCLUSIVE, 1, 1);
     }
 
     /** The same options, for a reader, who shares the lock with other readers. */
     public LockOptions shared() {
-        return new LockOptions(
-                Mode.SHARED,
-                1,
-                1,
-                ttl,
-                waiting,
-                renewing,
-                holder,
-                endsWithVerticle,
-                atLeast,
-                atMost,
-                holding,
-                otherLimits);
+        return withMode(Mode.SHARED, 1, 1);
     }
 
     /**
@@ -176,53 +153,17 @@ public record LockOptions(
      * unless they are {@link #allowingOtherLimits}.
      */
     public LockOptions permits(int wanted, int ofLimit) {
-        return new LockOptions(
-                Mode.PERMIT,
-                wanted,
-                ofLimit,
-                ttl,
-                waiting,
-                renewing,
-                holder,
-                endsWithVerticle,
-                atLeast,
-                atMost,
-                holding,
-                otherLimits);
+        return withMode(Mode.PERMIT, wanted, ofLimit);
     }
 
     /** The same options, with another time to live. */
     public LockOptions withTtl(Duration other) {
-        return new LockOptions(
-                mode,
-                permits,
-                limit,
-                other,
-                waiting,
-                renewing,
-                holder,
-                endsWithVerticle,
-                atLeast,
-                atMost,
-                holding,
-                otherLimits);
+        return with(copy -> copy.ttl = other);
     }
 
     /** The same options, with another maximum wait. */
     public LockOptions waitingFor(Duration longest) {
-        return new LockOptions(
-                mode,
-                permits,
-                limit,
-                ttl,
-                longest,
-                renewing,
-                holder,
-                endsWithVerticle,
-                atLeast,
-                atMost,
-                holding,
-                otherLimits);
+        return with(copy -> copy.waiting = longest);
     }
 
     /** The same options, waiting for as long as it takes (at most a hundred years). */
@@ -235,36 +176,12 @@ public record LockOptions(
      * holder calls {@link Lease#renew}.
      */
     public LockOptions withoutRenewal() {
-        return new LockOptions(
-                mode,
-                permits,
-                limit,
-                ttl,
-                waiting,
-                false,
-                holder,
-                endsWithVerticle,
-                atLeast,
-                atMost,
-                holding,
-                otherLimits);
+        return with(copy -> copy.renewing = false);
     }
 
     /** The same options, with another text that shows people who holds the lock. */
     public LockOptions heldBy(String text) {
-        return new LockOptions(
-                mode,
-                permits,
-                limit,
-                ttl,
-                waiting,
-                renewing,
-                text,
-                endsWithVerticle,
-                atLeast,
-                atMost,
-                holding,
-                otherLimits);
+        return with(copy -> copy.holder = text);
     }
 
     /**
@@ -273,8 +190,7 @@ public record LockOptions(
      * {@link Lease#lost} completes and the lease is released. Has no effect outside a verticle.
      */
     public LockOptions endingWithVerticle() {
-        return new LockOptions(
-                mode, permits, limit, ttl, waiting, renewing, holder, true, atLeast, atMost, holding, otherLimits);
+        return with(copy -> copy.endsWithVerticle = true);
     }
 
     /**
@@ -287,19 +203,7 @@ public record LockOptions(
      * beyond the members' {@code locks.ttl.max}, the acquire fails with {@code bad_request}.
      */
     public LockOptions heldAtLeast(Duration duration) {
-        return new LockOptions(
-                mode,
-                permits,
-                limit,
-                ttl,
-                waiting,
-                renewing,
-                holder,
-                endsWithVerticle,
-                duration,
-                atMost,
-                holding,
-                otherLimits);
+        return with(copy -> copy.atLeast = duration);
     }
 
     /**
@@ -310,19 +214,7 @@ public record LockOptions(
      */
     public LockOptions heldAtMost(Duration duration) {
         require(!duration.isZero(), "atMost", duration, "above zero");
-        return new LockOptions(
-                mode,
-                permits,
-                limit,
-                ttl,
-                waiting,
-                renewing,
-                holder,
-                endsWithVerticle,
-                atLeast,
-                duration,
-                holding,
-                otherLimits);
+        return with(copy -> copy.atMost = duration);
     }
 
     /**
@@ -347,19 +239,7 @@ public record LockOptions(
 
     /** The same, for leases that are known only by their tokens. */
     public LockOptions whileHolding(List<Held> leases) {
-        return new LockOptions(
-                mode,
-                permits,
-                limit,
-                ttl,
-                waiting,
-                renewing,
-                holder,
-                endsWithVerticle,
-                atLeast,
-                atMost,
-                leases,
-                otherLimits);
+        return with(copy -> copy.holding = leases);
     }
 
     /**
@@ -370,7 +250,52 @@ public record LockOptions(
      * to their format (see the page Upgrading).
      */
     public LockOptions allowingOtherLimits() {
-        return new LockOptions(
-                mode, permits, limit, ttl, waiting, renewing, holder, endsWithVerticle, atLeast, atMost, holding, true);
+        return with(copy -> copy.otherLimits = true);
+    }
+
+    private LockOptions withMode(Mode other, int wanted, int ofLimit) {
+        return with(copy -> {
+            copy.mode = other;
+            copy.permits = wanted;
+            copy.limit = ofLimit;
+        });
+    }
+
+    private LockOptions with(Consumer<Copy> change) {
+        Copy copy = new Copy();
+        change.accept(copy);
+        return copy.toOptions();
+    }
+
+    /** A mutable copy of these options. */
+    private final class Copy {
+        Mode mode = mode();
+        int permits = permits();
+        int limit = limit();
+        Duration ttl = ttl();
+        Duration waiting = waiting();
+        boolean renewing = renewing();
+        String holder = holder();
+        boolean endsWithVerticle = endsWithVerticle();
+        Duration atLeast = atLeast();
+        Duration atMost = atMost();
+        List<Held> holding = holding();
+        boolean otherLimits = otherLimits();
+
+        LockOptions toOptions() {
+            return new LockOptions(
+                    mode,
+                    permits,
+                    limit,
+                    ttl,
+                    waiting,
+                    renewing,
+                    holder,
+                    endsWithVerticle,
+                    atLeast,
+                    atMost,
+                    holding,
+                    otherLimits);
+        }
     }
 }
