@@ -61,9 +61,9 @@ class RecentKeysTest {
     void heard_ofCommands_countsThoseOfCallers() {
         HotLocks locks = new HotLocks(ticker);
         AttemptId origin = new AttemptId("coordinator", 1);
-        locks.heard(new LockCommand.Get(origin, new LockName("busy")));
-        locks.heard(new LockCommand.Get(origin, new LockName("busy")));
-        locks.heard(LockCommand.Forget.coordinator("coordinator"));
+        locks.count(new LockCommand.Get(origin, new LockName("busy")));
+        locks.count(new LockCommand.Get(origin, new LockName("busy")));
+        locks.count(LockCommand.Forget.coordinator("coordinator"));
         assertThat(locks.top(5)).containsExactly(new HotKeys.Hot("busy", 2, 0));
     }
 }

@@ -49,6 +49,7 @@ public final class Watches {
 
     // Owned by the coordination context.
     private final Map<Topic, Set<Watcher>> watchers = new HashMap<>();
+    // An index of the topics, because there may be far too many of them to search.
     private final Set<LockName> names = new LinkedHashSet<>();
     private final Set<String> prefixes = new LinkedHashSet<>();
     private Interest sentInterest = Interest.NONE;
@@ -83,7 +84,11 @@ public final class Watches {
     public void start(Watcher watcher, Topic topic) {
         Set<Watcher> ofTopic = watchers.computeIfAbsent(topic, watched -> new LinkedHashSet<>());
         ofTopic.add(watcher);
-        boolean unused = topic.match(new IndexUpdate(true));
+        if (topic instanceof Topic.Lock lock) {
+            names.add(lock.name());
+        } else if (topic instanceof Topic.Locks locks) {
+            prefixes.add(locks.prefix());
+        }
         if (!sentInterest.covers(interest())) {
             sendInterestToAll();
         }
@@ -94,7 +99,11 @@ public final class Watches {
         Set<Watcher> ofTopic = watchers.get(topic);
         if (ofTopic != null && ofTopic.remove(watcher) && ofTopic.isEmpty()) {
             watchers.remove(topic);
-            boolean unused = topic.match(new IndexUpdate(false));
+            if (topic instanceof Topic.Lock lock) {
+                names.remove(lock.name());
+            } else if (topic instanceof Topic.Locks locks) {
+                prefixes.remove(locks.prefix());
+            }
         }
     }
 
@@ -195,37 +204,5 @@ public final class Watches {
 
     private MemberMessage watching() {
         return new MemberMessage.Watching(view.version(), memberId, sentInterest);
-    }
-
-    /**
-     * Keeps the watched names and prefixes beside the topics, because there may be far too many
-     * topics to search.
-     */
-    private final class IndexUpdate implements Topic.Cases<Boolean> {
-        private final boolean watched;
-
-        private IndexUpdate(boolean watched) {
-            this.watched = watched;
-        }
-
-        @Override
-        public Boolean members(Topic.Members topic) {
-            return false;
-        }
-
-        @Override
-        public Boolean ring(Topic.Ring topic) {
-            return false;
-        }
-
-        @Override
-        public Boolean lock(Topic.Lock topic) {
-            return watched ? names.add(topic.name()) : names.remove(topic.name());
-        }
-
-        @Override
-        public Boolean locks(Topic.Locks topic) {
-            return watched ? prefixes.add(topic.prefix()) : prefixes.remove(topic.prefix());
-        }
     }
 }

@@ -347,7 +347,7 @@ public final class LockMember {
             Map<Integer, List<LockCommand>> byShard = new LinkedHashMap<>();
             for (MemberMessage.Commands.ShardCommand asked : message.items()) {
                 asked.request().ifPresent(request -> logContext.arrived(request, asked.shard(), asked.command()));
-                hotLocks.heard(asked.command());
+                hotLocks.count(asked.command());
                 byShard.computeIfAbsent(asked.shard(), shard -> new ArrayList<>())
                         .add(asked.command());
             }
