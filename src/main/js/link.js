@@ -236,9 +236,9 @@ export class Link {
 
   #present(id, { op, args }) {
     if (UPKEEP.has(op)) {
-      this.#window?.addUrgent(id, args.leaseId, op);
+      this.#window?.addUrgent(id, args, op);
     } else {
-      this.#window?.add(id, args.leaseId);
+      this.#window?.add(id, args);
     }
   }
 

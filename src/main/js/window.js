@@ -5,9 +5,15 @@ const UNREAD_LIMIT = 200;
 /** A member stops reading at 1,000 unanswered releases and cancels, and would then see no renewal. */
 const ENDING_LIMIT = 400;
 
+/** @typedef {{lock?: unknown, leaseId?: unknown, token?: unknown, leases?: unknown}} Arguments */
+
+/** @param {Arguments | null} args the arguments of a request, or one lease of a bulk renewal */
+const leaseKeyOf = args => (args?.leaseId === undefined ? '' : JSON.stringify([args.lock, args.leaseId]));
+
 /**
  * Keeps the client only a little ahead of what its member has read. Nothing overtakes inside a socket, so a burst
- * waits here, where renewals and releases can pass it.
+ * waits here. It follows the ordering rule (see the page Architecture). A renewal, or a request with a token, takes
+ * the earlier requests for its lease along. Any other waits behind them.
  *
  * A request has been read when it is answered. A wait may not be answered for an hour, so a client whose window is
  * full sends a `ping`: its answer confirms all requests before it.
@@ -15,10 +21,12 @@ const ENDING_LIMIT = 400;
 export class SendWindow {
   #send;
   #ping;
-  /** @type {Map<number, string | undefined>} The requests that were not sent yet, each with its lease id. */
-  #backlog = new Map();
-  /** @type {Map<string | undefined, number>} How many of them each lease id has. */
-  #backlogByLease = new Map();
+  /** @type {Set<number>} The unsent requests without priority. */
+  #backlog = new Set();
+  /** @type {Map<number, string>} All unsent requests, each with its lease. */
+  #unsent = new Map();
+  /** @type {Map<string, Set<number>>} The unsent requests of each lease, in order. */
+  #unsentByLease = new Map();
   /** @type {Set<number>} */
   #unread = new Set();
   /** @type {Set<number>} */
@@ -38,30 +46,37 @@ export class SendWindow {
   }
 
   /**
-   * Sends a request in its turn.
+   * Sends a request after those before it.
    *
    * @param {number} id
-   * @param {string} [leaseId]
+   * @param {Arguments} args
    */
-  add(id, leaseId) {
-    this.#backlog.set(id, leaseId);
-    this.#count(leaseId, 1);
-    this.flush();
+  add(id, args) {
+    this.#enqueue(this.#backlog, id, args);
   }
 
   /**
-   * Sends a request ahead of the others, unless it would pass one for the same lease.
+   * Sends a renewal, release, cancel or downgrade ahead of the other requests.
    *
    * @param {number} id
-   * @param {string | undefined} leaseId
+   * @param {Arguments} args
    * @param {string} op
    */
-  addUrgent(id, leaseId, op) {
-    if (leaseId !== undefined && this.#backlogByLease.has(leaseId)) {
-      this.add(id, leaseId);
-    } else if (['lock.release', 'lock.cancel'].includes(op)) {
-      this.#unsentEndings.add(id);
-      this.flush();
+  addUrgent(id, args, op) {
+    const ends = op === 'lock.release' || op === 'lock.cancel';
+    const leases = op === 'lock.renewAll' && Array.isArray(args.leases) ? args.leases : [args];
+    const earlier = this.#unsent.size === 0 ? []
+      : leases.flatMap(lease => [...this.#unsentByLease.get(leaseKeyOf(lease)) ?? []]);
+    const behindBacklog = earlier.some(other => this.#backlog.has(other));
+    if (behindBacklog && !op.startsWith('lock.renew') && (args.token ?? null) === null) {
+      this.#enqueue(this.#backlog, id, args);
+      return;
+    }
+    if (behindBacklog || !ends) {
+      earlier.forEach(other => this.#sendNow(other));
+    }
+    if (ends) {
+      this.#enqueue(this.#unsentEndings, id, args);
     } else {
       this.#send(id);
     }
@@ -69,15 +84,17 @@ export class SendWindow {
 
   /** @param {number} id */
   holdsBack(id) {
-    return this.#backlog.has(id) || this.#unsentEndings.has(id);
+    return this.#unsent.has(id);
   }
 
   /** @param {number} id of a request or ping that was answered or given up */
   remove(id) {
-    if (this.#backlog.has(id)) {
-      this.#count(this.#backlog.get(id), -1);
-      this.#backlog.delete(id);
+    const lease = this.#unsent.get(id) ?? '';
+    if (this.#unsentByLease.get(lease)?.delete(id) && this.#unsentByLease.get(lease)?.size === 0) {
+      this.#unsentByLease.delete(lease);
     }
+    this.#unsent.delete(id);
+    this.#backlog.delete(id);
     this.#unread.delete(id);
     this.#unsentEndings.delete(id);
     this.#sentEndings.delete(id);
@@ -93,31 +110,39 @@ export class SendWindow {
       if (this.#sentEndings.size >= ENDING_LIMIT) {
         return;
       }
-      this.#unsentEndings.delete(id);
-      this.#sentEndings.add(id);
-      this.#send(id);
+      this.#sendNow(id);
     }
-    for (const id of this.#backlog.keys()) {
+    for (const id of this.#backlog) {
       if (this.#unread.size >= UNREAD_LIMIT) {
         this.#openPing ??= { confirms: [...this.#unread], id: this.#ping() };
         return;
       }
-      this.remove(id);
-      this.#unread.add(id);
-      this.#send(id);
+      this.#sendNow(id);
     }
   }
 
   /**
-   * @param {string | undefined} leaseId
-   * @param {number} change
+   * @param {Set<number>} queue
+   * @param {number} id
+   * @param {Arguments} args
    */
-  #count(leaseId, change) {
-    const count = (this.#backlogByLease.get(leaseId) ?? 0) + change;
-    if (count === 0) {
-      this.#backlogByLease.delete(leaseId);
-    } else {
-      this.#backlogByLease.set(leaseId, count);
+  #enqueue(queue, id, args) {
+    const lease = leaseKeyOf(args);
+    queue.add(id);
+    this.#unsent.set(id, lease);
+    if (lease !== '') {
+      this.#unsentByLease.set(lease, (this.#unsentByLease.get(lease) ?? new Set()).add(id));
+    }
+    this.flush();
+  }
+
+  /** @param {number} id */
+  #sendNow(id) {
+    if (this.#unsent.has(id)) {
+      const sent = this.#backlog.has(id) ? this.#unread : this.#sentEndings;
+      this.remove(id);
+      sent.add(id);
+      this.#send(id);
     }
   }
 }

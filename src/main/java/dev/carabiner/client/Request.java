@@ -5,11 +5,13 @@ import dev.carabiner.internal.holder.lease.LockLink;
 import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.protocol.RenewalsAndReleases;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -110,6 +112,14 @@ final class Request {
 
     boolean cancels() {
         return op.equals(Op.LOCK_CANCEL.label());
+    }
+
+    List<String> leases() {
+        return RenewalsAndReleases.leases(op, args);
+    }
+
+    boolean hasToken() {
+        return args.getValue("token") != null;
     }
 
     /** Whether this call is a renewal, release or downgrade, and so may pass the other calls. */

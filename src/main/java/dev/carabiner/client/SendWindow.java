@@ -1,9 +1,15 @@
 package dev.carabiner.client;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Decides which call goes over the socket next, so that the client stays at most {@link #SIZE}
@@ -11,9 +17,8 @@ import java.util.Set;
  *
  * <p>A member reads only a little ahead of {@code limits.rate}, and an older one not at all. Behind
  * thousands of waits, a renewal would come too late, and the member would seem silent. So the
- * backlog stays here, where renewals go first, and then releases and downgrades. Unlike the
- * ordering rule (see the page Architecture), this ignores which lease a call names; a cancel stays
- * behind its acquire.
+ * backlog stays here, and follows the ordering rule (see the page Architecture). A renewal, or a
+ * call with a token, takes the earlier calls for its lease along. Any other waits behind them.
  *
  * <p>A response shows that its call was read. A wait may get none for an hour, so a client whose
  * window is full sends a {@code ping} request, whose response confirms all earlier calls.
@@ -25,46 +30,69 @@ final class SendWindow {
     /** A member stops reading at 1,000 pending releases and cancels, and then misses renewals. */
     static final int RELEASE_LIMIT = 400;
 
-    private final Set<Long> renewals = new LinkedHashSet<>();
-    private final Set<Long> urgent = new LinkedHashSet<>();
-    private final Set<Long> ordinary = new LinkedHashSet<>();
-    // The calls that were sent and may be unread: those that the open ping will confirm, and the rest.
+    // The priorities of calls, the highest first. Each is an index into the queues.
+    private static final int RENEWAL = 0;
+    private static final int RELEASE = 1;
+    private static final int CANCEL = 2;
+    private static final int ORDINARY = 3;
+
+    private final List<Set<Long>> queues =
+            Stream.<Set<Long>>generate(LinkedHashSet::new).limit(ORDINARY + 1).toList();
+    private final Map<Long, Unsent> unsent = new HashMap<>();
+    /**
+     * The unsent calls of each lease, in order. Renewals are left out, because nothing passes them.
+     */
+    private final Map<String, Set<Long>> unsentByLease = new HashMap<>();
+    // The calls that were sent and may be unread: those that the open ping will confirm, and the
+    // rest.
     private final Set<Long> beforePing = new HashSet<>();
     private final Set<Long> afterPing = new HashSet<>();
-    private final Set<Long> unsentReleases = new HashSet<>();
     private final Set<Long> sentReleases = new HashSet<>();
     private boolean pinging;
 
+    /** @param leases those under which it is in the index */
+    private record Unsent(List<String> leases, boolean releases) {}
+
     /** Adds a call to the backlog. */
     void add(long id, Request request) {
-        if (request.renews()) {
-            renewals.add(id);
-            return;
+        int own = request.renews() ? RENEWAL : request.isUrgent() ? RELEASE : request.cancels() ? CANCEL : ORDINARY;
+        List<String> leases = own == RENEWAL && unsentByLease.isEmpty() ? List.of() : request.leases();
+        int priority = own;
+        for (String lease : leases) {
+            for (Long earlier : own == ORDINARY ? Set.<Long>of() : unsentByLease.getOrDefault(lease, Set.of())) {
+                int behind = priorityOf(earlier);
+                if (behind > own && (own == RENEWAL || request.hasToken())) {
+                    // The lease exists, and would expire or block its lock if this call had to
+                    // wait.
+                    queues.get(behind).remove(earlier);
+                    queues.get(own).add(earlier);
+                } else {
+                    priority = Math.max(priority, behind);
+                }
+            }
         }
-        (request.isUrgent() ? urgent : ordinary).add(id);
-        if (request.isUrgent() || request.cancels()) {
-            unsentReleases.add(id);
-        }
+        queues.get(priority).add(id);
+        Unsent call = new Unsent(own == RENEWAL ? List.of() : leases, own == RELEASE || own == CANCEL);
+        unsent.put(id, call);
+        call.leases().forEach(lease -> unsentByLease
+                .computeIfAbsent(lease, first -> new LinkedHashSet<>(2))
+                .add(id));
     }
 
     /** Forgets a call that has ended. */
     void remove(long id) {
-        renewals.remove(id);
-        unsentReleases.remove(id);
+        dequeue(id);
         sentReleases.remove(id);
-        urgent.remove(id);
-        ordinary.remove(id);
         beforePing.remove(id);
         afterPing.remove(id);
     }
 
     /** Forgets everything, because the socket has ended. */
     void clear() {
-        renewals.clear();
-        unsentReleases.clear();
+        queues.forEach(Set::clear);
+        unsent.clear();
+        unsentByLease.clear();
         sentReleases.clear();
-        urgent.clear();
-        ordinary.clear();
         beforePing.clear();
         afterPing.clear();
         pinging = false;
@@ -72,44 +100,43 @@ final class SendWindow {
 
     /** Whether this call has yet to go over the current socket. */
     boolean holdsBack(long id) {
-        return renewals.contains(id) || urgent.contains(id) || ordinary.contains(id);
+        return unsent.containsKey(id);
     }
 
     int backlog() {
-        return renewals.size() + urgent.size() + ordinary.size();
+        return unsent.size();
     }
 
     boolean hasUrgent() {
-        return backlog() > ordinary.size();
+        return front() <= RELEASE;
     }
 
-    /** The oldest call in the backlog that is not urgent. */
+    /** The oldest call in the backlog that has no priority. */
     Optional<Long> oldest() {
-        return first(ordinary);
+        return first(ORDINARY);
     }
 
-    private static Optional<Long> first(Set<Long> ids) {
-        return ids.isEmpty() ? Optional.empty() : Optional.of(ids.iterator().next());
-    }
-
-    /** The call to send now, which counts as sent; empty if there is none, or the window is full. */
+    /**
+     * The call to send now, which counts as sent; empty if there is none, or the window is full.
+     */
     Optional<Long> takeNext() {
-        Set<Long> from = front();
-        Optional<Long> next = first(from)
-                .filter(id -> !isFull() && (sentReleases.size() < RELEASE_LIMIT || !unsentReleases.contains(id)));
+        int priority = front();
+        // A release that a renewal has taken along must not hold up the renewals.
+        boolean mayRelease = priority == RENEWAL || sentReleases.size() < RELEASE_LIMIT;
+        Optional<Long> next = first(priority).filter(id -> !isFull() && (mayRelease || !releases(id)));
         next.ifPresent(id -> {
-            from.remove(id);
-            afterPing.add(id);
-            if (unsentReleases.remove(id)) {
+            if (releases(id)) {
                 sentReleases.add(id);
             }
+            dequeue(id);
+            afterPing.add(id);
         });
         return next;
     }
 
     /** Whether the caller must send a ping now, after its calls. Counts the ping as sent. */
     boolean takePing() {
-        if (pinging || front().isEmpty() || !isFull()) {
+        if (pinging || unsent.isEmpty() || !isFull()) {
             return false;
         }
         pinging = true;
@@ -123,16 +150,44 @@ final class SendWindow {
         beforePing.clear();
     }
 
-    private Set<Long> front() {
-        if (!renewals.isEmpty()) {
-            return renewals;
+    private void dequeue(long id) {
+        Unsent call = unsent.remove(id);
+        if (call != null) {
+            queues.get(priorityOf(id)).remove(id);
+            call.leases()
+                    .forEach(lease -> unsentByLease.computeIfPresent(
+                            lease, (same, ids) -> ids.remove(id) && ids.isEmpty() ? null : ids));
         }
-        return urgent.isEmpty() ? ordinary : urgent;
     }
 
-    /** Each kind of call leaves room for the more urgent ones. */
+    private boolean releases(long id) {
+        return Objects.requireNonNull(unsent.get(id)).releases();
+    }
+
+    private Optional<Long> first(int priority) {
+        Set<Long> ids = queues.get(priority);
+        return ids.isEmpty() ? Optional.empty() : Optional.of(ids.iterator().next());
+    }
+
+    private int priorityOf(long id) {
+        return firstQueue(queue -> queue.contains(id));
+    }
+
+    private int front() {
+        return firstQueue(queue -> !queue.isEmpty());
+    }
+
+    private int firstQueue(Predicate<Set<Long>> condition) {
+        int priority = RENEWAL;
+        while (priority < ORDINARY && !condition.test(queues.get(priority))) {
+            priority++;
+        }
+        return priority;
+    }
+
+    /** Renewals have the most room, and releases have more than the rest. */
     private boolean isFull() {
-        int room = urgent.isEmpty() ? SIZE : 2 * SIZE;
-        return beforePing.size() + afterPing.size() >= (renewals.isEmpty() ? room : 3 * SIZE);
+        int room = front() == RENEWAL ? 3 * SIZE : front() == RELEASE ? 2 * SIZE : SIZE;
+        return beforePing.size() + afterPing.size() >= room;
     }
 }
