@@ -313,13 +313,12 @@ public final class LockOperations {
     }
 
     /**
-     * Makes a call once the acquire of its lease has left the coordinator's backlog. The delay
-     * counts toward the timeout. A call with a token is not delayed: it refers to an earlier grant.
+     * Makes a call once the acquire of its lease has left the coordinator's backlog, by the
+     * ordering rule. The delay counts toward the timeout.
      */
     private <T> Future<T> afterAdmission(LeaseArgs lease, Principal principal, Function<Duration, Future<T>> call) {
-        Optional<Future<Void>> admission = lease.token().isPresent()
-                ? Optional.empty()
-                : locks.coordinator().whenOutOfBacklog(new LeaseKey(lease.lock(), lease.leaseId()), principal);
+        Optional<Future<Void>> admission =
+                locks.coordinator().whenOutOfBacklog(new LeaseKey(lease.lock(), lease.leaseId()), principal);
         if (admission.isEmpty()) {
             return call.apply(LockCoordinator.REPLY_TIMEOUT);
         }

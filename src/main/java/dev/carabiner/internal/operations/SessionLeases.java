@@ -98,7 +98,8 @@ public final class SessionLeases {
     }
 
     /**
-     * Renews each lease as {@link #renew} would, with one command for each shard.
+     * Renews each lease as {@link #renew} would, with one command for each shard. A lease whose
+     * acquire is still in the backlog is renewed by itself, so that it holds up no other.
      *
      * @param access returns the error if the caller may not renew leases of a lock
      */
@@ -115,7 +116,9 @@ public final class SessionLeases {
             Optional<OperationFailure> forbidden = access.apply(lease.lock());
             if (forbidden.isPresent()) {
                 outcomes[i] = new RenewedAll.Failed(forbidden.get());
-            } else if (inBulk && lease.token().isPresent()) {
+            } else if (inBulk
+                    && lease.token().isPresent()
+                    && locks.coordinator().whenOutOfBacklog(key, principal).isEmpty()) {
                 byShard.computeIfAbsent(locks.shardOf(key), shard -> new ArrayList<>())
                         .add(new Renewal(i, new GrantId(key, lease.token().get()), subscriptions.onRequest(key)));
             } else {
