@@ -6,14 +6,12 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The calls for one shard that wait for room in the window, in one queue for each
- * {@link CallPriority}. It follows the ordering rule (see the page Architecture): a call that must
- * not pass an earlier one joins the queue of that one.
- *
- * <p>Only a renewal may pass a call for the same lock, because a try behind a release must find the
- * lock free.
+ * {@link CallPriority}. It follows the ordering rule (see the page Architecture): a renewal or
+ * release enters its queue only when the earlier calls for its leases have left.
  */
 final class UnsentCalls {
     /** Beside releases, every fourth call is an acquire, so that a flood of them starves nobody. */
@@ -21,75 +19,82 @@ final class UnsentCalls {
 
     // Owned by the coordination context.
     private final Set<Call> renewals = new LinkedHashSet<>();
-    private final IndexedQueue releases = new IndexedQueue();
-    private final IndexedQueue acquires = new IndexedQueue();
+    private final Set<Call> releases = new LinkedHashSet<>();
+    private final Set<Call> acquires = new LinkedHashSet<>();
+    // Both indexes are in the order of arrival, and include the calls that are in no queue yet.
+    private final Map<LeaseKey, Set<Call>> byLease = new HashMap<>();
+    private final Map<LockName, Set<Call>> byLock = new HashMap<>();
     private int position;
 
-    private static final class IndexedQueue {
-        final Set<Call> calls = new LinkedHashSet<>();
-        final Map<LeaseKey, Integer> byLease = new HashMap<>();
-        final Map<LockName, Integer> byLock = new HashMap<>();
-
-        boolean mustPrecede(CallTarget later) {
-            return later.leases().stream()
-                    .anyMatch(key -> later.isRenewal() ? byLease.containsKey(key) : byLock.containsKey(key.lock()));
-        }
-
-        void add(Call call) {
-            calls.add(call);
-            count(call.target(), 1);
-        }
-
-        void remove(Call call) {
-            if (calls.remove(call)) {
-                count(call.target(), -1);
-            }
-        }
-
-        private void count(CallTarget target, int sign) {
-            for (LeaseKey key : target.leases()) {
-                // A renewal that waits here must not hold up later renewals of its leases.
-                if (!target.isRenewal()) {
-                    byLease.merge(key, sign, (count, more) -> count + more == 0 ? null : count + more);
-                }
-                byLock.merge(key.lock(), sign, (count, more) -> count + more == 0 ? null : count + more);
-            }
-        }
-    }
-
     void add(Call call) {
-        CallTarget target = call.target();
-        if (acquires.mustPrecede(target)) {
-            acquires.add(call);
-        } else if (releases.mustPrecede(target) || target.priority() == CallPriority.RELEASE) {
-            releases.add(call);
-        } else if (target.isRenewal()) {
-            renewals.add(call);
-        } else {
-            acquires.add(call);
+        for (LeaseKey lease : call.target().leases()) {
+            byLease.computeIfAbsent(lease, first -> new LinkedHashSet<>(2)).add(call);
+            if (!call.target().isRenewal()) {
+                byLock.computeIfAbsent(lease.lock(), first -> new LinkedHashSet<>(2))
+                        .add(call);
+            }
         }
+        enqueueIfReady(call);
     }
 
+    /** Removes a call, if it is still here. */
     void remove(Call call) {
-        renewals.remove(call);
-        releases.remove(call);
-        acquires.remove(call);
+        queueOf(call).remove(call);
+        Set<Call> successors = new LinkedHashSet<>();
+        for (LeaseKey lease : call.target().leases()) {
+            byLock.computeIfPresent(lease.lock(), (lock, same) -> same.remove(call) && same.isEmpty() ? null : same);
+            byLease.computeIfPresent(lease, (key, same) -> same.remove(call) && same.isEmpty() ? null : same);
+            if (byLease.containsKey(lease)) {
+                successors.add(byLease.get(lease).iterator().next());
+            }
+        }
+        successors.forEach(this::enqueueIfReady);
     }
 
+    /** The oldest call is always in a queue, so there is no call if the queues are empty. */
     boolean isEmpty() {
-        return renewals.isEmpty() && releases.calls.isEmpty() && acquires.calls.isEmpty();
+        return renewals.isEmpty() && releases.isEmpty() && acquires.isEmpty();
     }
 
     /** Removes the next call; there must be one. */
     Call take() {
-        Set<Call> from = renewals;
-        if (from.isEmpty()) {
-            position = (position + 1) % ACQUIRE_SHARE;
-            boolean takesAcquire = releases.calls.isEmpty() || (position == 0 && !acquires.calls.isEmpty());
-            from = takesAcquire ? acquires.calls : releases.calls;
-        }
-        Call next = from.iterator().next();
+        Call next = renewals.isEmpty()
+                ? nextReleaseOrAcquire()
+                : renewals.iterator().next();
         remove(next);
         return next;
+    }
+
+    private Call nextReleaseOrAcquire() {
+        position = (position + 1) % ACQUIRE_SHARE;
+        Call next = (releases.isEmpty() ? acquires : releases).iterator().next();
+        if (position != 0) {
+            return next;
+        }
+        // An acquire passes no call for its lock, because a try behind a release must find it free.
+        return acquires.stream()
+                .filter(call ->
+                        call.target().leases().stream().allMatch(lease -> isFirst(call, byLock.get(lease.lock()))))
+                .findFirst()
+                .orElse(next);
+    }
+
+    private void enqueueIfReady(Call call) {
+        if (call.target().priority() == CallPriority.ACQUIRE
+                || call.target().leases().stream().allMatch(lease -> isFirst(call, byLease.get(lease)))) {
+            queueOf(call).add(call);
+        }
+    }
+
+    private static boolean isFirst(Call call, @Nullable Set<Call> calls) {
+        return calls == null || calls.iterator().next().equals(call);
+    }
+
+    private Set<Call> queueOf(Call call) {
+        return switch (call.target().priority()) {
+            case RENEWAL -> renewals;
+            case RELEASE -> releases;
+            case ACQUIRE -> acquires;
+        };
     }
 }
