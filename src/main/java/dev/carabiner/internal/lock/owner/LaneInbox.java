@@ -8,7 +8,6 @@ import dev.carabiner.internal.values.LeaseKey;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -102,7 +101,7 @@ final class LaneInbox {
         } else if (slots.size() >= RESERVED_COMMANDS && !memory.hasRoomFor(command)) {
             return refusal("bytes of requests waiting at the owner", memory.bytes, memory.limitBytes / 4 * 3);
         } else {
-            add(slot);
+            slots.add(register(slot));
         }
         return Optional.empty();
     }
@@ -147,9 +146,11 @@ final class LaneInbox {
                 : Optional.empty();
     }
 
-    /** Takes back commands that were already in a batch. */
-    void putBack(Collection<LockCommand> batch) {
-        batch.forEach(command -> add(new Slot(command)));
+    /** Takes back the commands of a batch, ahead of those that have arrived since. */
+    void putBack(List<LockCommand> batch) {
+        for (int i = batch.size() - 1; i >= 0; i--) {
+            slots.addFirst(register(new Slot(batch.get(i))));
+        }
     }
 
     int size() {
@@ -221,10 +222,10 @@ final class LaneInbox {
         return origins;
     }
 
-    private void add(Slot slot) {
-        slots.add(slot);
+    private Slot register(Slot slot) {
         slot.retryKey.ifPresent(same -> byRetryKey.putIfAbsent(same, slot));
         count(slot, 1);
+        return slot;
     }
 
     private void forget(Slot slot) {
