@@ -85,6 +85,11 @@ public final class ScriptedLink {
         return open.remove(0);
     }
 
+    /** Returns all requests so far, in order. */
+    List<Asked> all() {
+        return all;
+    }
+
     public boolean isQuiet() {
         time.settle();
         return open.isEmpty();

@@ -29,6 +29,16 @@ final class LoadMutants {
                     failing("LaneInboxTest#next_ofMoreThanFits_letsAReleasePassAllButItsOwnAcquire"),
                     edit("LaneInbox", "passedKeys.addAll(keysOf(command));", "")),
             Mutant.of(
+                    "a release passes its acquire among the unsent calls",
+                    "Calls for one lease keep their order.",
+                    failing("LockRouterTest#calls_beyondTheWindow_waitAndLetRenewalsOfOtherLeasesPass"),
+                    edit("UnsentCalls", "isFirst(call, byLease.get(lease))", "true")),
+            Mutant.of(
+                    "a try passes the release of its lock",
+                    "A try behind a release finds the lock free.",
+                    failing("LockRouterTest#acquire_behindManyReleases_passesAllButThoseOfItsLock"),
+                    edit("UnsentCalls", "isFirst(call, byLock.get(lease.lock()))", "true")),
+            Mutant.of(
                     "every overdue call is repeated",
                     "No timer multiplies requests while an owner is slow.",
                     failing("LockRouterTest#calls_toASlowOwner_areNotRepeatedButForOneProbeASecond"),
