@@ -70,9 +70,6 @@ final class PendingAcquire {
 
     Optional<Next> next = Optional.empty();
 
-    /** Whether it is queued, or was when it ended. */
-    boolean lastQueued;
-
     /** An acquire as it arrived from its caller. */
     record Arrival(
             LeaseRequest request, long waitMillis, long nanos, Promise<Grant> caller, CurrentRequest.Captured cause) {}
@@ -105,9 +102,6 @@ final class PendingAcquire {
             assert false : transition + " in phase " + phase;
         }
         phase = transition.to;
-        if (phase != AcquirePhase.ENDED) {
-            lastQueued = phase == AcquirePhase.QUEUED;
-        }
     }
 
     /** Removes and returns the next acquire, and stops its timer. */

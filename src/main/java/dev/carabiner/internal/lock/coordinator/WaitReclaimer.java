@@ -113,7 +113,7 @@ public final class WaitReclaimer {
      * and an owner that did not know it yet would grant the lock to a caller that no longer waits.
      */
     private boolean isWaiting(PendingAcquire entry) {
-        return entry.lastQueued && !entry.isOverAt(ticker.nanoTime());
+        return entry.isIn(AcquirePhase.QUEUED) && !entry.isOverAt(ticker.nanoTime());
     }
 
     private LockCommand.Wait toWait(PendingAcquire entry) {

@@ -12,6 +12,7 @@ import dev.carabiner.internal.lock.rules.InvocationId;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.LockReply;
+import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.rules.Push;
 import dev.carabiner.internal.lock.rules.Refusal;
 import dev.carabiner.internal.lock.service.LockTestCluster;
@@ -19,6 +20,7 @@ import dev.carabiner.internal.values.Grant;
 import dev.carabiner.internal.values.LeaseRequest;
 import dev.carabiner.internal.values.LockMode;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -603,5 +605,29 @@ final class LockCoordinatorTest {
         cluster.replay("m1", acquire[0]);
         cluster.time.passMillis(100);
         assertThat(cluster.holders()).isEmpty();
+    }
+
+    @Test
+    void reclaim_inSeveralMessages_leavesOutAWaitThatEndsMeanwhile() {
+        LockTestCluster small = LockTestCluster.of("m1");
+        small.add("m2", LockLimits.DEFAULT.withBulk(1), Duration.ZERO);
+        small.ring(1, List.of("m1"), List.of("m2"));
+        small.time.passMillis(1_000);
+        small.hold("m1", "holder");
+        small.acquire("m2", "stays", 60_000);
+        small.acquire("m2", "ends", 60_000);
+        small.time.passMillis(100);
+        small.sent.clear();
+
+        small.member("m2").coordinator().reclaimer().reclaimAll();
+        small.member("m2").coordinator().onCancelled(LockTestCluster.key("ends"), Principal.ANYBODY);
+        small.time.passMillis(100);
+
+        assertThat(small.sent)
+                .filteredOn(MemberMessage.Commands.class::isInstance)
+                .flatExtracting(message -> ((MemberMessage.Commands) message).items())
+                .flatExtracting(item -> ((LockCommand.Reclaim) item.command()).waits())
+                .extracting(wait -> wait.request().key())
+                .containsExactly(LockTestCluster.key("stays"));
     }
 }
