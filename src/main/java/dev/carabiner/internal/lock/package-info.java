@@ -9,7 +9,7 @@
  * <p>A request for a lock passes through these packages:
  *
  * <pre>
- * operations → coordinator ──member bus──► owner → LockRules.step → Register
+ * operations → coordinator ─────mesh─────► owner → LockRules.step → Register
  *         reply ◄───────────────────────────────── only after the register has confirmed
  * </pre>
  *
