@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
@@ -140,23 +141,12 @@ public record ClientOptions(
 
     /** The same options, with a credential. */
     public ClientOptions withCredential(String token) {
-        return new ClientOptions(
-                addresses,
-                Optional.of(token),
-                holder,
-                connecting,
-                silence,
-                inFlight,
-                frame,
-                trust,
-                certificate,
-                discovering);
+        return with(copy -> copy.credential = Optional.of(token));
     }
 
     /** The same options, with another text that shows people who holds a lock. */
     public ClientOptions heldBy(String text) {
-        return new ClientOptions(
-                addresses, credential, text, connecting, silence, inFlight, frame, trust, certificate, discovering);
+        return with(copy -> copy.holder = text);
     }
 
     /** The same options, with another time limit for {@link CarabinerClient#connect}. */
@@ -176,41 +166,27 @@ public record ClientOptions(
     }
 
     private ClientOptions withConnecting(Duration atMost) {
-        return new ClientOptions(
-                addresses, credential, holder, atMost, silence, inFlight, frame, trust, certificate, discovering);
+        return with(copy -> copy.connecting = atMost);
     }
 
     /** The same options, leaving a member after this time of silence. */
     public ClientOptions withSilence(Duration atMost) {
-        return new ClientOptions(
-                addresses, credential, holder, connecting, atMost, inFlight, frame, trust, certificate, discovering);
+        return with(copy -> copy.silence = atMost);
     }
 
     /** The same options, with another limit on pending calls. */
     public ClientOptions withInFlight(int atMost) {
-        return new ClientOptions(
-                addresses, credential, holder, connecting, silence, atMost, frame, trust, certificate, discovering);
+        return with(copy -> copy.inFlight = atMost);
     }
 
     /** The same options, with another limit on the length of a request. */
     public ClientOptions withFrame(int bytes) {
-        return new ClientOptions(
-                addresses, credential, holder, connecting, silence, inFlight, bytes, trust, certificate, discovering);
+        return with(copy -> copy.frame = bytes);
     }
 
     /** The same options, accepting only the certificates that {@code authorities} name. */
     public ClientOptions trusting(TrustOptions authorities) {
-        return new ClientOptions(
-                addresses,
-                credential,
-                holder,
-                connecting,
-                silence,
-                inFlight,
-                frame,
-                Optional.of(authorities),
-                certificate,
-                discovering);
+        return with(copy -> copy.trust = Optional.of(authorities));
     }
 
     /** As {@link #trusting(TrustOptions)}, with an initialized factory of the JDK. */
@@ -225,17 +201,7 @@ public record ClientOptions(
 
     /** The same options, with a client certificate for members that require one. */
     public ClientOptions withCertificate(KeyCertOptions own) {
-        return new ClientOptions(
-                addresses,
-                credential,
-                holder,
-                connecting,
-                silence,
-                inFlight,
-                frame,
-                trust,
-                Optional.of(own),
-                discovering);
+        return with(copy -> copy.certificate = Optional.of(own));
     }
 
     /**
@@ -250,8 +216,7 @@ public record ClientOptions(
      * handshake.
      */
     public ClientOptions discoveringMembers() {
-        return new ClientOptions(
-                addresses, credential, holder, connecting, silence, inFlight, frame, trust, certificate, true);
+        return with(copy -> copy.discovering = true);
     }
 
     /** Shows all options except secrets. */
@@ -261,5 +226,38 @@ public record ClientOptions(
                 + ", holder=" + holder + ", connecting=" + connecting + ", silence=" + silence + ", inFlight="
                 + inFlight + ", frame=" + frame + ", trust=" + (trust.isPresent() ? "set" : "of the JVM")
                 + ", certificate=" + (certificate.isPresent() ? "set" : "none") + ", discovering=" + discovering + "]";
+    }
+
+    private ClientOptions with(Consumer<Copy> change) {
+        Copy copy = new Copy();
+        change.accept(copy);
+        return copy.toOptions();
+    }
+
+    /** A mutable copy of these options. */
+    private final class Copy {
+        Optional<String> credential = credential();
+        String holder = holder();
+        Duration connecting = connecting();
+        Duration silence = silence();
+        int inFlight = inFlight();
+        int frame = frame();
+        Optional<TrustOptions> trust = trust();
+        Optional<KeyCertOptions> certificate = certificate();
+        boolean discovering = discovering();
+
+        ClientOptions toOptions() {
+            return new ClientOptions(
+                    addresses,
+                    credential,
+                    holder,
+                    connecting,
+                    silence,
+                    inFlight,
+                    frame,
+                    trust,
+                    certificate,
+                    discovering);
+        }
     }
 }

@@ -157,7 +157,8 @@ public final class SimMembers {
 
     /** Settings with few virtual nodes, because a simulation draws thousands of rings. */
     public static MembershipSettings settings() {
-        return MembershipSettings.of(RingHash.XXH3, 8, 1).withFormatDelay(Duration.ofSeconds(5));
+        MembershipSettings usual = MembershipSettings.of(RingHash.XXH3, 8, 1);
+        return usual.with(usual.nameWait(), Duration.ofSeconds(5), false);
     }
 
     /** Starts a new life under this name. */
@@ -198,7 +199,7 @@ public final class SimMembers {
                 true);
         Membership membership = new Membership(
                 self,
-                settings.withSpreadLocks(spreadsLocks),
+                settings.with(settings.nameWait(), settings.formatDelay(), spreadsLocks),
                 new MembershipPorts(register.port(id, context), context, context, live, hints.port(id)));
         engine.onChange(id, membership::membersChanged);
         membership.onChange(this::countPlacement);

@@ -21,13 +21,12 @@ record MemberSettings(CarabinerOptions options) {
         // failure detector has seen it go.
         Duration nameWait = LiveMembers.SILENCE_TIMEOUT.plusSeconds(10);
         MembershipSettings usual = MembershipSettings.of(
-                        RingHash.ofLabel(options.ring().hash()),
-                        options.ring().virtualNodes(),
-                        options.ring().minMembers())
-                .withNameWait(nameWait)
-                .withSpreadLocks(options.spreadsLocks());
-        return usual.withFormatDelay(Duration.ofMillis(
-                Long.getLong(FORMAT_DELAY_MILLIS, usual.formatDelay().toMillis())));
+                RingHash.ofLabel(options.ring().hash()),
+                options.ring().virtualNodes(),
+                options.ring().minMembers());
+        Duration formatDelay = Duration.ofMillis(
+                Long.getLong(FORMAT_DELAY_MILLIS, usual.formatDelay().toMillis()));
+        return usual.with(nameWait, formatDelay, options.spreadsLocks());
     }
 
     LockSettings locks() {

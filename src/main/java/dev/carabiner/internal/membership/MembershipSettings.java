@@ -71,8 +71,8 @@ public record MembershipSettings(
                 false);
     }
 
-    /** These settings, with another time for a name to become free. */
-    public MembershipSettings withNameWait(Duration wait) {
+    /** Returns these settings with the three that differ from member to member. */
+    public MembershipSettings with(Duration newNameWait, Duration newFormatDelay, boolean newSpreadsLocks) {
         return new MembershipSettings(
                 hash,
                 virtualNodes,
@@ -80,39 +80,10 @@ public record MembershipSettings(
                 tick,
                 callTimeout,
                 joinGrace,
-                wait,
+                newNameWait,
                 leaveTimeout,
-                formatDelay,
-                spreadsLocks);
-    }
-
-    /** These settings, with another delay before a newer format. */
-    public MembershipSettings withFormatDelay(Duration delay) {
-        return new MembershipSettings(
-                hash,
-                virtualNodes,
-                minMembers,
-                tick,
-                callTimeout,
-                joinGrace,
-                nameWait,
-                leaveTimeout,
-                delay,
-                spreadsLocks);
-    }
-
-    public MembershipSettings withSpreadLocks(boolean spread) {
-        return new MembershipSettings(
-                hash,
-                virtualNodes,
-                minMembers,
-                tick,
-                callTimeout,
-                joinGrace,
-                nameWait,
-                leaveTimeout,
-                formatDelay,
-                spread);
+                newFormatDelay,
+                newSpreadsLocks);
     }
 
     private static void requirePositive(String field, Duration value) {

@@ -160,7 +160,8 @@ class MembershipVerticleIT {
                 Format.NEWEST,
                 "",
                 true);
-        MembershipSettings settings = MembershipSettings.of(RingHash.XXH3, 8, 1).withNameWait(nameWait);
+        MembershipSettings usual = MembershipSettings.of(RingHash.XXH3, 8, 1);
+        MembershipSettings settings = usual.with(nameWait, usual.formatDelay(), false);
         return new MembershipVerticle(
                 self, settings, register(), new SystemTicker(), new VertxTimers(vertx), () -> Set.copyOf(live));
     }
