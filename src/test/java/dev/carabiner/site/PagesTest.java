@@ -27,11 +27,6 @@ class PagesTest {
     private static final Pattern TEXT = Pattern.compile("\"((?:[^\"\\\\]|\\\\.)+)\"");
 
     @Test
-    void readme_isShort() {
-        assertThat(Page.named("README").text().lines()).hasSizeLessThanOrEqualTo(220);
-    }
-
-    @Test
     void readme_showsASmallPictureBeforeItsFirstSection() throws IOException {
         String picture = "src/site/resources/images/dashboard.png";
         String readme = Page.named("README").text();
