@@ -8,6 +8,7 @@ import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.consensus.journal.JournalNoise;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -114,6 +115,56 @@ class StoredJournalIT {
         } finally {
             member.close().await(60, SECONDS);
         }
+    }
+
+    @Test
+    void release020_hasTheLeasesAndCountersOfItsCheckpointAndItsLog(@TempDir Path directory) throws Exception {
+        byte[] journal = Files.readAllBytes(Path.of("src/test/resources/journals/format-1-release-0.2.0/journal"));
+        assertThat(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(journal)))
+                .isEqualTo("1fea8e95e5afda09b6ade6e01a7819fba02ebcec0a01329016e7dc7201ff1134");
+        Carabiner member = resume(directory, journal);
+        try {
+            // In the checkpoint.
+            assertThat(leases(member, "orders"))
+                    .containsExactly("exclusive lease-orders 1885874466848769 1/1 3600000 Zoë {\"job\":\"nightly\"}");
+            assertMinimumHold(member, "daily", 1885874466848769L, Duration.ofMinutes(30));
+            assertThat(counter(member, "visits")).isEqualTo(3);
+
+            // In the log.
+            assertThat(leases(member, "billing"))
+                    .containsExactly("exclusive lease-billing 1885874466849721 1/1 3600000  {}");
+            assertMinimumHold(member, "hourly", 1885874466849938L, Duration.ofMinutes(10));
+            assertThat(counter(member, "balance")).isEqualTo(-7);
+
+            // In the checkpoint, and changed by the log.
+            assertThat(leases(member, "catalog"))
+                    .containsExactly(
+                            "shared lease-reader-1 1885874466848769 1/null 3600000  {}",
+                            "shared lease-reader-2 1885874466849720 1/null 3600000  {}");
+            assertThat(leases(member, "pool"))
+                    .containsExactly(
+                            "permit lease-permits-1 1885874466848770 2/5 3600000  {}",
+                            "permit lease-permits-2 1885874466849647 1/5 3600000  {}");
+            assertThat(leases(member, "index"))
+                    .as("downgraded")
+                    .containsExactly("shared lease-index 1885874466848770 1/null 3600000  {}");
+            assertThat(leases(member, "released")).isEmpty();
+            assertThat(counter(member, "invoices")).isEqualTo(42);
+
+            assertThat(member.locks().acquire("released").await(60, SECONDS).token())
+                    .isGreaterThan(1885874466849938L);
+        } finally {
+            member.close().await(60, SECONDS);
+        }
+    }
+
+    /** The writer of the journal and this test each use up a part of the hold. */
+    private static void assertMinimumHold(Carabiner member, String name, long token, Duration hold) throws Exception {
+        JsonArray holders = lock(member, name).getJsonArray("holders");
+        assertThat(holders).as(name).hasSize(1);
+        JsonObject lease = holders.getJsonObject(0);
+        assertThat(lease.getMap()).as(name).containsEntry("kept", true).containsEntry("token", token);
+        assertThat(Duration.ofMillis(lease.getLong("remaining"))).as(name).isBetween(hold.minusMinutes(5), hold);
     }
 
     private static Carabiner resume(Path directory, byte[] journal) throws Exception {
