@@ -748,7 +748,7 @@
             <configuration>
               <excludedGroups>${it.excluded}</excludedGroups>
               <forkCount>4</forkCount>
-              <!-- Starts with the root package. Its tests mostly wait, which leaves room for RollingUpgradeIT. -->
+              <!-- Starts with the root package. Its tests mostly wait, which leaves room for the two tests of upgrades. -->
               <runOrder>alphabetical</runOrder>
               <!-- They compete for ports and processors. RunReport fails the build for a retry with any other cause. -->
               <rerunFailingTestsCount>1</rerunFailingTestsCount>
