@@ -40,6 +40,7 @@
     <maven.test.skip>false</maven.test.skip>
     <invoker.skip>${skipTests}</invoker.skip>
     <classes.directory>${project.build.directory}/classes</classes.directory>
+    <test.classes.directory>${project.build.directory}/test-classes</test.classes.directory>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
 
     <vertx.version>5.2.3</vertx.version>
@@ -76,6 +77,7 @@
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m</test.jvm>
     <it.archive>${project.build.directory}/carabiner.jsa</it.archive>
     <it.excluded>alone | slow</it.excluded>
+    <quick.excluded>simulate | heavy</quick.excluded>
     <!-- The failures and times of the tests of this build: see RunReport. -->
     <test.run>${project.build.directory}/test-run</test.run>
   </properties>
@@ -369,6 +371,7 @@
 
   <build>
     <outputDirectory>${classes.directory}</outputDirectory>
+    <testOutputDirectory>${test.classes.directory}</testOutputDirectory>
     <resources>
       <resource>
         <directory>src/main/resources</directory>
@@ -891,6 +894,91 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- mvn -Pquick test: the plain unit tests, without the format check and the linters. It compiles only changed files. -->
+    <profile>
+      <id>quick</id>
+      <properties>
+        <!-- ArchUnit recognizes test classes by the ending target/test-classes. -->
+        <test.classes.directory>${project.build.directory}/target/test-classes</test.classes.directory>
+      </properties>
+      <build>
+        <defaultGoal>test</defaultGoal>
+        <!-- A directory of its own, so that no other build takes these classes, which are unchecked and may be stale. -->
+        <directory>${project.basedir}/target/quick</directory>
+        <plugins>
+          <!-- Unbound rather than skipped, so that Maven does not load the two plugins. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <!-- Despite the name, true compiles every file after any change, and false only the changed ones. -->
+              <useIncrementalCompilation>false</useIncrementalCompilation>
+              <!-- In a process of its own, javac can take the flags for a quick start. -->
+              <fork>true</fork>
+              <executable>${java.home}/bin/javac</executable>
+              <proc>none</proc>
+              <compilerArgs combine.self="override">
+                <arg>-J-XX:TieredStopAtLevel=1</arg>
+                <arg>-J-XX:+UseSerialGC</arg>
+                <arg>-J-Xms600m</arg>
+                <arg>-XDstringConcat=inline</arg>
+              </compilerArgs>
+              <annotationProcessorPaths combine.self="override"/>
+              <testExcludes>
+                <testExclude>**/*IT.java</testExclude>
+                <testExclude>**/*Campaign.java</testExclude>
+              </testExcludes>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <!-- -Dtest=NAME overrides this list. -->
+              <excludes>
+                <exclude>**/*SimulationTest.java</exclude>
+                <exclude>**/*PropertyTest.java</exclude>
+                <exclude>**/*FuzzTest.java</exclude>
+                <exclude>**/MutantsTest.java</exclude>
+                <exclude>**/ArchitectureTest.java</exclude>
+                <exclude>**/*$*</exclude>
+              </excludes>
+              <excludedGroups>${quick.excluded}</excludedGroups>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- The profile quick runs a heavy test too if -Dtest names it. -->
+    <profile>
+      <id>named-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <quick.excluded>simulate</quick.excluded>
+      </properties>
     </profile>
     <!-- The slow tests of the build and of the benchmark, and no others. .ci/run runs them after verify. -->
     <profile>

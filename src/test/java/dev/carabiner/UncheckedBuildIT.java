@@ -8,11 +8,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Builds one faulty class with the {@code pom.xml} of this project. */
+/** Builds a few classes, one of them faulty, with the {@code pom.xml} of this project. */
 @Tag("slow")
 final class UncheckedBuildIT {
     private static final String LINT_FAULT = """
@@ -28,16 +29,18 @@ final class UncheckedBuildIT {
 
     private record Build(int status, String output) {}
 
-    @Test
-    void verify_rightAfterABuildThatSkipsTests_findsALintFault() throws Exception {
+    @BeforeEach
+    void createProject() throws IOException {
         Platform.assumeShell();
         Files.copy(Path.of("pom.xml"), project.resolve("pom.xml"));
         Files.copy(
                 Path.of(".mvn", "jvm.config"),
                 Files.createDirectory(project.resolve(".mvn")).resolve("jvm.config"));
-        Path sources = Files.createDirectories(project.resolve("src/main/java"));
-        Files.writeString(sources.resolve("Faulty.java"), LINT_FAULT);
+        write("src/main/java/Faulty.java", LINT_FAULT);
+    }
 
+    @Test
+    void verify_rightAfterABuildThatSkipsTests_findsALintFault() throws Exception {
         Build unchecked = maven("-DskipTests", "package");
         Build checked = maven("verify");
 
@@ -45,6 +48,50 @@ final class UncheckedBuildIT {
         assertThat(unchecked.output()).contains("Compiling 1 source file");
         assertThat(checked.status()).as(checked.output()).isEqualTo(1);
         assertThat(checked.output()).contains("Spotless.Java is keeping 1 files clean", "[SelfEquals]");
+    }
+
+    @Test
+    void verify_rightAfterAQuickRun_findsALintFault() throws Exception {
+        Build quick = maven("-Pquick", "test");
+        assertThat(quick.status()).as(quick.output()).isZero();
+        assertThat(project.resolve("target/quick/classes/Faulty.class")).exists();
+        assertThat(project.resolve("target").toFile().list()).containsExactly("quick");
+
+        Build checked = maven("verify");
+
+        assertThat(checked.status()).as(checked.output()).isEqualTo(1);
+        assertThat(checked.output()).contains("Spotless.Java is keeping 1 files clean", "[SelfEquals]");
+    }
+
+    @Test
+    void quickRun_compilesOnlyChangedFiles_andRunsLongTestsOnlyByName() throws Exception {
+        write("src/main/java/Other.java", "final class Other {}");
+        write("src/test/java/PlainTest.java", "class PlainTest { @org.junit.jupiter.api.Test void passes() {} }");
+        write(
+                "src/test/java/LongTest.java",
+                "import org.junit.jupiter.api.*; class LongTest { @Test @Tag(\"heavy\") void passes() {} }");
+        write(
+                "src/test/java/OneSimulationTest.java",
+                "class OneSimulationTest { @org.junit.jupiter.api.Test void passes() {} }");
+
+        Build all = maven("-Pquick", "test");
+        write("src/main/java/Other.java", "final class Other { int added; }");
+        Build named = maven("-Pquick", "test", "-Dtest=LongTest,OneSimulationTest");
+
+        assertThat(all.status()).as(all.output()).isZero();
+        assertThat(all.output())
+                .contains("Compiling 2 source files", "Running PlainTest")
+                .doesNotContain("Running LongTest", "Running OneSimulationTest");
+        assertThat(named.status()).as(named.output()).isZero();
+        assertThat(named.output())
+                .containsOnlyOnce("Compiling ")
+                .contains("Compiling 1 source file", "Running LongTest", "Running OneSimulationTest");
+    }
+
+    private void write(String file, String source) throws IOException {
+        Path path = project.resolve(file);
+        Files.createDirectories(path.getParent());
+        Files.writeString(path, source);
     }
 
     private Build maven(String... arguments) throws IOException, InterruptedException {

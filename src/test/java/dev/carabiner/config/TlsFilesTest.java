@@ -21,6 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +40,7 @@ class TlsFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"EC", "RSA"})
+    @Tag("heavy")
     void parse_pairThatBelongsTogether_isTaken(String algorithm) {
         Leaf leaf = leaf(Wish.USUAL.withKeys(algorithm));
 

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>Each release has a file in {@code src/test/resources/dev/carabiner/released}, which is never
  * edited. To add a release, copy {@code target/surface.txt} there as {@code COMMIT.txt}.
  */
+@Tag("heavy")
 class ReleasedSurfaceTest {
     private static final Path RELEASES = Path.of("src/test/resources/dev/carabiner/released");
     private static final Path CURRENT = Path.of("target/surface.txt");

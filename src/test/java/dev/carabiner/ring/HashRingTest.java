@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -69,6 +70,7 @@ class HashRingTest {
 
     @ParameterizedTest
     @CsvSource({"100, 256", "60, 1024", "3000, 256"}) // The last has more points than 1/4 of the most cells.
+    @Tag("heavy")
     void owner_inLargeRing_isThatOfASortedMap(int count, int virtualNodes) {
         HashRing ring = HashRing.of(RingHash.XXH3, virtualNodes, members(count));
         TreeMap<Long, String> map = new TreeMap<>(Long::compareUnsigned);

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +20,7 @@ class LargeRingTest {
     private static final int MEMBERS = 10_000;
 
     @Test
+    @Tag("heavy")
     void ring_ofTenThousandMembers_isExactEvenAndGrowsAsIfDrawnAnew() {
         HashRing ring = HashRing.of(RingHash.XXH3, 256, members(MEMBERS));
         assertThat(ring.points().size()).isEqualTo(256 * MEMBERS);

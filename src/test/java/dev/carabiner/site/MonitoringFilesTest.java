@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,6 +53,7 @@ class MonitoringFilesTest {
     }
 
     @Test
+    @Tag("heavy")
     void alerts_passTheirUnitTests_andEachFiresInOne() throws Exception {
         String tests = Files.readString(Path.of("docker/alerts-test.yaml"));
         assertThat(Pattern.compile("- alert: (\\w+)")

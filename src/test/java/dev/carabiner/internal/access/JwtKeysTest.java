@@ -17,10 +17,12 @@ import java.security.KeyPair;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 @ExtendWith(VertxExtension.class)
+@Tag("heavy")
 class JwtKeysTest {
     private static final KeyPair KEYS = JwtForge.rsaKeys();
     private static final KeyPair SHORT = JwtForge.keys("RSA", 512);

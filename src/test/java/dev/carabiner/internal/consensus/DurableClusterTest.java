@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Single stories of members with data directories. All checks of {@link PowerHistory} apply. */
@@ -143,6 +144,7 @@ class DurableClusterTest {
     }
 
     @Test
+    @Tag("heavy")
     void leader_whoseSyncsTakeSeconds_givesWay() {
         PowerHosts hosts = start(3, 3);
         Host slow = leader(hosts).host;
@@ -178,6 +180,7 @@ class DurableClusterTest {
     }
 
     @Test
+    @Tag("heavy")
     void member_whoseDiskIsFull_servesThroughTheOthers_andVotesAgainWhenThereIsRoom() {
         PowerHosts hosts = start(3, 3);
         Incarnation full = leader(hosts);

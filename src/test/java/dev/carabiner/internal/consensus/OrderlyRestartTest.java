@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -145,6 +146,7 @@ final class OrderlyRestartTest {
     }
 
     @Test
+    @Tag("heavy")
     void survivor_thatDiesAtAnyMomentOfANewBeginning_isAwaited() {
         for (int millis = 0; millis <= 600; millis += 40) {
             OrderlyRestartTest story = new OrderlyRestartTest();

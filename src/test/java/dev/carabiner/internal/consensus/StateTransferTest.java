@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -96,6 +97,7 @@ class StateTransferTest {
     /** The seal replaces {@code c} by {@code d}. Its steps are the packets up to the first commits after it. */
     @ParameterizedTest
     @ValueSource(strings = {"a", "b", "c", "d"})
+    @Tag("heavy")
     void member_thatDiesAtAnyStepOfASeal_losesNothing(String victim) {
         for (int step = 1; step <= 60; step++) {
             ConsensusTestCluster cluster = new ConsensusTestCluster(new VoterPlan(3, true), LIMITS, "a", "b", "c", "d");

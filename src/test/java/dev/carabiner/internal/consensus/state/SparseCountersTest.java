@@ -6,6 +6,7 @@ import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class SparseCountersTest {
@@ -36,6 +37,7 @@ final class SparseCountersTest {
     }
 
     @Test
+    @Tag("heavy")
     void counters_atZero_takeNoRoom_alsoAfterATransfer() {
         assertThat(fills(Counters.SPARSE_LIMIT, 1, true)).isTrue();
         Registers moved = new Registers();

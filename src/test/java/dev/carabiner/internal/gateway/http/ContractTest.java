@@ -44,6 +44,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -186,6 +187,7 @@ class ContractTest {
 
     @ParameterizedTest
     @MethodSource("values")
+    @Tag("heavy")
     void contract_isNeitherWeakerNorStrongerThanWhatIsBehindIt(List<Object> row) {
         Op op = (Op) row.get(0);
         JsonObject args = needed(op);

@@ -23,6 +23,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares the graph with a model that tries every order of grants and releases. */
@@ -34,6 +35,7 @@ final class WaitGraphTest {
     private int ids;
 
     @Test
+    @Tag("heavy")
     void anyTable_isStuckExactlyWhereTheModelIs_andTheNamedBreaksFreeAll() {
         int deadlocked = 0;
         for (int seed = 0; seed < 5_000; seed++) {

@@ -17,6 +17,7 @@ import java.util.Optional;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -116,6 +117,7 @@ final class MemberMessageCodecTest {
     }
 
     @Test
+    @Tag("heavy")
     void decode_garbledBytes_isAMessageOrAnIllegalArgument() {
         LockValues values = new LockValues(20_261_123);
         int read = 0;

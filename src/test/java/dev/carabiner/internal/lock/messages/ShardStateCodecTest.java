@@ -10,6 +10,7 @@ import dev.carabiner.internal.lock.rules.ShardState;
 import io.vertx.core.buffer.Buffer;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -39,6 +40,7 @@ final class ShardStateCodecTest {
     }
 
     @Test
+    @Tag("heavy")
     void decode_garbledBytes_isAShardOrAnIllegalArgument() {
         LockValues values = new LockValues(20_261_123);
         int read = 0;

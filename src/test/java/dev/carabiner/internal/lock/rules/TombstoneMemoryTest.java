@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -52,6 +53,7 @@ final class TombstoneMemoryTest {
     }
 
     @Test
+    @Tag("heavy")
     void acquire_afterAnyNumberOfLeasesHasEnded_isGranted() {
         ShardBench bench = ShardBench.open();
         int cycles = 250_000;
