@@ -7,6 +7,7 @@ import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.client.ClientOptions;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.gateway.Await;
+import dev.carabiner.internal.gateway.GatewayInstrumentation;
 import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.RawPeer.Response;
 import dev.carabiner.internal.gateway.Readiness;
@@ -65,7 +66,8 @@ class ProxiesIT {
                 vertx,
                 operations,
                 this::probed,
-                new GatewaySettings("127.0.0.1", 0, 1, 65_536, 4096, 100).withGuard(guard)));
+                new GatewaySettings("127.0.0.1", 0, 1, 65_536, 4096, 100).withGuard(guard),
+                GatewayInstrumentation.NONE));
         member = gateways.actualPort();
         operations.sessions.clear();
     }

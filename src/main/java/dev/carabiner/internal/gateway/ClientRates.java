@@ -43,14 +43,14 @@ public final class ClientRates {
     private final int maxClients;
     private final ConcurrentMap<ClientKey, Buckets> buckets = new ConcurrentHashMap<>();
     private final AtomicBoolean dropping = new AtomicBoolean();
-    private final Optional<UpkeepCharges> upkeep;
+    private final Optional<RenewalCharges> renewalCharges;
 
     /**
      * What one client has used.
      *
      * @param logins counts the handshakes and further credentials of a known caller. Busy sockets
      *     keep {@code requests} empty, and a holder must be able to reconnect all the same
-     * @param waste counts only the upkeep that was charged
+     * @param waste counts only the renewals and releases that were charged
      */
     private record Buckets(TokenBucket requests, TokenBucket logins, TokenBucket waste) {
         long missing(long nowNanos) {
@@ -72,12 +72,12 @@ public final class ClientRates {
         this.perSecond = perSecond;
         this.perSubject = perSubject;
         this.maxClients = maxClients;
-        this.upkeep = perSecond.isPresent() ? Optional.of(new UpkeepCharges(this)) : Optional.empty();
+        this.renewalCharges = perSecond.isPresent() ? Optional.of(new RenewalCharges(this)) : Optional.empty();
     }
 
     /** Returns what counts {@link RenewalsAndReleases}; empty if there is no limit. */
-    public Optional<UpkeepCharges> upkeep() {
-        return upkeep;
+    public Optional<RenewalCharges> renewalCharges() {
+        return renewalCharges;
     }
 
     /**
@@ -152,7 +152,10 @@ public final class ClientRates {
         return refusal(perSecond.getAsInt(), DELAY_LIMIT_NANOS);
     }
 
-    /** Counts needless upkeep of so many leases, of which {@code paid} were counted in advance. */
+    /**
+     * Counts needless renewals or releases of {@code leases} leases, of which {@code paid} were
+     * counted in advance.
+     */
     void charge(ClientKey client, int leases, int paid, long nowNanos) {
         Buckets used = bucketsOf(client, nowNanos);
         // Half of the limit, so that the client's sockets can still borrow.
@@ -160,7 +163,7 @@ public final class ClientRates {
         used.waste.charge(leases, nowNanos, DEBT_LIMIT_NANOS);
     }
 
-    /** Whether the needless upkeep of this client alone exceeds its rate. */
+    /** Whether the needless renewals and releases of this client alone exceed its rate. */
     boolean isInDebt(ClientKey client, long nowNanos) {
         Buckets known = buckets.get(client);
         return known != null && known.waste.due(nowNanos) > 0;

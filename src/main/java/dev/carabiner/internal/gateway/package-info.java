@@ -32,8 +32,7 @@
  * </ul>
  *
  * <p>Glossary: a <b>gateway</b> is one way into a member, such as HTTP, WebSocket or the event bus.
- * <b>Upkeep</b> is a request that keeps or ends a lease. A client is <b>in debt</b> while its needless
- * upkeep alone exceeds its rate.
+ * A client is <b>in debt</b> while its needless renewals and releases alone exceed its rate.
  */
 @NullMarked
 @CheckReturnValue

@@ -3,7 +3,7 @@ package dev.carabiner.internal.gateway.http;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.gateway.AdmittedRequest;
 import dev.carabiner.internal.gateway.ClientKey;
-import dev.carabiner.internal.gateway.UpkeepCharges;
+import dev.carabiner.internal.gateway.RenewalCharges;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RenewalsAndReleases;
 import io.vertx.core.Future;
@@ -11,19 +11,22 @@ import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Counts the {@link RenewalsAndReleases} that arrives over HTTP, which the checks at the entry leave out. */
+/**
+ * Counts the {@link RenewalsAndReleases} that arrives over HTTP, which the checks at the entry
+ * leave out.
+ */
 final class RequestCharge {
     private RequestCharge() {}
 
     /**
-     * Makes a call, and tells the rate limit what came of it. Upkeep that needs a token and gets none
-     * fails with {@code too_many} instead.
+     * Makes a call, and reports its outcome to the rate limit. A renewal or release that needs a
+     * token and gets none fails with {@code too_many} instead.
      */
     static Future<JsonObject> call(AdmittedRequest request, Op op, JsonObject args, Supplier<Future<JsonObject>> call) {
-        if (request.rates().upkeep().isEmpty()) {
+        if (request.rates().renewalCharges().isEmpty()) {
             return call.get();
         }
-        UpkeepCharges charges = request.rates().upkeep().get();
+        RenewalCharges charges = request.rates().renewalCharges().get();
         ClientKey client = request.sender().key();
         if (op == Op.LOCK_ACQUIRE) {
             return call.get().onSuccess(grant -> charges.granted(client, grant, System.nanoTime()));
@@ -31,7 +34,7 @@ final class RequestCharge {
         if (!RenewalsAndReleases.includes(op.label())) {
             return call.get();
         }
-        UpkeepCharges.Item item = UpkeepCharges.Item.of(client, op.label(), args);
+        RenewalCharges.Item item = RenewalCharges.Item.of(client, op.label(), args);
         boolean passes = charges.tryPass(item, System.nanoTime());
         Optional<Throwable> refusal = passes ? Optional.empty() : take(request);
         return refusal.isPresent()
@@ -39,7 +42,10 @@ final class RequestCharge {
                 : call.get().onComplete(done -> charges.settle(item, passes ? 0 : 1, done, System.nanoTime()));
     }
 
-    /** Counts upkeep that was refused before it became a call, and returns the failure to answer with. */
+    /**
+     * Counts a renewal or release that was refused before it became a call, and returns the failure
+     * to answer with.
+     */
     static Throwable refused(AdmittedRequest request, Op op, Throwable cause) {
         return RenewalsAndReleases.includes(op.label()) ? take(request).orElse(cause) : cause;
     }

@@ -28,17 +28,7 @@ public final class Gateways {
      * Opens all gateways. If no port is free, fails with a message that names the ports, and leaves
      * nothing open.
      *
-     * @param operations the operations behind the gateways
      * @param readiness the check behind {@code /health/ready}
-     */
-    public static Future<Gateways> open(
-            Vertx vertx, Operations operations, Readiness readiness, GatewaySettings settings) {
-        return open(vertx, operations, readiness, settings, GatewayInstrumentation.NONE);
-    }
-
-    /**
-     * Opens all gateways, with instrumentation.
-     *
      * @param watch is notified of every request, and provides the content of {@code /metrics}
      */
     public static Future<Gateways> open(

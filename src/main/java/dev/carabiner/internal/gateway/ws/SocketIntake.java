@@ -2,7 +2,7 @@ package dev.carabiner.internal.gateway.ws;
 
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.gateway.ClientRates;
-import dev.carabiner.internal.gateway.UpkeepCharges;
+import dev.carabiner.internal.gateway.RenewalCharges;
 import dev.carabiner.internal.gateway.ws.QueuedMessage.Kind;
 import dev.carabiner.internal.gateway.ws.ReadBackpressure.Reason;
 import dev.carabiner.internal.protocol.LockFailures;
@@ -208,7 +208,7 @@ final class SocketIntake {
      * rate holds it back. A cancel first removes the queued acquires of its lease.
      */
     private void readRenewalOrRelease(String text, ParsedMessage message) {
-        if (backlog.isEmpty() && rates.upkeep().isEmpty()) {
+        if (backlog.isEmpty() && rates.renewalCharges().isEmpty()) {
             outlet.begin(message, RequestAdmission.FREE);
             return;
         }
@@ -220,9 +220,11 @@ final class SocketIntake {
                 .flatMap(acquire -> parse(acquire.text).request().stream())
                 .map(Subprotocol.Request::withoutArgs)
                 .toList();
-        UpkeepCharges.Item item = new UpkeepCharges.Item(principal.key(), message.op(), queued.leases);
+        RenewalCharges.Item item = new RenewalCharges.Item(principal.key(), message.op(), queued.leases);
         if (queued.leases.stream().noneMatch(backlog::containsLease)
-                && rates.upkeep().map(charges -> charges.tryPass(item, now)).orElse(true)) {
+                && rates.renewalCharges()
+                        .map(charges -> charges.tryPass(item, now))
+                        .orElse(true)) {
             outlet.begin(message, new RequestAdmission(0, 0, queued.cancelled));
         } else if (RenewalsAndReleases.renews(message.op())
                 || isOfLiveLease(queued)
@@ -260,7 +262,7 @@ final class SocketIntake {
 
     private boolean isOfLiveLease(QueuedMessage message) {
         return !message.leases.isEmpty()
-                && rates.upkeep()
+                && rates.renewalCharges()
                         .filter(charges -> charges.isLive(principal.key(), message.leases.get(0)))
                         .isPresent();
     }

@@ -7,7 +7,7 @@ import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.gateway.ClientRates;
 import dev.carabiner.internal.gateway.Failures;
 import dev.carabiner.internal.gateway.ObservedOperations;
-import dev.carabiner.internal.gateway.UpkeepCharges;
+import dev.carabiner.internal.gateway.RenewalCharges;
 import dev.carabiner.internal.gateway.ws.MessageAssembler.Unacceptable;
 import dev.carabiner.internal.gateway.ws.ReadBackpressure.Reason;
 import dev.carabiner.internal.operations.Session;
@@ -252,7 +252,7 @@ final class WebSocketConnection {
         // take twenty times the memory.
         Subprotocol.Request pending = request.withoutArgs();
         Future<JsonObject> outcome = Failures.call(session, requestId, request.op(), request.args());
-        rates.upkeep().ifPresent(charges -> reportToRates(charges, request, admission, outcome));
+        rates.renewalCharges().ifPresent(charges -> reportToRates(charges, request, admission, outcome));
         outcome.onComplete(done -> {
             // The removed acquires fail only now, because an earlier attempt of such an acquire may
             // hold the lock until the owner has applied the cancel.
@@ -275,12 +275,12 @@ final class WebSocketConnection {
 
     /** Reports the outcome to the rate limit, which charges only needless renewals and releases. */
     private void reportToRates(
-            UpkeepCharges charges,
+            RenewalCharges charges,
             Subprotocol.Request request,
             RequestAdmission admission,
             Future<JsonObject> outcome) {
         if (RenewalsAndReleases.includes(request.op())) {
-            UpkeepCharges.Item item = UpkeepCharges.Item.of(principal.key(), request.op(), request.args());
+            RenewalCharges.Item item = RenewalCharges.Item.of(principal.key(), request.op(), request.args());
             outcome.onComplete(done -> charges.settle(item, admission.rateTokens(), done, System.nanoTime()));
         } else if (request.op().equals(Op.LOCK_ACQUIRE.label())) {
             outcome.onSuccess(grant -> charges.granted(principal.key(), grant, System.nanoTime()));

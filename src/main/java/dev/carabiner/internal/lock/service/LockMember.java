@@ -212,7 +212,7 @@ public final class LockMember {
     private Future<LockView> read(LockName lock) {
         return call(shards.of(lock), LockCoordinator.REPLY_TIMEOUT, origin -> new LockCommand.Get(origin, lock))
                 .future()
-                .compose(answered -> answered.reply() instanceof LockReply.Document document
+                .compose(result -> result.reply() instanceof LockReply.Document document
                         ? Future.succeededFuture(document.view())
                         : Future.failedFuture("the owner is busy"));
     }

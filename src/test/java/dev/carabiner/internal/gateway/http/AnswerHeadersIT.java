@@ -3,6 +3,7 @@ package dev.carabiner.internal.gateway.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.gateway.Await;
+import dev.carabiner.internal.gateway.GatewayInstrumentation;
 import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.RawPeer.Response;
 import dev.carabiner.internal.gateway.Readiness;
@@ -62,7 +63,8 @@ class AnswerHeadersIT {
                 vertx,
                 new ScriptedOperations(),
                 () -> Future.succeededFuture(new Readiness.Verdict(List.of("not yet"))),
-                new GatewaySettings("127.0.0.1", 0, 1, 65_536, 4096, 2).withGuard(guard)));
+                new GatewaySettings("127.0.0.1", 0, 1, 65_536, 4096, 2).withGuard(guard),
+                GatewayInstrumentation.NONE));
         return gateways.actualPort();
     }
 

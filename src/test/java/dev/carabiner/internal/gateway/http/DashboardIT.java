@@ -3,6 +3,7 @@ package dev.carabiner.internal.gateway.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.gateway.Await;
+import dev.carabiner.internal.gateway.GatewayInstrumentation;
 import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.RawPeer.Response;
 import dev.carabiner.internal.gateway.Readiness;
@@ -37,7 +38,8 @@ class DashboardIT {
                         vertx,
                         new ScriptedOperations(),
                         () -> Future.succeededFuture(Readiness.Verdict.READY),
-                        settings))
+                        settings,
+                        GatewayInstrumentation.NONE))
                 .actualPort();
     }
 

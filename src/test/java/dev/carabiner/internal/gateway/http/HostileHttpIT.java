@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.gateway.Await;
 import dev.carabiner.internal.gateway.Exchange;
+import dev.carabiner.internal.gateway.GatewayInstrumentation;
 import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.RawPeer.Response;
 import dev.carabiner.internal.gateway.Readiness;
@@ -52,7 +53,8 @@ class HostileHttpIT {
                 vertx,
                 operations,
                 () -> Future.succeededFuture(Readiness.Verdict.READY),
-                new GatewaySettings("127.0.0.1", 0, 1, 65_536, 65_536, 100).withRate(rate)));
+                new GatewaySettings("127.0.0.1", 0, 1, 65_536, 65_536, 100).withRate(rate),
+                GatewayInstrumentation.NONE));
         port = opened.actualPort();
         return opened;
     }

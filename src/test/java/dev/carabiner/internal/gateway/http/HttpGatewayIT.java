@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.internal.gateway.Await;
+import dev.carabiner.internal.gateway.GatewayInstrumentation;
 import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.RawPeer.Response;
 import dev.carabiner.internal.gateway.Readiness;
@@ -54,7 +55,11 @@ class HttpGatewayIT {
         vertx = unclustered;
         vertx.exceptionHandler(uncaught::add);
         gateways = Await.result(Gateways.open(
-                vertx, operations, () -> readiness, new GatewaySettings("127.0.0.1", 0, 1, 65_536, BODY, 100)));
+                vertx,
+                operations,
+                () -> readiness,
+                new GatewaySettings("127.0.0.1", 0, 1, 65_536, BODY, 100),
+                GatewayInstrumentation.NONE));
         port = gateways.actualPort();
         operations.sessions.clear(); // Forget the session of the event bus.
     }

@@ -6,6 +6,7 @@ import dev.carabiner.MemberState;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.gateway.Await;
+import dev.carabiner.internal.gateway.GatewayInstrumentation;
 import dev.carabiner.internal.gateway.Readiness;
 import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.Gateways;
@@ -72,7 +73,8 @@ public final class WireOperations implements Operations {
                         vertx,
                         this,
                         () -> Future.succeededFuture(Readiness.Verdict.READY),
-                        new GatewaySettings("127.0.0.1", 0, 1, 65_536, 65_536, 100)))
+                        new GatewaySettings("127.0.0.1", 0, 1, 65_536, 65_536, 100),
+                        GatewayInstrumentation.NONE))
                 .actualPort();
     }
 

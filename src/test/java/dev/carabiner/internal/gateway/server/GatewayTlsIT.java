@@ -8,6 +8,7 @@ import dev.carabiner.TestAuthority.Wish;
 import dev.carabiner.config.PemFile;
 import dev.carabiner.config.TlsFiles;
 import dev.carabiner.internal.gateway.Await;
+import dev.carabiner.internal.gateway.GatewayInstrumentation;
 import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.Readiness;
 import dev.carabiner.internal.gateway.ScriptedOperations;
@@ -323,7 +324,8 @@ class GatewayTlsIT {
                         vertx,
                         operations,
                         () -> Future.succeededFuture(Readiness.Verdict.READY),
-                        new GatewaySettings("127.0.0.1", 0, 1, 65_536, 65_536, 100).withGuard(guard)))
+                        new GatewaySettings("127.0.0.1", 0, 1, 65_536, 65_536, 100).withGuard(guard),
+                        GatewayInstrumentation.NONE))
                 .actualPort();
     }
 

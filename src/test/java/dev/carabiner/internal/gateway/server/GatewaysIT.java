@@ -3,6 +3,7 @@ package dev.carabiner.internal.gateway.server;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.gateway.Await;
+import dev.carabiner.internal.gateway.GatewayInstrumentation;
 import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.RawPeer.Response;
 import dev.carabiner.internal.gateway.Readiness;
@@ -141,6 +142,7 @@ class GatewaysIT {
                 vertx,
                 operations,
                 () -> Future.succeededFuture(Readiness.Verdict.READY),
-                new GatewaySettings("127.0.0.1", port, range, 65_536, 65_536, connections));
+                new GatewaySettings("127.0.0.1", port, range, 65_536, 65_536, connections),
+                GatewayInstrumentation.NONE);
     }
 }

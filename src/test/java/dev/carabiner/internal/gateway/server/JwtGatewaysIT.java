@@ -6,6 +6,7 @@ import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.access.JwtForge;
 import dev.carabiner.internal.gateway.Await;
+import dev.carabiner.internal.gateway.GatewayInstrumentation;
 import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.RawPeer.Response;
 import dev.carabiner.internal.gateway.Readiness;
@@ -61,7 +62,11 @@ class JwtGatewaysIT {
                         "auth.jwt.leeway", "0s"));
         GatewaySettings settings = new GatewaySettings("127.0.0.1", 0, 1, 65_536, 65_536, 100).withAuth(options.auth());
         port = Await.result(Gateways.open(
-                        vertx, operations, () -> Future.succeededFuture(Readiness.Verdict.READY), settings))
+                        vertx,
+                        operations,
+                        () -> Future.succeededFuture(Readiness.Verdict.READY),
+                        settings,
+                        GatewayInstrumentation.NONE))
                 .actualPort();
         operations.sessions.clear(); // Forget the session of the event bus.
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests that what keeps or ends a lease passes a crowd of acquires. */
 @ExtendWith(VertxExtension.class)
-class UpkeepPriorityIT {
+class RenewalPriorityIT {
     private static final int WAIT_MILLIS = 600_000;
 
     private final ScriptedOperations operations = new ScriptedOperations();

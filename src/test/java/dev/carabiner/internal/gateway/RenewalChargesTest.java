@@ -12,14 +12,14 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-class UpkeepChargesTest {
+class RenewalChargesTest {
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
     private static final ClientKey CLIENT = new ClientKey("subject billing");
     private static final Future<JsonObject> RENEWED = Future.succeededFuture(JsonObject.of("ttl", 10_000));
 
     // With this rate, a single charge puts the client in debt.
     private final ClientRates rates = new ClientRates(OptionalInt.of(1), OptionalInt.of(1));
-    private final UpkeepCharges charges = rates.upkeep().orElseThrow();
+    private final RenewalCharges charges = rates.renewalCharges().orElseThrow();
 
     @Test
     void renewals_eachTenthOfTheTtl_areFree() {
@@ -77,7 +77,7 @@ class UpkeepChargesTest {
                         "index", 3, "error", failure(ErrorCode.UNAVAILABLE).toJson()));
         JsonObject result = JsonObject.of("ttl", 10_000, "otherTtl", JsonArray.of(), "failed", failed);
 
-        charges.settle(UpkeepCharges.Item.of(CLIENT, "lock.renewAll", args), 0, Future.succeededFuture(result), 0);
+        charges.settle(RenewalCharges.Item.of(CLIENT, "lock.renewAll", args), 0, Future.succeededFuture(result), 0);
 
         assertThat(rates.isInDebt(CLIENT, 2 * SECOND - 1)).isTrue();
         assertThat(rates.isInDebt(CLIENT, 2 * SECOND)).isFalse();
@@ -95,8 +95,8 @@ class UpkeepChargesTest {
         assertThat(known.isLive(known.hash(CLIENT, "held"))).isTrue();
     }
 
-    private static UpkeepCharges.Item item(String op, String lock) {
-        return UpkeepCharges.Item.of(CLIENT, op, lease(lock));
+    private static RenewalCharges.Item item(String op, String lock) {
+        return RenewalCharges.Item.of(CLIENT, op, lease(lock));
     }
 
     private static JsonObject lease(String lock) {

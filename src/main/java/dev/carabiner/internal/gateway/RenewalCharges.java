@@ -11,16 +11,16 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Counts {@link RenewalsAndReleases} against the rate afterwards, when its outcome shows whether it was needed.
- * A due renewal, the end of a lease or a wait, and what the member could not serve are free. May be
- * used by several threads at once.
+ * Counts {@link RenewalsAndReleases} against the rate afterwards, when its outcome shows whether it
+ * was needed. A due renewal, the end of a lease or a wait, and what the member could not serve are
+ * free. May be used by several threads at once.
  */
-public final class UpkeepCharges {
+public final class RenewalCharges {
     private final ClientRates rates;
     private final KnownLeases known = new KnownLeases();
 
     /**
-     * One request for upkeep.
+     * One renewal or release.
      *
      * @param leases as {@link RenewalsAndReleases#leases} returns them
      */
@@ -31,7 +31,7 @@ public final class UpkeepCharges {
         }
     }
 
-    UpkeepCharges(ClientRates rates) {
+    RenewalCharges(ClientRates rates) {
         this.rates = rates;
     }
 
@@ -72,7 +72,7 @@ public final class UpkeepCharges {
     }
 
     /**
-     * Charges a token for each lease whose upkeep was needless.
+     * Charges a token for each lease whose renewal or release was needless.
      *
      * @param paid how many tokens the request has taken in advance
      */
@@ -94,7 +94,7 @@ public final class UpkeepCharges {
         }
     }
 
-    // Each of these three returns whether the upkeep of this lease is free.
+    // Each of these three returns whether the request for this lease is free of charge.
 
     private boolean noteSingle(long hash, String op, AsyncResult<JsonObject> outcome, long nowMillis) {
         if (outcome.failed()) {
