@@ -29,9 +29,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 /**
- * Gives an application that is not a member of the cluster access to its locks, over one
- * WebSocket to one of the members. May be used from any context; each future completes on the
- * context of the caller.
+ * Gives an application that is not a member of the cluster access to its locks, over one WebSocket
+ * to one of the members. May be used from any context; each future completes on the context of the
+ * caller.
  *
  * <p><b>Change of member.</b> When the socket ends, the client connects to the next address: at
  * once if the member is leaving (close code 1001), otherwise within 100 ms. Once it has tried all
@@ -40,16 +40,18 @@ import java.util.function.Supplier;
  * response, or that has responded only with {@code unavailable} for a second.
  *
  * <p>The client renews its leases over the next socket. It also retries each pending call there,
- * with the same {@code leaseId} and the rest of its wait. So a wait keeps its place in the queue if
- * it reaches another member within about 4 s; {@code limits.rate} decides how many waits do. If the
- * <em>owner</em> of a lock changes, the client notices a slower response at most.
+ * with the same {@code leaseId} and the rest of its wait. If its member has left gracefully or
+ * hangs, a wait keeps its place in the queue, provided that the retry arrives within about 4 s.
+ * After a crash or a dropped connection, it may lose its place. If the <em>owner</em> of a lock
+ * changes, the client notices a slower response at most.
  *
  * <p>A client that releases 100 leases a second moves to the member that owns the locks, if that is
  * among its addresses. It moves only while no call is in flight. It never moves after it has
  * acquired a lease without renewal, or through {@link #call}.
  *
- * <p><b>Outage.</b> Without a connection, an acquire fails with {@code unavailable} 2 s after the end
- * of its wait, or after the loss of the connection if that is later. It is cancelled in the background.
+ * <p><b>Outage.</b> Without a connection, an acquire fails with {@code unavailable} 2 s after the
+ * end of its wait, or after the loss of the connection if that is later. It is cancelled in the
+ * background.
  *
  * <p><b>End.</b> The client ends with {@link #close}, when the verticle that made it is undeployed,
  * or when its Vert.x closes and all verticles have stopped. It also ends if a member refuses its
@@ -113,7 +115,8 @@ public final class CarabinerClient {
         OwnContext context = new OwnContext(vertx, link.context(), owner);
         CarabinerClient client =
                 new CarabinerClient(link, new LinkedLocks(context, json, DefaultHolder.orNamedIn(options)));
-        // Verticles may work under the locks of a client that belongs to Vert.x until they have stopped.
+        // Verticles may work under the locks of a client that belongs to Vert.x until they have
+        // stopped.
         Closeable closing = done -> {
             if (owner.deploymentID() == null) {
                 client.locks.onVertxClosing();
@@ -237,7 +240,7 @@ public final class CarabinerClient {
     }
 
     /**
-     * Closes the client. It withdraws the waits of {@link #locks}, and gives work under
+     * Closes the client. It cancels the waits of {@link #locks}, and gives work under
      * {@link Locks#withLock} 10 s to end. It then completes {@link dev.carabiner.Lease#lost} of
      * each lease that is still held, and releases it; a lease under which work still runs is left
      * to expire. Finally it closes the socket. Leases acquired by {@link #call} remain, unless they

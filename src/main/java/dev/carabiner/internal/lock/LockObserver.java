@@ -26,7 +26,7 @@ public interface LockObserver {
         OTHER
     }
 
-    /** How the register confirmed the outcome of a batch. */
+    /** How the register verified the outcome of a batch. */
     enum Confirmation {
         /** By a compare-and-set, because the batch changed something. */
         COMMIT,
@@ -44,7 +44,7 @@ public interface LockObserver {
     default void leaseChanged(LockChange.Cause cause) {}
 
     /**
-     * The register has confirmed a batch of {@code commands} commands, {@code nanos} after the
+     * The register has verified a batch of {@code commands} commands, {@code nanos} after the
      * owner formed it.
      */
     default void confirmed(Confirmation by, int commands, long nanos) {}

@@ -7,7 +7,7 @@ import java.time.Duration;
  * The settings of the lock service of a member.
  *
  * @param shards how many registers the lock table is divided into; the same on all members
- * @param replicated whether a quorum stores each write of a register. If not, one member may
+ * @param replicated whether the cluster never serves without a quorum. If not, one member may
  *     continue alone
  * @param durable whether the member has a data directory, so that each commit waits for a sync
  * @param coldStartGrace the grace period of a newly created register

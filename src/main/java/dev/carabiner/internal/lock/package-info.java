@@ -10,7 +10,7 @@
  *
  * <pre>
  * operations → coordinator ─────mesh─────► owner → LockRules.step → Register
- *         reply ◄───────────────────────────────── only after the register has confirmed
+ *         reply ◄───────────────────────────────── only after the register has verified
  * </pre>
  *
  * <p>{@code coordinator} serves callers and {@code owner} serves shards; neither depends on the

@@ -24,7 +24,7 @@ import java.util.function.Consumer;
  * case, because the next pass reads its result. No value is ever written twice, so a late write can
  * only take effect if nothing else has been written since.
  *
- * <p>Call all methods on the membership context, except {@link #view} and {@link #at},
+ * <p>Call all methods on the context of its verticle, except {@link #view} and {@link #at},
  * which may be called from anywhere.
  */
 public final class Membership implements SharedRing {
@@ -107,7 +107,7 @@ public final class Membership implements SharedRing {
         close(MembershipReads.closed());
     }
 
-    /** Reports that the engine's list of living members may have changed. */
+    /** Reports that the failure detector's list of living members may have changed. */
     public void membersChanged() {
         // Update the liveness at once: the register may be out of reach at the moment.
         updateLivenessAndPlacement(views.descriptor());

@@ -12,13 +12,13 @@ import java.util.Set;
 
 /**
  * Decides which entries of the ring register belong to members that are gone. If this member saw
- * another alive under its entry, the other is gone as soon as the engine no longer lists it. But a
- * member may register before the engine lists it. So an entry that this member never saw alive is
- * gone only if it is still missing after {@link MembershipSettings#joinGrace}.
+ * another alive under its entry, the other is gone as soon as the failure detector no longer lists
+ * it. But a member may register before the failure detector lists it. So an entry that this member
+ * never saw alive is gone only if it is still missing after {@link MembershipSettings#joinGrace}.
  *
  * <p>A living member that was removed comes back with the same id and a higher
- * {@link Member#incarnation}, which makes a new entry. So if the engines of two members disagree
- * about a third, they remove it and let it in again at most once in that time.
+ * {@link Member#incarnation}, which makes a new entry. So if the failure detectors of two members
+ * disagree about a third, they remove it and let it in again at most once in that time.
  */
 final class MembershipLiveness {
     private final String selfId;
@@ -43,9 +43,9 @@ final class MembershipLiveness {
     }
 
     /** Records which members are alive now, and which are registered. */
-    void update(LiveMembers engine, Collection<Member> registered, long nowNanos) {
-        live = Set.copyOf(engine.ids());
-        mayRemoveOthers = engine.mayRemoveOthers();
+    void update(LiveMembers detector, Collection<Member> registered, long nowNanos) {
+        live = Set.copyOf(detector.ids());
+        mayRemoveOthers = detector.mayRemoveOthers();
         updatedNanos = nowNanos;
         Set<RingEntry> entries = new HashSet<>();
         for (Member member : registered) {
@@ -62,7 +62,7 @@ final class MembershipLiveness {
         missingSince.keySet().retainAll(entries);
     }
 
-    /** Whether the engine listed this member at the last update. */
+    /** Whether the failure detector listed this member at the last update. */
     boolean isAlive(Member member) {
         return live.contains(member.id());
     }
@@ -89,8 +89,8 @@ final class MembershipLiveness {
     }
 
     /**
-     * Whether to judge others by the engine's list. An engine that does not even list this member
-     * is starting or stopping, and does not know the other members either.
+     * Whether to judge others by the failure detector's list. A failure detector that does not even
+     * list this member is starting or stopping, and does not know the other members either.
      */
     private boolean isTrusted() {
         return mayRemoveOthers && live.contains(selfId);

@@ -9,21 +9,22 @@ import java.time.Duration;
  *
  * @param hash how keys and members are hashed; the same on all members
  * @param virtualNodes points of a member per unit of weight; the same on all members
- * @param minMembers with fewer active members the ring is empty, and no member owns a key;
- *     at least 1
+ * @param minMembers with fewer active members the ring is empty, and no member owns a key; at least
+ *     1
  * @param tick how often the register is read without a hint that it changed. A lost announcement
  *     costs this much
  * @param callTimeout how long a call to the register may take before its outcome counts as unknown
- * @param joinGrace how long a registered member may be missing from the engine's list before it
- *     counts as gone, unless this member saw it alive before. Longer than the engine takes to
- *     notify all members of a new one
+ * @param joinGrace how long a registered member may be missing from the failure detector's list
+ *     before it counts as gone, unless this member saw it alive before. Longer than the failure
+ *     detector takes to notify all members of a new one
  * @param nameWait how long a start waits for a living member of the same name to go. A little
- *     longer than the engine's detection timeout: a killed member that is restarted at once still
- *     looks alive
+ *     longer than the failure detector's detection timeout: a killed member that is restarted at
+ *     once still looks alive
  * @param leaveTimeout how long leaving or removal may take
  * @param formatDelay how long all members must have been able to write a newer format before they
  *     do. A member of the release before can come back until then
- * @param spreadsLocks whether this member, as the leader, leaves the shards of the lock table to the ring
+ * @param spreadsLocks whether this member, as the leader, leaves the shards of the lock table to
+ *     the ring
  */
 public record MembershipSettings(
         RingHash hash,

@@ -126,8 +126,8 @@ public final class MembershipVerticle extends VerticleBase {
     }
 
     /**
-     * Reports that the engine's list of living members may have changed. May be called from
-     * any thread.
+     * Reports that the failure detector's list of living members may have changed. May be called
+     * from any thread.
      */
     public void membersChanged() {
         context.runOnContext(ignored -> membership.membersChanged());

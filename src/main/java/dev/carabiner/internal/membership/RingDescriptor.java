@@ -77,7 +77,10 @@ record RingDescriptor(
         return RingDescriptorCodec.decode(bytes);
     }
 
-    /** The format in which members write. A ring from a journal may state an older one than they can. */
+    /**
+     * The format in which members write. A ring from a journal may state an older one than they
+     * can.
+     */
     int formatInUse() {
         return Math.max(format, Format.OLDEST);
     }
@@ -163,8 +166,8 @@ record RingDescriptor(
     }
 
     /**
-     * Whether this value cannot have followed {@code seen} in the register, so that an engine
-     * without a quorum lost writes.
+     * Whether this value cannot have followed {@code seen} in the register, which means that a
+     * cluster without a quorum lost writes.
      */
     boolean rolledBackFrom(RingDescriptor seen) {
         return version < seen.version || (version == seen.version && !commitId.equals(seen.commitId));

@@ -13,7 +13,7 @@
  *
  * <ul>
  *   <li>The members change only by a compare-and-set of the ring register. Announcements and the
- *       engine's list of living members are hints: they only trigger a read.
+ *       failure detector's list of living members are hints: they only trigger a read.
  *   <li>The version of the ring rises with every change, and the view of a member never goes back
  *       to an older one.
  *   <li>A version stands for one list of members, also after the register has lost writes or was

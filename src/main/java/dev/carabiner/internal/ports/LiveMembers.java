@@ -4,16 +4,16 @@ import java.time.Duration;
 import java.util.Set;
 
 /**
- * The members that the cluster engine considers alive. A port. Members may disagree for a while,
- * especially when one joins.
+ * The failure detector: the members that are alive, judged by mesh connections in
+ * {@code MemberRegisters}. A port. Members may disagree for a while, especially when one joins.
  */
 @FunctionalInterface
 public interface LiveMembers {
-    /** How long a silent member may look alive to the engine, at most. */
+    /** How long a silent member may look alive, at most. */
     Duration SILENCE_TIMEOUT = Duration.ofSeconds(5);
 
     /**
-     * The ids of all members that the engine now considers alive, this one included. Never blocks.
+     * The ids of all members that are alive now, this one included. Never blocks.
      */
     Set<String> ids();
 
@@ -27,14 +27,17 @@ public interface LiveMembers {
         return 0;
     }
 
-    /** Whether this member may take others out of the ring. Only the leader may, unless it runs no membership. */
+    /**
+     * Whether this member may take others out of the ring. Only the leader may, unless it runs no
+     * membership.
+     */
     default boolean mayRemoveOthers() {
         return true;
     }
 
     /**
      * When the group formed, in milliseconds since 1970: the group that served the last read of the
-     * ring register, or a later group. An engine without groups returns 0.
+     * ring register, or a later group. 0 if there are no groups.
      */
     default long groupBornMillis() {
         return 0;

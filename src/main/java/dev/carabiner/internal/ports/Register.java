@@ -5,15 +5,17 @@ import io.vertx.core.buffer.Buffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One shared value, changed only by compare-and-set. A port: production keeps it in Vert.x
- * SharedData, a simulation in memory.
+ * One shared value, changed only by compare-and-set. A port: in production, Raft replicates it
+ * ({@code VersionedRegister}), and a simulation keeps it in memory.
  *
  * <p>All calls complete on the caller's context, each at most once, and perhaps very late or never.
  * If {@link #compareAndSet} fails, its outcome is unknown: the write may have been applied, or may
  * still be.
  */
 public interface Register {
-    /** Reads the current value; null if the register was never written. */
+    /**
+     * Reads linearizably: the value reflects every write before the call. Null if there was none.
+     */
     Future<@Nullable Buffer> read();
 
     /**
@@ -22,7 +24,7 @@ public interface Register {
      *
      * @param expected exactly the bytes that were read
      * @param next must not change afterwards
-     * @return true if the value was written, else false; an engine that retries calls may also
+     * @return true if the value was written, else false; a register that retries calls may also
      *     return false for a write that it did apply
      */
     Future<Boolean> compareAndSet(@Nullable Buffer expected, Buffer next);

@@ -1,13 +1,13 @@
 /**
- * The interfaces between a member and its cluster. They hide the cluster engine, and a simulation
- * replaces them.
+ * The interfaces between a member and its cluster. They hide Raft, the mesh and Hazelcast, and a
+ * simulation replaces them.
  *
  * <p>May use {@code dev.carabiner}, {@code ring}, and futures, buffers and locks of Vert.x.
  *
  * <p>{@link Register} is one shared value and {@link SharedRing} the ring. {@link LiveMembers}
  * lists the living members. {@link MemberBus} sends a message to one member, {@link BulkBus} a
  * large one, {@link Announcer} one to all others. {@link Timers} and {@link Ticker} provide time.
- * With {@link RaftStatus} and {@link StopReason} an engine reports on itself.
+ * With {@link RaftStatus} and {@link StopReason} the consensus reports on itself.
  *
  * <p>{@link LockProvider} works in the other direction: Vert.x asks the cluster for locks, and a
  * package above this one serves them.

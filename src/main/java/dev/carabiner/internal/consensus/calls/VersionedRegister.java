@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  * the last value with its version. If a caller expects another value, it reads first. A value is
  * not transferred again if it is cached, is being extended, or is in this voter's own replica.
  *
- * <p>An {@link Operation.Raise} reaches only the registers that exist. A register created later may
- * be below the token floor, and its creator may die at once. So a member reads the floor before it
- * first replaces a value with tokens. If the value is too low, the member raises it, and the
- * caller's write fails. The value exists by then, so a later {@code Raise} reaches it.
+ * <p>The token floor matters only after a group was lost. {@link Operation.Raise} lifts the tokens
+ * of existing shards to it, but a shard may be created later. So a member reads the floor before it
+ * first replaces a shard. If the tokens are too low, it writes raised ones, and fails the caller's
+ * write.
  */
 public final class VersionedRegister implements Register {
     /** Reads wait for a write of this size or more, so that the leader need not send it back. */
@@ -163,7 +163,7 @@ public final class VersionedRegister implements Register {
                 seen = Optional.empty();
                 return Future.failedFuture(unavailable(result));
             }
-            boolean written = applied.version().equals(applied.at());
+            boolean written = applied.version().equals(applied.at()); // Else the comparison failed.
             seen = written ? Optional.of(new Seen(applied.at(), next, aboveFloor)) : Optional.empty();
             return Future.succeededFuture(written);
         });

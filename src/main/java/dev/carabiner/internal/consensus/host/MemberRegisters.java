@@ -40,8 +40,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs this member's {@link Consensus} on the mesh, and gives access to the registers. Any thread
- * may call its methods, and their futures complete on the context of the caller.
+ * Runs this member's {@link Consensus} on the mesh, gives access to the registers, and is the
+ * failure detector. Any thread may call its methods, and their futures complete on the context of
+ * the caller.
  */
 public final class MemberRegisters implements LiveMembers {
     private static final Duration TICK_INTERVAL = Duration.ofMillis(100);
@@ -411,7 +412,8 @@ public final class MemberRegisters implements LiveMembers {
         return new Register() {
             @Override
             public Future<@Nullable Buffer> read() {
-                // The value shares its memory with later ones, which only the coordination context may see.
+                // The value shares its memory with later ones, which only the coordination context
+                // may see.
                 return isCoordinating()
                         ? host.read(name)
                         : call(() -> host.read(name).map(value -> value == null ? null : value.copy()));

@@ -44,7 +44,7 @@ public final class VertxRegisters {
     private record MapRegister(AsyncMap<String, Buffer> map, String key, Register own) implements Register {
         @Override
         public Future<@Nullable Buffer> read() {
-            return map.get(key);
+            return map.get(key); // A RegisterMap, not Hazelcast: this is a read through the Raft log.
         }
 
         @Override

@@ -27,6 +27,10 @@ import java.util.function.Consumer;
  * One acquire of a lock, from the first request to a lease or a refusal. While the outcome is
  * unknown, the holder retries under the same lease id, with the effect of one request. If the
  * acquire fails, and a wait or lease may remain at the service, the holder cancels it.
+ *
+ * <p>It ends in {@link #deliver} or {@link #fail}, which both set {@link #over}. {@link #outcome}
+ * then completes, after the first attempt to cancel if there is one, and that completes
+ * {@link #caller}. {@link #settled} completes last, when nothing can remain at the service.
  */
 @SuppressWarnings("NullAway.Init") // Fields are set in begin, before which nothing is sent.
 public final class Acquisition implements LockRequest {
@@ -156,7 +160,9 @@ public final class Acquisition implements LockRequest {
         flow.retries().join(sinceNanos, deadlineNanos, this::send).ifPresentOrElse(this::replaceTimer, this::send);
     }
 
-    /** Returns how much longer the caller may be kept waiting; empty while there is a connection. */
+    /**
+     * Returns how much longer the caller may be kept waiting; empty while there is a connection.
+     */
     public Optional<Duration> outageLeft() {
         return link.outage()
                 .map(outage -> Duration.ofNanos(Math.max(0, outage.giveUpNanos(deadlineNanos) - context.nanoTime())));

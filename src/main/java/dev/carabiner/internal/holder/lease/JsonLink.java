@@ -28,7 +28,7 @@ import java.util.function.BiFunction;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-/** The link of a client: it speaks the public protocol. */
+/** The link of a client: it turns requests into the public protocol, for {@code SocketLink}. */
 public final class JsonLink implements LockLink {
     private final BiFunction<String, JsonObject, Future<JsonObject>> calls;
     private final IntSupplier bulkBytes;

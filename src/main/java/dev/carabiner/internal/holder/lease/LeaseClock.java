@@ -22,8 +22,9 @@ public final class LeaseClock {
     }
 
     /**
-     * The time from which the holder counts a lease that was granted after a wait. Never after the
-     * grant has arrived, however fast the other clock runs.
+     * The time from which the holder counts a lease; never after the grant has arrived.
+     * {@code waitedMillis} is the sum of the delays in client, gateway and coordinator before the
+     * attempt that got the lease.
      */
     static long grantedNanos(long sentNanos, long waitedMillis, long arrivedNanos) {
         return sentNanos + Math.min(lessDrift(waitedMillis), arrivedNanos - sentNanos);

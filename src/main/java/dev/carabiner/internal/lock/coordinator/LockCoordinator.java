@@ -472,7 +472,7 @@ public final class LockCoordinator {
     private void confirmEarly(PendingAcquire entry) {
         Function<AttemptId, LockCommand> confirmation = origin -> {
             entry.earlyConfirmations++;
-            return entry.confirmation(FencingToken.NONE).apply(origin);
+            return entry.confirmation(FencingToken.NONE).apply(origin); // No token is known yet.
         };
         replaceCall(entry, ticker.nanoTime() + REPLY_TIMEOUT.toNanos(), confirmation)
                 .onComplete(result -> {
@@ -482,7 +482,7 @@ public final class LockCoordinator {
                         return;
                     }
                     if (result.succeeded()) {
-                        entry.earlyConfirmations--;
+                        entry.earlyConfirmations--; // The owner refused it: the lock went to another wait.
                     }
                     if (entry.redirected) {
                         finishRedirect(entry);

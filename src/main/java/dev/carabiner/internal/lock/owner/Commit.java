@@ -16,7 +16,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one state of a shard, and completes only when it is known whether the write succeeded.
+ * Writes one state of a shard, and completes once the write has succeeded or the shard is lost.
  *
  * <p>A compare-and-set can be applied and yet fail, return false, or be applied a minute later. So
  * after any result but true, this class reads the register back:
@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  *       same content is written again under a new commit id, until one of these writes wins. If we
  *       treated the write as failed, it could arrive late and contradict the replies sent
  *       meanwhile.
- *   <li>It holds another member's value: the write has lost. Whether our value was there before is
- *       unknown.
+ *   <li>It holds another member's value: the shard is lost. The write may have been applied before,
+ *       and the new owner then has its leases.
  * </ul>
  */
 final class Commit {

@@ -9,7 +9,7 @@ import dev.carabiner.internal.lock.rules.Push;
 import java.util.List;
 import java.util.Optional;
 
-/** Sends the messages of a lane. The lane calls it only with outcomes that are confirmed. */
+/** Sends the messages of a lane. The lane calls it only with outcomes that are verified. */
 interface LaneOutput {
     void reply(AttemptId to, LockReply reply);
 

@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * until its outcome is known, the lane reports no outcome. Commands that arrive meanwhile form the
  * next batch.
  *
- * <p>A batch that changed something is confirmed by its own compare-and-set. A batch that changed
- * nothing is confirmed by a read that is sent after its last command arrived and shows the value of
+ * <p>A batch that changed something is verified by its own compare-and-set. A batch that changed
+ * nothing is verified by a read that is sent after its last command arrived and shows the value of
  * the last commit. So a member that was paused or cut off, and has lost its shard without knowing,
  * cannot reply from memory. A lane that finds another member's value has lost the shard: it replies
  * {@code moved} to its whole batch, throws its soft state away, and never applies that batch again.
@@ -99,7 +99,7 @@ public final class ShardLane {
         return serving == null && claim == null;
     }
 
-    /** Queues commands. The lane replies once the register has confirmed their outcome. */
+    /** Queues commands. The lane replies once the register has verified their outcome. */
     public void offer(List<LockCommand> commands) {
         for (LockCommand command : commands) {
             inbox.offer(command).ifPresent(refused -> context.output().reply(command.origin(), refused));
@@ -292,7 +292,7 @@ public final class ShardLane {
         stepTimer = Optional.empty();
     }
 
-    /** Applies the next batch, and has the register confirm its step by a commit or a read. */
+    /** Applies the next batch, and has the register verify its step by a commit or a read. */
     private void runBatch(Serving current) {
         List<LockCommand> commands = inbox.next(context.limits().batch());
         current.soft().unreadReclaims(inbox.reclaims());
@@ -327,7 +327,7 @@ public final class ShardLane {
     }
 
     private void pumpSoon() {
-        // An empty step needs no confirmation. The next may follow at once, in its own iteration of
+        // An empty step needs no verification. The next may follow at once, in its own iteration of
         // the event loop.
         cancelStepTimer();
         stepTimer =
@@ -363,7 +363,7 @@ public final class ShardLane {
                 context.logContext().of(step));
     }
 
-    /** Confirms a step that changed nothing: the register must still hold the last commit. */
+    /** Verifies a step that changed nothing: the register must still hold the last commit. */
     private void confirmByRead(Serving current, LockStep step) {
         busy = true;
         cancelStepTimer();
@@ -381,7 +381,7 @@ public final class ShardLane {
         });
     }
 
-    /** Starts the terms of a confirmed step, and sends its replies, pushes and changes. */
+    /** Starts the terms of a verified step, and sends its replies, pushes and changes. */
     private void confirmed(Serving current, LockStep step) {
         serving = current;
         context.rules().confirmed(current.soft(), step, context.nowNanos());

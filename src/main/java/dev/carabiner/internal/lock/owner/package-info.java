@@ -29,8 +29,8 @@
  * <p>Invariants:
  *
  * <ul>
- *   <li>The owner reports no outcome before the register has confirmed it. A compare-and-set
- *       confirms a batch that changed something. A read confirms one that changed nothing, if it
+ *   <li>The owner reports no outcome before the register has verified it. A compare-and-set
+ *       verifies a batch that changed something. A read verifies one that changed nothing, if it
  *       was sent after the last command had arrived and shows the same value.
  *   <li>From the moment a batch is formed until its outcome is known, its shard reports no other
  *       outcome.

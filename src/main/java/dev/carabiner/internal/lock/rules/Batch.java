@@ -20,7 +20,7 @@ import org.pcollections.PSortedMap;
 
 /**
  * The working copy of one step: the leases as the commands change them, and what to send once the
- * register has confirmed the step.
+ * register has verified the step.
  */
 final class Batch {
     final SoftState soft;
@@ -131,7 +131,9 @@ final class Batch {
         pushes.add(push);
     }
 
-    /** Starts or restarts the term of the lease when this step is confirmed. */
+    /**
+     * Has the term start anew once the step is verified. Rewrites a checkpoint that is too short.
+     */
     void arm(HeldLease lease, long termMillis) {
         if (lease.checkpointMillis() > 0 && lease.checkpointMillis() < termMillis) {
             // The next owner would end the lease at its checkpoint, before this term is over.

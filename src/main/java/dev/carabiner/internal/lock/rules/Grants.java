@@ -100,6 +100,7 @@ final class Grants {
         soft.waits.remove(waiter);
         LeaseRequest request = waiter.request;
         HeldLease lease = batch.grant(request, waiter.reclaimedBy);
+        // The register gets an ordinary lease. Only the soft state limits it until it is confirmed.
         long termMillis = Math.min(request.ttlMillis(), LockLimits.CONFIRMATION_TIMEOUT.toMillis());
         LeaseTimer timer = soft.addTimer(lease);
         timer.unconfirmed = true;

@@ -14,14 +14,15 @@ import java.util.Optional;
  * @param ttlMillis the longest time to live that the request or a renewal has asked for
  * @param acquiredMillis when it was granted, in milliseconds since 1970 on the owner's wall clock;
  *     only shown to people
- * @param grantedTo the invocations that have received the grant, or are about to. Their
- *     coordinators withdraw those that they do not deliver, and the last withdrawal ends the lease.
- *     Empty once its holder has renewed it. The register stores them, so that a later owner can
- *     undo a grant whose owner died before the reply reached the coordinator
- * @param minimumHoldMillis the minimum hold: how long the released lease still blocks its lock, counted
- *     from the commit that wrote this number; 0 until the holder releases it
- * @param checkpointMillis the remaining time of its term at its last {@linkplain Checkpoints checkpoint};
- *     0 if it has none
+ * @param grantedTo the invocations that may undo the grant, because they have received it or are
+ *     about to. A coordinator withdraws one that it does not deliver, and the last withdrawal ends
+ *     the lease. Empty once the holder has renewed it: then nobody may undo it. The register stores
+ *     them, so that a later owner can undo a grant whose owner died before the reply reached the
+ *     coordinator
+ * @param minimumHoldMillis the minimum hold: how long the released lease still blocks its lock,
+ *     counted from the commit that wrote this number; 0 until the holder releases it
+ * @param checkpointMillis the remaining time of its term at its last {@linkplain Checkpoints
+ *     checkpoint}; 0 if it has none
  */
 public record HeldLease(
         LeaseRequest request,

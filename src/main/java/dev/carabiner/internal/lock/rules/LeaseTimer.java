@@ -27,7 +27,7 @@ final class LeaseTimer {
 
     /** The time to live that the last renewal asked for. The register holds the longest of all. */
     long ttlMillis;
-    /** Whether the term has started. It starts when the register has confirmed the grant. */
+    /** Whether the term has started. It starts when the register has verified the grant. */
     boolean armed;
 
     long deadlineNanos;

@@ -146,8 +146,8 @@ public sealed interface LockCommand {
 
     /**
      * Accepts a grant from the queue on behalf of the coordinator. The lease gets its full time to
-     * live, and the coordinator delivers it when the reply arrives. This is not a renewal by the
-     * holder, which does not know of the grant yet.
+     * live, and the coordinator delivers it when the reply, {@code Renewed}, arrives. This is not a
+     * renewal by the holder, which does not know of the grant yet.
      *
      * @param token {@link FencingToken#NONE} for the grant of this invocation, if there is one by
      *     now. A coordinator sends such a confirm right after a release, so that one commit hands
@@ -242,7 +242,8 @@ public sealed interface LockCommand {
 
     /**
      * Undoes an invocation that its coordinator has not delivered and never will. This ends its
-     * wait or its grant, but nothing that another invocation has reclaimed or renewed since.
+     * wait or its grant, but nothing that another invocation has reclaimed or renewed since. The
+     * reply is {@code Cancelled}.
      */
     record Withdraw(AttemptId origin, long invocation, LeaseKey key) implements OfLease {
         InvocationId invocationId() {

@@ -7,7 +7,7 @@ import dev.carabiner.internal.values.LockName;
 import java.util.List;
 import java.util.Optional;
 
-/** The reply to a command. The owner reports an outcome only once the register confirms it. */
+/** The reply to a command. The owner reports an outcome only once the register verifies it. */
 public sealed interface LockReply {
     /** Calls the case for this kind of reply. */
     @CanIgnoreReturnValue
@@ -181,7 +181,7 @@ public sealed interface LockReply {
     }
 
     /**
-     * This member does not serve the shard, or lost it before the register confirmed the step. The
+     * This member does not serve the shard, or lost it before the register verified the step. The
      * outcome of the command is unknown. The coordinator finds out by a retry with the same lease
      * id.
      *

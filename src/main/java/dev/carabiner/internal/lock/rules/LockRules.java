@@ -36,7 +36,7 @@ public final class LockRules {
         // applied.
         grants.suspend();
         // Breaks come first, since they apply only to grants that the register held before this
-        // batch. Commands that arrived together may be applied in any order.
+        // batch. The ordering rule does not cover them: a break comes from an operator.
         for (LockCommand command : commands) {
             if (isBreak(command)) {
                 apply(command, cases, batch);
@@ -103,7 +103,7 @@ public final class LockRules {
 
     /**
      * Starts the term of each lease that the step granted or renewed. The term counts from the
-     * confirmation, not from the step: the holder learns of its grant only now, and a slow commit
+     * verification, not from the step: the holder learns of its grant only now, and a slow commit
      * must not use up its {@code ttl}.
      */
     public void confirmed(SoftState soft, LockStep step, long nowNanos) {

@@ -12,7 +12,7 @@ import java.util.Set;
  * has confirmed it.
  *
  * @param changed whether {@code next} must be committed; if not, a read that shows the same commit
- *     id confirms the step
+ *     id verifies the step
  * @param changedGrants the leases that are new, have changed or have ended
  * @param armed the leases whose term starts with the confirmation
  * @param changes what happened to leases, in order, for the clients that watch; each comes with a

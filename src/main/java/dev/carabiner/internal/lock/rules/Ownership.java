@@ -43,7 +43,7 @@ public final class Ownership {
     }
 
     /**
-     * The soft state that a new owner starts with, at the moment the register has confirmed
+     * The soft state that a new owner starts with, at the moment the register has verified
      * its claim.
      *
      * @param found the state that the claim replaced

@@ -5,7 +5,7 @@ import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.LeaseKey;
 
 /**
- * A message that the owner sends to a coordinator unasked, once the register has confirmed its
+ * A message that the owner sends to a coordinator unasked, once the register has verified its
  * content. It is a hint and may be lost.
  */
 public sealed interface Push {

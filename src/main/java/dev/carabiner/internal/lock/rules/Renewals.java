@@ -49,7 +49,10 @@ final class Renewals {
         return act.apply(found.get());
     }
 
-    /** A renewal proves that the holder has the lease, so no invocation may undo it any more. */
+    /**
+     * A renewal proves that the holder has the lease, so no invocation may undo it any more.
+     * Recording that makes the first renewal a commit; see {@link Batch#setUndoableBy}.
+     */
     private LockReply renew(HeldLease found, LockCommand.Renew command) {
         HeldLease lease = batch.setUndoableBy(found, List.of());
         LeaseTimer timer = timerOf(lease);
@@ -149,7 +152,7 @@ final class Renewals {
     private LeaseTimer timerOf(HeldLease lease) {
         LeaseTimer timer = soft.timers.get(lease.key());
         if (timer == null) {
-            throw new IllegalStateException("lease without a watch: " + lease.key());
+            throw new IllegalStateException("lease without a timer: " + lease.key());
         }
         return timer;
     }

@@ -2,13 +2,14 @@
  * The rules of locks: how a batch of commands changes one shard of the lock table.
  *
  * <p>May use {@code values}, the JDK, PCollections and annotations. The rules are deterministic,
- * with no Vert.x, clock, thread, log or randomness: time comes in as {@link ClockReading}, and replies and
- * pushes go out as values. They are not pure: a step changes {@link SoftState} in place.
+ * with no Vert.x, clock, thread, log or randomness: time comes in as {@link ClockReading}, and
+ * replies and pushes go out as values. They are not pure: a step changes {@link SoftState} in
+ * place.
  *
  * <p>Entry class: {@link LockRules}. One <b>step</b> applies one batch to a working copy
  * ({@link Batch}). {@link Acquires} decides about acquires and reclaims, {@link Grants} issues
  * leases, {@link Renewals} extends them, and {@link Terminations} ends them. The step's outcome
- * ({@link LockStep}) takes effect when the register has confirmed it. {@link Ownership} passes a
+ * ({@link LockStep}) takes effect when the register has verified it. {@link Ownership} passes a
  * shard from owner to owner. The state in the register ({@link ShardState}) is the authority. The
  * owner's {@link SoftState} (waits, deadlines, tombstones) lasts for one epoch.
  *
@@ -30,9 +31,9 @@
  *   <li>The register records which invocations have received a grant, until its holder has renewed
  *       the lease. So the next owner can undo a grant that no coordinator has delivered. It cannot
  *       undo a lease in use.
- *   <li>A renewal is confirmed only if its lease is live in the state that the batch commits.
+ *   <li>A renewal succeeds only if its lease is live in the state that the batch commits.
  *   <li>A lease never expires before its time to live has passed since its grant or its last
- *       acknowledged renewal. That time starts when the register has confirmed the grant or the
+ *       acknowledged renewal. That time starts when the register has verified the grant or the
  *       renewal. A new owner restarts it, unless a handover or a checkpoint has recorded the rest.
  *   <li>No renewal shortens a lease, because it may be a late copy. The register keeps the longest
  *       time that any renewal has asked for.

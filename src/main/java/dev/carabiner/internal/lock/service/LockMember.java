@@ -372,6 +372,7 @@ public final class LockMember {
             if (!message.owner().equals(ports.memberId())) {
                 lane(message.shard()).ifPresent(lane -> lane.claimedByOther(message.epoch()));
             }
+            // This reclaim is sent even without waits, so that the reclaim period can end early.
             coordinator.reclaimer().reclaimShard(message.owner(), message.shard());
             watches.sendInterestTo(message.owner());
             return true;
