@@ -20,7 +20,7 @@ public final class Failures {
      * Calls an operation. A bug behind the gateway, thrown or returned, becomes a failed future
      * like any other failure.
      */
-    public static Future<JsonObject> call(Session session, RequestId request, String op, JsonObject args) {
+    public static Future<JsonObject> callCatching(Session session, RequestId request, String op, JsonObject args) {
         try {
             return session.call(request, op, args);
         } catch (RuntimeException thrown) {

@@ -115,7 +115,7 @@ public final class ObservedOperations implements Operations {
 
         @Override
         public Future<JsonObject> call(RequestId request, String op, JsonObject args) {
-            return observe(request, op, () -> Failures.call(session, request, op, args));
+            return observe(request, op, () -> Failures.callCatching(session, request, op, args));
         }
 
         @Override

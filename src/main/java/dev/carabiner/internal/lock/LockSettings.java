@@ -7,7 +7,7 @@ import java.time.Duration;
  * The settings of the lock service of a member.
  *
  * @param shards how many registers the lock table is divided into; the same on all members
- * @param replicated whether the cluster never serves without a quorum. If not, one member may
+ * @param strict whether the cluster never serves without a quorum. If not, one member may
  *     continue alone
  * @param durable whether the member has a data directory, so that each commit waits for a sync
  * @param coldStartGrace the grace period of a newly created register
@@ -17,7 +17,7 @@ import java.time.Duration;
  */
 public record LockSettings(
         int shards,
-        boolean replicated,
+        boolean strict,
         boolean durable,
         Duration coldStartGrace,
         LockLimits limits,
@@ -27,12 +27,12 @@ public record LockSettings(
     /** Settings without a history. */
     public LockSettings(
             int shards,
-            boolean replicated,
+            boolean strict,
             boolean durable,
             Duration coldStartGrace,
             LockLimits limits,
             int waitersPerMember,
             long waitBytes) {
-        this(shards, replicated, durable, coldStartGrace, limits, waitersPerMember, waitBytes, 0);
+        this(shards, strict, durable, coldStartGrace, limits, waitersPerMember, waitBytes, 0);
     }
 }

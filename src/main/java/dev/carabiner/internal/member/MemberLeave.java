@@ -118,7 +118,7 @@ final class MemberLeave {
         } else {
             int checks = 1 + checksBefore;
             if (checks % CHECKS_PER_NUDGE == 0) {
-                member.announceRing();
+                member.broadcastRingVersion();
             }
             vertx.setTimer(20, again -> awaitIdle(deadlineNanos, checks, done));
         }

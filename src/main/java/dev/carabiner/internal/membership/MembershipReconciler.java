@@ -51,12 +51,12 @@ final class MembershipReconciler {
                 .filter(member -> isSelf(member) || !liveness.isGone(member))
                 .filter(member -> goal != DesiredMembership.ACTIVE || !isEarlierIncarnation(member, liveness))
                 .forEach(next::add);
-        Optional<Member> holder = next.stream()
+        Optional<Member> sameName = next.stream()
                 .filter(member -> member.name().equals(self.name()) && !isSelf(member))
                 .findFirst();
         boolean hasPartsAndKeys = format >= RingDescriptor.PARTS_AND_KEYS_FORMAT;
         long incarnation = found.memberById(self.id()).map(Member::incarnation).orElse(nextVersion);
-        applyGoal(goal, next, holder.isPresent(), own(incarnation, self.takesKeys() || !hasPartsAndKeys));
+        applyGoal(goal, next, sameName.isPresent(), own(incarnation, self.takesKeys() || !hasPartsAndKeys));
 
         Optional<String> lockOwner = placement.owner(found.lockOwner(), next);
         int spreadParts = lockOwner.isPresent() && hasPartsAndKeys ? placement.spreadParts(found.spreadParts()) : 0;
@@ -71,8 +71,8 @@ final class MembershipReconciler {
             return new MembershipAction.Write(
                     found.next(format, nextVersion, commitId, next).withLockOwner(lockOwner, spreadParts));
         }
-        if (goal == DesiredMembership.ACTIVE && holder.isPresent()) {
-            return new MembershipAction.Blocked(holder.get());
+        if (goal == DesiredMembership.ACTIVE && sameName.isPresent()) {
+            return new MembershipAction.Blocked(sameName.get());
         }
         return new MembershipAction.Settled();
     }

@@ -336,7 +336,7 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
         return () -> {
             scheduler.detail(() -> to + " <- " + ask.coordinator() + " " + ask);
             long now = scheduler.nowNanos();
-            heardOpen(new Hearing(to, ask.coordinator()), ask.ackedBelow(), now);
+            heardOpen(new Hearing(to, ask.coordinator()), ask.closedBelow(), now);
             items.forEach(item -> item.arrivals.add(new Asked.Arrival(to, now)));
         };
     }

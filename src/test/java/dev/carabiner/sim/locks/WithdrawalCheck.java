@@ -41,13 +41,13 @@ public final class WithdrawalCheck implements LockCheck {
                 long since = disorderNanos;
                 for (HeldLease lease : stand.grantedSince(before)) {
                     Optional<Acknowledged> undone = withdrawn.getOrDefault(lease.key(), List.of()).stream()
-                            .filter(end -> lease.grantedTo().stream().anyMatch(end::covers)
+                            .filter(end -> lease.undoableBy().stream().anyMatch(end::covers)
                                     && end.said().atNanos() < stand.formedNanos()
                                     && end.sentNanos() > since
                                     && end.sentNanos() + remembered > stand.atNanos())
                             .findFirst();
                     if (undone.isPresent()) {
-                        return Optional.of(lease.key() + " is granted to " + lease.grantedTo() + " in " + stand
+                        return Optional.of(lease.key() + " is granted to " + lease.undoableBy() + " in " + stand
                                 + ", though withdrawn by "
                                 + undone.get().command() + ", as "
                                 + undone.get().said().owner() + " acknowledged at "

@@ -10,7 +10,7 @@ final class CommitMutants {
     private static final String COMMIT = "Commit";
     private static final String WRITE = "Commit commit = new Commit(context, register, current.bytes(), step.next())";
     private static final String READ_IS_OURS =
-            "if (current.bytes().equals(read.result())) { confirmed(current, step); }";
+            "if (current.bytes().equals(read.result())) { onVerified(current, step); }";
 
     static final List<Mutant> ALL = List.of(
             Mutant.of(
@@ -24,7 +24,7 @@ final class CommitMutants {
             Mutant.of(
                     "answer from memory",
                     "A batch that changed nothing is confirmed by a read.",
-                    edit(LANE, "confirmByRead(current, step);", "confirmed(current, step);")),
+                    edit(LANE, "verifyByRead(current, step);", "onVerified(current, step);")),
             Mutant.of(
                     "any value confirms",
                     "The read must show the same commit id.",
@@ -35,9 +35,9 @@ final class CommitMutants {
                     edit(LANE, "private boolean busy;", "private boolean busy; private long sureNanos;"),
                     edit(
                             LANE,
-                            "confirmByRead(current, step);",
-                            "if (context.now().nanos() - sureNanos < 1_000_000_000L) confirmed(current, step);"
-                                    + " else confirmByRead(current, step);"),
+                            "verifyByRead(current, step);",
+                            "if (context.now().nanos() - sureNanos < 1_000_000_000L) onVerified(current, step);"
+                                    + " else verifyByRead(current, step);"),
                     edit(
                             LANE,
                             "serving = current; context",
@@ -49,13 +49,13 @@ final class CommitMutants {
                             if (current.bytes().equals(read.result())) {
                                 LockStep late = context.rules().step(current.state(), current.soft(),
                                         inbox.next(context.limits().batch()), context.now());
-                                context.rules().confirmed(current.soft(), step, context.now().nanos());
+                                context.rules().onVerified(current.soft(), step, context.now().nanos());
                                 step.replies().forEach(addressed -> context.output().reply(addressed.to(), addressed.reply()));
                                 step.pushes().forEach(context.output()::push);
                                 if (late.changed()) {
                                     commit(current, late);
                                 } else {
-                                    confirmed(current, late);
+                                    onVerified(current, late);
                                 }
                             }""")),
             Mutant.of(

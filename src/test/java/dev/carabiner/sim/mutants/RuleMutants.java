@@ -67,14 +67,14 @@ final class RuleMutants {
                     "No lease expires before its ttl has passed since its last acknowledged renewal.",
                     edit(
                             RENEWALS,
-                            "LockChange.Cause.RENEWED); batch.arm(lease, timer.ttlMillis);",
+                            "LockChange.Cause.RENEWED); batch.startTermWhenVerified(lease, timer.ttlMillis);",
                             "LockChange.Cause.RENEWED);")),
             Mutant.of(
                     "a confirmation restarts no time",
                     "The holder counts from the sending of the confirmation.",
                     edit(
                             RENEWALS,
-                            "recordUse(timer, command.origin()); batch.arm(lease, timer.ttlMillis);",
+                            "recordUse(timer, command.origin()); batch.startTermWhenVerified(lease, timer.ttlMillis);",
                             "recordUse(timer, command.origin());")),
             Mutant.of(
                     "a renewal is confirmed though its lease has ended",
@@ -90,7 +90,7 @@ final class RuleMutants {
                     "a claim forgets who may undo a grant",
                     "A grant whose owner died before the coordinator had it can be undone at the next owner.",
                     failing("LockRulesWaitTest#withdraw_grantWhoseOwnerDiedBeforeTheConfirmation_endsIt"),
-                    edit("Ownership", "timer.restoreInvocations(lease.grantedTo());", "")),
+                    edit("Ownership", "timer.restoreInvocations(lease.undoableBy());", "")),
             Mutant.of(
                     "the first part of a reclaim is taken for all",
                     "A new owner waits for all parts of a coordinator's reclaim.",

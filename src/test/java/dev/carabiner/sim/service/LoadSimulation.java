@@ -128,7 +128,7 @@ final class LoadSimulation {
             owner.member()
                     .context()
                     .run(() -> owner.member().membership().leave().onSuccess(left -> owner.locks()
-                            .announceRing()));
+                            .broadcastRingVersion()));
             passUntil(HANDOVER_TIMEOUT, owner.locks()::isIdle);
         }
         cluster.kill(owner);

@@ -112,7 +112,7 @@ final class SimulationShutdown implements GracefulShutdown.Steps {
         } else {
             Duration pause = Duration.ofMillis(20);
             if (limit.toMillis() % 200 == 0) {
-                node.locks().announceRing();
+                node.locks().broadcastRingVersion();
             }
             var unused = node.context().after(pause, () -> whenIdle(limit.minus(pause), next));
         }

@@ -98,7 +98,7 @@ public final class EventBusGateway {
             return;
         }
         RequestId request = operations.ids().of(message.headers().get(RequestIds.HEADER));
-        Failures.call(session, request, op, args)
+        Failures.callCatching(session, request, op, args)
                 .onSuccess(message::reply)
                 .onFailure(cause -> fail(message, op, cause));
     }

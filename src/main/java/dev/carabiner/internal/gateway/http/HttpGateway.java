@@ -127,7 +127,7 @@ public final class HttpGateway {
         return request.read
                 .map(read ->
                         operations.observe(exchange.id(), op, () -> reads.run(read, request.session, exchange.id())))
-                .orElseGet(() -> Failures.call(request.session, exchange.id(), op, args));
+                .orElseGet(() -> Failures.callCatching(request.session, exchange.id(), op, args));
     }
 
     private static OperationFailure leaving() {

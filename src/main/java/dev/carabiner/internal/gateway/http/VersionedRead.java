@@ -91,7 +91,7 @@ final class VersionedRead {
         reading = true;
         changed = false;
         JsonObject args = new JsonObject().put("topics", new JsonArray().add(topic));
-        Failures.call(session.get(), request.get(), Op.WATCH_START.label(), args)
+        Failures.callCatching(session.get(), request.get(), Op.WATCH_START.label(), args)
                 .map(watching -> watching.getJsonObject("state").getJsonObject(topic))
                 .onSuccess(document -> {
                     reading = false;

@@ -251,7 +251,7 @@ final class WebSocketConnection {
         // Retain no arguments: the member counts a wait's metadata as text, and parsed JSON can
         // take twenty times the memory.
         Subprotocol.Request pending = request.withoutArgs();
-        Future<JsonObject> outcome = Failures.call(session, requestId, request.op(), request.args());
+        Future<JsonObject> outcome = Failures.callCatching(session, requestId, request.op(), request.args());
         rates.renewalCharges().ifPresent(charges -> reportToRates(charges, request, admission, outcome));
         outcome.onComplete(done -> {
             // The removed acquires fail only now, because an earlier attempt of such an acquire may

@@ -45,7 +45,7 @@ public final class Acquisition implements LockRequest {
     private final MaxWait maxWait;
     private final long sinceNanos;
     private final long deadlineNanos;
-    private final long graceNanos;
+    private final long retryUntilNanos;
     private final Promise<Lease> caller;
 
     // Owned by the holder's context.
@@ -87,7 +87,7 @@ public final class Acquisition implements LockRequest {
         this.sinceNanos = now;
         long waitingNanos = LeaseClock.nanos(options.waiting());
         this.deadlineNanos = now + waitingNanos;
-        this.graceNanos = now + Math.max(waitingNanos, RESPONSE_TIMEOUT.toNanos());
+        this.retryUntilNanos = now + Math.max(waitingNanos, RESPONSE_TIMEOUT.toNanos());
         outcome.future().onFailure(caller::fail);
     }
 
@@ -253,7 +253,7 @@ public final class Acquisition implements LockRequest {
         } else {
             // Little time may be left: another clock measured the wait, and the response may have
             // been delayed.
-            confirm(terms.token(), context.nanoTime() + ttlNanos);
+            renewBeforeDelivery(terms.token(), context.nanoTime() + ttlNanos);
         }
     }
 
@@ -272,7 +272,7 @@ public final class Acquisition implements LockRequest {
      * Renews a lease that may have too little time left, before the caller gets it. The lease then
      * counts from this renewal.
      */
-    private void confirm(FencingToken token, long giveUpNanos) {
+    private void renewBeforeDelivery(FencingToken token, long giveUpNanos) {
         long sentNanos = context.nanoTime();
         LeaseKey sentKey = request.key();
         link.renew(sentKey, token)
@@ -285,7 +285,7 @@ public final class Acquisition implements LockRequest {
                         if (leftNanos(terms) > 0) {
                             deliver(terms);
                         } else {
-                            confirmAgain(
+                            retryRenewal(
                                     token,
                                     giveUpNanos,
                                     ServiceErrors.unavailable("responses take longer than the time to live"));
@@ -293,14 +293,14 @@ public final class Acquisition implements LockRequest {
                     } else if (ServiceErrors.code(response.cause()) == ErrorCode.LOST) {
                         lapsed();
                     } else {
-                        confirmAgain(token, giveUpNanos, ServiceErrors.forCaller(response.cause()));
+                        retryRenewal(token, giveUpNanos, ServiceErrors.forCaller(response.cause()));
                     }
                 }));
     }
 
-    private void confirmAgain(FencingToken token, long giveUpNanos, LockException otherwise) {
+    private void retryRenewal(FencingToken token, long giveUpNanos, LockException otherwise) {
         if (context.nanoTime() - giveUpNanos < 0) {
-            replaceTimer(context.after(backoff.next(), () -> confirm(token, giveUpNanos)));
+            replaceTimer(context.after(backoff.next(), () -> renewBeforeDelivery(token, giveUpNanos)));
         } else {
             unknown = true;
             fail(otherwise);
@@ -360,7 +360,7 @@ public final class Acquisition implements LockRequest {
 
     private void retryOrFail(LockException otherwise) {
         Duration next = backoff.next();
-        if (context.nanoTime() + next.toNanos() - graceNanos < 0) {
+        if (context.nanoTime() + next.toNanos() - retryUntilNanos < 0) {
             sendAfter(next);
         } else {
             fail(otherwise);

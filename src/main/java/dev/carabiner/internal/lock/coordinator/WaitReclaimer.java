@@ -97,7 +97,7 @@ public final class WaitReclaimer {
      * Reclaims the waits of one shard from the member that has just claimed it. Sends a message
      * even if there are none, because the new owner waits for one from each member.
      */
-    public void reclaimShard(String owner, int shard) {
+    public void reclaimWaitsOf(String owner, int shard) {
         Round round = new Round();
         round.add(
                 shard,

@@ -69,7 +69,7 @@ final class BinaryLocks {
         out.number(lease.token().value()).number(same ? 0 : lease.ttlMillis()).number(lease.acquiredMillis());
     }
 
-    /** Reads a lease without {@link HeldLease#grantedTo}, which only owners need. */
+    /** Reads a lease without {@link HeldLease#undoableBy}, which only owners need. */
     static HeldLease readLease(BinaryReader in) {
         return readLease(in, rest -> List.of());
     }

@@ -53,10 +53,10 @@ public sealed interface MemberMessage {
      * Commands from a coordinator to an owner.
      *
      * @param coordinator the sender
-     * @param ackedBelow the coordinator's watermark: it needs no reply to attempts below this
+     * @param closedBelow the coordinator's watermark: it needs no reply to attempts below this
      *     number
      */
-    record Commands(long ringVersion, String coordinator, long ackedBelow, List<ShardCommand> items)
+    record Commands(long ringVersion, String coordinator, long closedBelow, List<ShardCommand> items)
             implements MemberMessage {
         public Commands {
             items = List.copyOf(items);
@@ -144,18 +144,22 @@ public sealed interface MemberMessage {
          *
          * @param commitId of the state that the handover committed; the soft state belongs to
          *     exactly that commit
-         * @param ackedBelow the former owner's watermark of each coordinator; the same in each part
+         * @param closedBelow the former owner's watermark of each coordinator; the same in each part
          * @param part which part of the whole this is
          * @param waitParts how many parts contain waits; they come first
          */
         public record HandoverState(
-                String commitId, SoftTransfer transfer, Map<String, Long> ackedBelow, MessagePart part, int waitParts) {
+                String commitId,
+                SoftTransfer transfer,
+                Map<String, Long> closedBelow,
+                MessagePart part,
+                int waitParts) {
             public HandoverState {
-                ackedBelow = Map.copyOf(ackedBelow);
+                closedBelow = Map.copyOf(closedBelow);
             }
 
-            public static HandoverState whole(String commitId, SoftTransfer transfer, Map<String, Long> ackedBelow) {
-                return new HandoverState(commitId, transfer, ackedBelow, MessagePart.WHOLE, 1);
+            public static HandoverState whole(String commitId, SoftTransfer transfer, Map<String, Long> closedBelow) {
+                return new HandoverState(commitId, transfer, closedBelow, MessagePart.WHOLE, 1);
             }
 
             /** Splits this into messages of at most {@code limit} waits or tombstones. */
@@ -166,7 +170,7 @@ public sealed interface MemberMessage {
                 List<HandoverState> handed = new ArrayList<>();
                 for (SoftTransfer part : parts) {
                     MessagePart which = new MessagePart(handed.size(), parts.size());
-                    handed.add(new HandoverState(commitId, part, ackedBelow, which, withWaits));
+                    handed.add(new HandoverState(commitId, part, closedBelow, which, withWaits));
                 }
                 return handed;
             }

@@ -74,18 +74,18 @@ public final class MemberMessageCodec {
 
     private static MemberMessage.Commands readCommands(BinaryReader in, long ringVersion) {
         String coordinator = in.id();
-        long ackedBelow = in.number();
+        long closedBelow = in.number();
         return new MemberMessage.Commands(
-                ringVersion, coordinator, ackedBelow, in.list(r -> readShardCommand(r, coordinator, ackedBelow)));
+                ringVersion, coordinator, closedBelow, in.list(r -> readShardCommand(r, coordinator, closedBelow)));
     }
 
     private static MemberMessage.Commands.ShardCommand readShardCommand(
-            BinaryReader in, String coordinator, long ackedBelow) {
+            BinaryReader in, String coordinator, long closedBelow) {
         int shard = in.smallNumber();
         String request = in.text(); // The empty text means no request, which saves a byte in each command.
         return new MemberMessage.Commands.ShardCommand(
                 shard,
-                BinaryCommands.read(in, coordinator, ackedBelow),
+                BinaryCommands.read(in, coordinator, closedBelow),
                 request.isEmpty() ? Optional.empty() : Optional.of(new RequestId(request)));
     }
 
@@ -107,12 +107,12 @@ public final class MemberMessageCodec {
                         r.list(BinaryLocks::readInvocation),
                         r.number())),
                 in.number());
-        Map<String, Long> ackedBelow = new HashMap<>();
+        Map<String, Long> closedBelow = new HashMap<>();
         for (Map.Entry<String, Long> coordinator : in.list(r -> Map.entry(r.id(), r.number()))) {
-            ackedBelow.put(coordinator.getKey(), coordinator.getValue());
+            closedBelow.put(coordinator.getKey(), coordinator.getValue());
         }
         return new MemberMessage.HandedOver.HandoverState(
-                commitId, transfer, ackedBelow, BinaryCommands.readPart(in), in.smallNumber());
+                commitId, transfer, closedBelow, BinaryCommands.readPart(in), in.smallNumber());
     }
 
     /** Writes one message, after its format. */
@@ -126,11 +126,11 @@ public final class MemberMessageCodec {
             out.reserve(BYTES_PER_COMMAND * message.items().size());
             return head(COMMANDS, message)
                     .id(message.coordinator())
-                    .number(message.ackedBelow())
+                    .number(message.closedBelow())
                     .list(message.items(), (w, item) -> {
                         w.number(item.shard())
                                 .text(item.request().map(RequestId::text).orElse(""));
-                        BinaryCommands.write(w, item.command(), message.ackedBelow());
+                        BinaryCommands.write(w, item.command(), message.closedBelow());
                     });
         }
 
@@ -208,7 +208,7 @@ public final class MemberMessageCodec {
                     w.number(moved.ageMillis());
                 })
                 .number(handed.transfer().graceMillis())
-                .list(handed.ackedBelow().entrySet(), (w, coordinator) -> w.id(coordinator.getKey())
+                .list(handed.closedBelow().entrySet(), (w, coordinator) -> w.id(coordinator.getKey())
                         .number(coordinator.getValue()));
         BinaryCommands.writePart(out, handed.part());
         out.number(handed.waitParts());

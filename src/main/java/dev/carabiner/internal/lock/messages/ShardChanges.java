@@ -85,7 +85,7 @@ final class ShardChanges {
 
     private static void writeLease(BinaryWriter out, HeldLease lease) {
         BinaryLocks.writeLease(out, lease);
-        out.list(lease.grantedTo(), BinaryLocks::writeInvocation);
+        out.list(lease.undoableBy(), BinaryLocks::writeInvocation);
     }
 
     private static HeldLease readLease(BinaryReader in) {

@@ -35,7 +35,7 @@ public final class ShardStateCodec {
         state.leases().values().forEach(leases::addAll);
         // Write each coordinator id only once: it takes as much space as the rest of a small lease.
         Map<String, Integer> coordinators = new LinkedHashMap<>();
-        leases.forEach(lease -> lease.grantedTo()
+        leases.forEach(lease -> lease.undoableBy()
                 .forEach(invocation -> coordinators.putIfAbsent(invocation.coordinator(), coordinators.size())));
         return BinaryWriter.in(format, 64 + leases.size() * BYTES_PER_LEASE)
                 .number(state.epoch())
@@ -45,7 +45,7 @@ public final class ShardStateCodec {
                 .list(coordinators.keySet(), BinaryWriter::id)
                 .list(leases, (out, lease) -> {
                     BinaryLocks.writeLease(out, lease);
-                    out.list(lease.grantedTo(), (w, invocation) -> w.number(
+                    out.list(lease.undoableBy(), (w, invocation) -> w.number(
                                     coordinators.getOrDefault(invocation.coordinator(), 0))
                             .number(invocation.number()));
                 })

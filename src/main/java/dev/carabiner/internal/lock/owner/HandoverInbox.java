@@ -57,7 +57,7 @@ final class HandoverInbox {
         List<SoftTransfer> transfers =
                 parts.values().stream().map(HandoverState::transfer).toList();
         return Optional.of(new HandoverState(
-                any.commitId(), SoftTransfer.ofParts(transfers), any.ackedBelow(), MessagePart.WHOLE, 1));
+                any.commitId(), SoftTransfer.ofParts(transfers), any.closedBelow(), MessagePart.WHOLE, 1));
     }
 
     void clear() {

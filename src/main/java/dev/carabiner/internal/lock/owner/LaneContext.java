@@ -33,7 +33,7 @@ public final class LaneContext {
     private final SharedRing ring;
     private final LockLimits limits;
     private final LockRules rules;
-    private final AckWatermarks ackWatermarks;
+    private final Watermarks watermarks;
     private final LaneOutput output;
     private final boolean replicated;
     private final Duration coldStartGrace;
@@ -52,7 +52,7 @@ public final class LaneContext {
             LockPorts ports,
             SharedRing ring,
             LockSettings settings,
-            AckWatermarks ackWatermarks,
+            Watermarks watermarks,
             LaneOutput output,
             RequestLogContext logContext) {
         this.memberId = ports.memberId();
@@ -63,12 +63,12 @@ public final class LaneContext {
         this.ring = ring;
         this.limits = settings.limits();
         this.rules = new LockRules(settings.limits());
-        this.ackWatermarks = ackWatermarks;
+        this.watermarks = watermarks;
         this.output = output;
         this.logContext = logContext;
         this.memory = new SoftMemory(
                 new TombstoneMemory(settings.limits().tombstoneBytes()), new WaitMemory(settings.waitBytes()));
-        this.replicated = settings.replicated();
+        this.replicated = settings.strict();
         this.coldStartGrace = settings.coldStartGrace();
         this.deadlines = new Deadlines(timers);
         this.groupCommit = new GroupCommit(settings.durable(), timers, ticker);
@@ -112,7 +112,7 @@ public final class LaneContext {
     }
 
     LaneInbox newInbox() {
-        return new LaneInbox(ackWatermarks, inboxes, ticker::nanoTime);
+        return new LaneInbox(watermarks, inboxes, ticker::nanoTime);
     }
 
     /** Returns the size of the commands that wait in all lanes. */
@@ -139,8 +139,8 @@ public final class LaneContext {
         return limits;
     }
 
-    AckWatermarks ackWatermarks() {
-        return ackWatermarks;
+    Watermarks watermarks() {
+        return watermarks;
     }
 
     SoftMemory memory() {
@@ -169,7 +169,7 @@ public final class LaneContext {
      * Whether a register survives the loss of a member. If not, it may roll back, so each claim
      * raises the tokens.
      */
-    boolean replicated() {
+    boolean isStrict() {
         return replicated;
     }
 

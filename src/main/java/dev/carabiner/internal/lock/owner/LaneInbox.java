@@ -35,7 +35,7 @@ final class LaneInbox {
     /** The age by which the coordinator has given up on a command, unless it is a wait. */
     private static final Duration STALE_TIMEOUT = Duration.ofSeconds(4);
 
-    private final AckWatermarks ackWatermarks;
+    private final Watermarks watermarks;
     private final InboxMemory memory;
     private final LongSupplier clock;
 
@@ -67,10 +67,10 @@ final class LaneInbox {
         }
     }
 
-    LaneInbox(AckWatermarks ackWatermarks, InboxMemory memory, LongSupplier clock) {
+    LaneInbox(Watermarks watermarks, InboxMemory memory, LongSupplier clock) {
         this.clock = clock;
         this.sweptNanos = clock.getAsLong();
-        this.ackWatermarks = ackWatermarks;
+        this.watermarks = watermarks;
         this.memory = memory;
     }
 
@@ -79,7 +79,7 @@ final class LaneInbox {
      * late copy, and is dropped without a reply.
      */
     Optional<LockReply> offer(LockCommand command) {
-        if (ackWatermarks.isClosed(command.origin())) {
+        if (watermarks.isClosed(command.origin())) {
             return Optional.empty();
         }
         while (!slots.isEmpty() && isClosed(slots.element().command)) {
@@ -210,7 +210,7 @@ final class LaneInbox {
     private boolean isClosed(LockCommand command) {
         // A reclaim expects no reply, so the watermark may pass its number while it waits here.
         // It was in time when it arrived, and that is enough.
-        return !(command instanceof LockCommand.Reclaim) && ackWatermarks.isClosed(command.origin());
+        return !(command instanceof LockCommand.Reclaim) && watermarks.isClosed(command.origin());
     }
 
     /** Empties the inbox, and returns the attempts that its commands came from. */

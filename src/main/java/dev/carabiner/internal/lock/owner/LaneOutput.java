@@ -19,7 +19,7 @@ interface LaneOutput {
     void changed(List<LockChange> changes);
 
     /** Announces to all members that this one serves the shard, so they reclaim their waits. */
-    void announceClaim(int shard, long epoch);
+    void broadcastClaim(int shard, long epoch);
 
     /** Requests a handover from the owner that the register names. */
     void requestHandover(String owner, int shard, long epoch);

@@ -114,7 +114,7 @@ public final class Outbox implements LaneOutput {
     }
 
     @Override
-    public void announceClaim(int shard, long epoch) {
+    public void broadcastClaim(int shard, long epoch) {
         MemberMessage claimed = new MemberMessage.Claimed(ring.view().version(), shard, epoch, ports.memberId());
         ring.view().members().forEach(member -> send.accept(member.id(), claimed));
     }

@@ -201,7 +201,7 @@ final class ShardClaim {
             later(this::readRing);
             return;
         }
-        ShardState next = Ownership.claim(found, context.memberId(), !context.replicated(), context.now());
+        ShardState next = Ownership.claim(found, context.memberId(), !context.isStrict(), context.now());
         new Commit(context, register, bytes, next)
                 .run()
                 .onComplete(outcomeOfWrite -> context.runPaced(bytes, () -> {
@@ -230,9 +230,9 @@ final class ShardClaim {
         // Use the newest ring: a member that has joined during the claim may have waits already.
         Set<String> coordinators = new HashSet<>();
         context.ring().view().members().forEach(member -> coordinators.add(member.id()));
-        orderly.ifPresent(handover -> handover.ackedBelow().forEach((coordinator, lowest) -> {
+        orderly.ifPresent(handover -> handover.closedBelow().forEach((coordinator, lowest) -> {
             if (coordinators.contains(coordinator)) { // A departed member's watermark would never be dropped.
-                context.ackWatermarks().update(coordinator, lowest);
+                context.watermarks().update(coordinator, lowest);
             }
         }));
         ClockReading now = context.now();

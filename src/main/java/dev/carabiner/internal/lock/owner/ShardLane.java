@@ -139,7 +139,7 @@ public final class ShardLane {
                         shard,
                         claimed.state().epoch());
                 context.observer().shardClaimed();
-                context.output().announceClaim(shard, claimed.state().epoch());
+                context.output().broadcastClaim(shard, claimed.state().epoch());
                 pump();
             } else {
                 replyMoved(inbox.drain());
@@ -167,7 +167,7 @@ public final class ShardLane {
         if (current != null && !busy && !closed) {
             batchSize = 0;
             batchNanos = context.nowNanos();
-            confirmByRead(current, emptyStep(current));
+            verifyByRead(current, emptyStep(current));
         }
     }
 
@@ -313,7 +313,7 @@ public final class ShardLane {
         } else if (step.isEmpty() && commands.stream().noneMatch(ShardLane::reclaimsWaits)) {
             pumpSoon();
         } else {
-            confirmByRead(current, step);
+            verifyByRead(current, step);
         }
     }
 
@@ -348,7 +348,7 @@ public final class ShardLane {
                 LOG.log(Level.ERROR, "shard " + shard + " is being claimed again", outcome.cause());
                 lose(current, step);
             } else if (outcome.result().isPresent()) {
-                confirmed(new Serving(outcome.result().get(), current.soft()), step);
+                onVerified(new Serving(outcome.result().get(), current.soft()), step);
             } else {
                 lose(current, step);
             }
@@ -364,17 +364,17 @@ public final class ShardLane {
     }
 
     /** Verifies a step that changed nothing: the register must still hold the last commit. */
-    private void confirmByRead(Serving current, LockStep step) {
+    private void verifyByRead(Serving current, LockStep step) {
         busy = true;
         cancelStepTimer();
         context.groupCommit().track(context.withTimeout(register.read())).onComplete(read -> {
             if (read.failed()) {
-                stepTimer = Optional.of(context.timers().after(Commit.RETRY_DELAY, () -> confirmByRead(current, step)));
+                stepTimer = Optional.of(context.timers().after(Commit.RETRY_DELAY, () -> verifyByRead(current, step)));
                 return;
             }
             busy = false;
             if (current.bytes().equals(read.result())) {
-                confirmed(current, step);
+                onVerified(current, step);
             } else {
                 lose(current, step);
             }
@@ -382,9 +382,9 @@ public final class ShardLane {
     }
 
     /** Starts the terms of a verified step, and sends its replies, pushes and changes. */
-    private void confirmed(Serving current, LockStep step) {
+    private void onVerified(Serving current, LockStep step) {
         serving = current;
-        context.rules().confirmed(current.soft(), step, context.nowNanos());
+        context.rules().onVerified(current.soft(), step, context.nowNanos());
         notifyObserver(step);
         for (LockStep.AddressedReply addressed : step.replies()) {
             context.output().reply(addressed.to(), addressed.reply());
@@ -442,7 +442,7 @@ public final class ShardLane {
                     Optional<HandoverState> left = outcome.map(committed -> HandoverState.whole(
                             committed.state().commitId(),
                             Ownership.transfer(current.state(), current.soft(), context.now()),
-                            context.ackWatermarks().snapshot()));
+                            context.watermarks().snapshot()));
                     left.ifPresent(handover -> context.observer().shardHandedOver());
                     replyToSuccessor(left);
                     left.ifPresent(handoverInbox::add); // The ring may give the shard back before another claim.

@@ -89,11 +89,11 @@ final class Acquires {
     private Ticket refreshWait(Waiter waiter, InvocationId by, Optional<Ticket> ticket) {
         // A late copy of an earlier invocation must not take the wait back from the invocation that
         // has it now.
-        boolean late = by.isSameCoordinatorNoLaterThan(waiter.reclaimedBy);
+        boolean late = by.isSameCoordinatorNoLaterThan(waiter.invocation);
         Waiter current = ticket.filter(older -> older.compareTo(waiter.ticket) < 0 && isFree(waiter, older))
                 .map(older -> movedUp(waiter, older))
                 .orElse(waiter);
-        soft.waits.reclaimed(current, late ? waiter.reclaimedBy : by, batch.now.nanos());
+        soft.waits.reclaimed(current, late ? waiter.invocation : by, batch.now.nanos());
         grants.grantNext(waiter.request.key().lock()); // The wait may have moved to the head, and fit.
         return current.ticket;
     }
@@ -206,7 +206,7 @@ final class Acquires {
         while (head.isPresent()) {
             soft.waits.remove(head.get());
             endWait(
-                    head.get().reclaimedBy,
+                    head.get().invocation,
                     Refusals.inUse(request),
                     head.get().request.key());
             head = firstConflictingWait(request);

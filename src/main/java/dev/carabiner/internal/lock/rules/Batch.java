@@ -134,7 +134,7 @@ final class Batch {
     /**
      * Has the term start anew once the step is verified. Rewrites a checkpoint that is too short.
      */
-    void arm(HeldLease lease, long termMillis) {
+    void startTermWhenVerified(HeldLease lease, long termMillis) {
         if (lease.checkpointMillis() > 0 && lease.checkpointMillis() < termMillis) {
             // The next owner would end the lease at its checkpoint, before this term is over.
             replace(lease.withCheckpointMillis(termMillis < lease.ttlMillis() ? termMillis : 0));
@@ -198,10 +198,10 @@ final class Batch {
         if (timer != null) {
             timer.undoableBy = invocations;
         }
-        if (lease.grantedTo().equals(invocations)) {
+        if (lease.undoableBy().equals(invocations)) {
             return lease;
         }
-        HeldLease next = lease.withGrantedTo(invocations);
+        HeldLease next = lease.withUndoableBy(invocations);
         replace(next);
         return next;
     }

@@ -4,7 +4,7 @@ package dev.carabiner.internal.lock.rules;
  * Decides when the owner writes the remaining time of a lease into the register, like etcd's lease
  * checkpoints. After a crash, the next owner starts from that time, so an abandoned lease ends.
  *
- * <p>A checkpoint is never less than the remaining time: {@link Batch#arm} replaces it in the
+ * <p>A checkpoint is never less than the remaining time: {@link Batch#startTermWhenVerified} replaces it in the
  * commit that extends the lease.
  */
 public final class Checkpoints {

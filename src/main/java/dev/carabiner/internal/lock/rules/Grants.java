@@ -99,14 +99,14 @@ final class Grants {
         grantsFromQueue++;
         soft.waits.remove(waiter);
         LeaseRequest request = waiter.request;
-        HeldLease lease = batch.grant(request, waiter.reclaimedBy);
+        HeldLease lease = batch.grant(request, waiter.invocation);
         // The register gets an ordinary lease. Only the soft state limits it until it is confirmed.
         long termMillis = Math.min(request.ttlMillis(), LockLimits.CONFIRMATION_TIMEOUT.toMillis());
         LeaseTimer timer = soft.addTimer(lease);
         timer.unconfirmed = true;
-        timer.grantedTo(waiter.reclaimedBy);
-        batch.arm(lease, termMillis);
-        batch.push(new Push.GrantedFromQueue(waiter.reclaimedBy, request.key(), lease.token(), waiter.ticket));
+        timer.assignTo(waiter.invocation);
+        batch.startTermWhenVerified(lease, termMillis);
+        batch.push(new Push.GrantedFromQueue(waiter.invocation, request.key(), lease.token(), waiter.ticket));
     }
 
     /** Grants without queueing. Unlike a grant from the queue, this needs no confirm command. */
@@ -114,9 +114,9 @@ final class Grants {
         InvocationId invocation = command.invocationId();
         HeldLease lease = batch.grant(command.request(), invocation);
         LeaseTimer timer = soft.addTimer(lease);
-        timer.grantedTo(invocation);
+        timer.assignTo(invocation);
         timer.recordUse(command.origin(), now.nanos());
-        batch.arm(lease, lease.ttlMillis());
+        batch.startTermWhenVerified(lease, lease.ttlMillis());
         batch.requireLiveAtEnd(lease);
         return new LockReply.Granted(lease.token(), lease.ttlMillis());
     }

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param ttlMillis the longest time to live that the request or a renewal has asked for
  * @param acquiredMillis when it was granted, in milliseconds since 1970 on the owner's wall clock;
  *     only shown to people
- * @param grantedTo the invocations that may undo the grant, because they have received it or are
+ * @param undoableBy the invocations that may undo the grant, because they have received it or are
  *     about to. A coordinator withdraws one that it does not deliver, and the last withdrawal ends
  *     the lease. Empty once the holder has renewed it: then nobody may undo it. The register stores
  *     them, so that a later owner can undo a grant whose owner died before the reply reached the
@@ -29,11 +29,11 @@ public record HeldLease(
         FencingToken token,
         long ttlMillis,
         long acquiredMillis,
-        List<InvocationId> grantedTo,
+        List<InvocationId> undoableBy,
         long minimumHoldMillis,
         long checkpointMillis) {
     public HeldLease {
-        grantedTo = List.copyOf(grantedTo);
+        undoableBy = List.copyOf(undoableBy);
     }
 
     /** A lease that its holder has not released. */
@@ -42,8 +42,8 @@ public record HeldLease(
             FencingToken token,
             long ttlMillis,
             long acquiredMillis,
-            List<InvocationId> grantedTo) {
-        this(request, token, ttlMillis, acquiredMillis, grantedTo, 0, 0);
+            List<InvocationId> undoableBy) {
+        this(request, token, ttlMillis, acquiredMillis, undoableBy, 0, 0);
     }
 
     /** Whether the holder has released the lease, and it only blocks the lock. */
@@ -64,7 +64,7 @@ public record HeldLease(
     }
 
     HeldLease withCheckpointMillis(long next) {
-        return new HeldLease(request, token, ttlMillis, acquiredMillis, grantedTo, minimumHoldMillis, next);
+        return new HeldLease(request, token, ttlMillis, acquiredMillis, undoableBy, minimumHoldMillis, next);
     }
 
     /** How much of the minimum hold remains after the present term. */
@@ -78,7 +78,7 @@ public record HeldLease(
 
     HeldLease shared() {
         return new HeldLease(
-                request.shared(), token, ttlMillis, acquiredMillis, grantedTo, minimumHoldMillis, checkpointMillis);
+                request.shared(), token, ttlMillis, acquiredMillis, undoableBy, minimumHoldMillis, checkpointMillis);
     }
 
     public LeaseKey key() {
@@ -90,10 +90,10 @@ public record HeldLease(
     }
 
     HeldLease withTtlMillis(long next) {
-        return new HeldLease(request, token, next, acquiredMillis, grantedTo, minimumHoldMillis, checkpointMillis);
+        return new HeldLease(request, token, next, acquiredMillis, undoableBy, minimumHoldMillis, checkpointMillis);
     }
 
-    HeldLease withGrantedTo(List<InvocationId> next) {
+    HeldLease withUndoableBy(List<InvocationId> next) {
         return new HeldLease(request, token, ttlMillis, acquiredMillis, next, minimumHoldMillis, checkpointMillis);
     }
 

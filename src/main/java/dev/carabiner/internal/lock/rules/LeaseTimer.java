@@ -63,7 +63,7 @@ final class LeaseTimer {
     }
 
     /** Records the invocation that receives the grant. No client knows of the lease yet. */
-    void grantedTo(InvocationId invocation) {
+    void assignTo(InvocationId invocation) {
         undoableBy = List.of(invocation);
         setLastUse(invocation.toAttemptId());
     }

@@ -10,7 +10,7 @@ import java.util.OptionalLong;
  * pure: it changes {@link SoftState} in place. It uses no clock, thread or network.
  *
  * <p>The caller takes one step at a time for each shard. After a step, it either learns that the
- * register holds {@link LockStep#next} and calls {@link #confirmed} before the next step, or it
+ * register holds {@link LockStep#next} and calls {@link #onVerified} before the next step, or it
  * throws the soft state away.
  */
 public final class LockRules {
@@ -106,7 +106,7 @@ public final class LockRules {
      * verification, not from the step: the holder learns of its grant only now, and a slow commit
      * must not use up its {@code ttl}.
      */
-    public void confirmed(SoftState soft, LockStep step, long nowNanos) {
+    public void onVerified(SoftState soft, LockStep step, long nowNanos) {
         for (LockStep.Armed armed : step.armed()) {
             LeaseTimer timer = soft.timers.get(armed.key());
             // The same batch may have ended that lease and granted another one under its id.

@@ -78,7 +78,7 @@ public final class Ownership {
                 LeaseTimer timer = soft.addTimer(lease);
                 soft.arm(timer, termMillis, now.nanos(), Checkpoints.AFTER_CLAIM_NANOS);
                 // Lets a withdrawal end the lease early if its coordinator never delivered it.
-                timer.restoreInvocations(lease.grantedTo());
+                timer.restoreInvocations(lease.undoableBy());
                 timer.recordClaim(now.nanos());
             }
         }
@@ -121,7 +121,7 @@ public final class Ownership {
             LeaseTimer granted = soft.timers.get(waiting.request().key());
             if (granted != null) {
                 granted.unconfirmed = true;
-                granted.grantedTo(invocation);
+                granted.assignTo(invocation);
                 continue;
             }
             long sinceNanos = now.nanos() - waiting.waitedMillis() * 1_000_000;
@@ -157,11 +157,11 @@ public final class Ownership {
         List<SoftTransfer.MovedWait> waits = new ArrayList<>();
         soft.waits.forEach(waiter -> waits.add(new SoftTransfer.MovedWait(
                 new LockCommand.Wait(
-                        waiter.reclaimedBy.number(),
+                        waiter.invocation.number(),
                         waiter.request,
                         waiter.ticket,
                         (now.nanos() - waiter.sinceNanos) / 1_000_000),
-                waiter.reclaimedBy.coordinator())));
+                waiter.invocation.coordinator())));
         for (List<HeldLease> held : state.leases().values()) {
             for (HeldLease lease : held) {
                 LeaseTimer timer = soft.timers.get(lease.key());

@@ -93,7 +93,7 @@ final class Renewals {
         LeaseTimer timer = timerOf(lease);
         timer.unconfirmed = false;
         recordUse(timer, command.origin());
-        batch.arm(lease, timer.ttlMillis);
+        batch.startTermWhenVerified(lease, timer.ttlMillis);
         batch.requireLiveAtEnd(lease);
         return new LockReply.Renewed(lease.token(), timer.ttlMillis);
     }
@@ -122,7 +122,7 @@ final class Renewals {
         if (timer != null
                 && timer.unconfirmed
                 && !timer.undoableAfterGrantTo(invocation).equals(timer.undoableBy)) {
-            timer.grantedTo(invocation);
+            timer.assignTo(invocation);
         }
     }
 
@@ -142,7 +142,7 @@ final class Renewals {
         recordUse(timer, by);
         timer.renewals++;
         batch.recordChange(lease, LockChange.Cause.RENEWED);
-        batch.arm(lease, timer.ttlMillis);
+        batch.startTermWhenVerified(lease, timer.ttlMillis);
     }
 
     private void recordUse(LeaseTimer timer, AttemptId attempt) {

@@ -260,7 +260,7 @@ final class Terminations {
     private void notifyCancelled(Waiter waiter) {
         LeaseKey key = waiter.request.key();
         LockReply.Refused why = Refusals.lost(key, LeaseTombstone.End.CANCELLED);
-        batch.push(new Push.WaitEnded(waiter.reclaimedBy, key, why.reason(), why.message()));
+        batch.push(new Push.WaitEnded(waiter.invocation, key, why.reason(), why.message()));
         waiter.other.ifPresent(other -> batch.push(new Push.WaitEnded(other.by(), key, why.reason(), why.message())));
     }
 

@@ -10,7 +10,7 @@ final class Waiter {
     /** When the caller began to wait, converted to the owner's clock. */
     final long sinceNanos;
 
-    InvocationId reclaimedBy;
+    InvocationId invocation;
     long reclaimedNanos;
     /**
      * The last reclaim by another coordinator. A client that reconnects has its wait at two
@@ -21,27 +21,27 @@ final class Waiter {
     /** A reclaim of this wait. */
     record Reclaim(InvocationId by, long nanos) {}
 
-    Waiter(LeaseRequest request, Ticket ticket, long sinceNanos, InvocationId reclaimedBy, long reclaimedNanos) {
+    Waiter(LeaseRequest request, Ticket ticket, long sinceNanos, InvocationId invocation, long reclaimedNanos) {
         this.request = request;
         this.ticket = ticket;
         this.sinceNanos = sinceNanos;
-        this.reclaimedBy = reclaimedBy;
+        this.invocation = invocation;
         this.reclaimedNanos = reclaimedNanos;
     }
 
     /** Returns the same wait with another ticket. */
     Waiter withTicket(Ticket newTicket) {
-        Waiter moved = new Waiter(request, newTicket, sinceNanos, reclaimedBy, reclaimedNanos);
+        Waiter moved = new Waiter(request, newTicket, sinceNanos, invocation, reclaimedNanos);
         moved.other = other;
         return moved;
     }
 
     /** Records that an invocation has reclaimed the wait. */
     void reclaimed(InvocationId by, long nowNanos) {
-        if (!by.coordinator().equals(reclaimedBy.coordinator())) {
-            other = Optional.of(new Reclaim(reclaimedBy, reclaimedNanos));
+        if (!by.coordinator().equals(invocation.coordinator())) {
+            other = Optional.of(new Reclaim(invocation, reclaimedNanos));
         }
-        reclaimedBy = by;
+        invocation = by;
         reclaimedNanos = nowNanos;
     }
 
@@ -54,10 +54,10 @@ final class Waiter {
     boolean givenUpBy(InvocationId last, long nowNanos) {
         other = other.filter(reclaim -> !reclaim.by().isSameCoordinatorNoLaterThan(last)
                 && nowNanos - reclaim.nanos() < LockLimits.RECLAIM_TIMEOUT.toNanos());
-        if (!reclaimedBy.isSameCoordinatorNoLaterThan(last)) {
+        if (!invocation.isSameCoordinatorNoLaterThan(last)) {
             return false;
         }
-        other.ifPresent(reclaim -> reclaimedBy = reclaim.by());
+        other.ifPresent(reclaim -> invocation = reclaim.by());
         return other.isEmpty();
     }
 }

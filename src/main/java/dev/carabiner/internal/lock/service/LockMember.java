@@ -18,12 +18,12 @@ import dev.carabiner.internal.lock.diagnosis.Diagnosis;
 import dev.carabiner.internal.lock.diagnosis.Surveys;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessageCodec;
-import dev.carabiner.internal.lock.owner.AckWatermarks;
 import dev.carabiner.internal.lock.owner.InterestedCoordinators;
 import dev.carabiner.internal.lock.owner.LaneContext;
 import dev.carabiner.internal.lock.owner.Outbox;
 import dev.carabiner.internal.lock.owner.RequestLogContext;
 import dev.carabiner.internal.lock.owner.ShardLane;
+import dev.carabiner.internal.lock.owner.Watermarks;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
@@ -68,7 +68,7 @@ public final class LockMember {
     private final LockPorts ports;
     private final SharedRing ring;
     private final Shards shards;
-    private final AckWatermarks ackWatermarks = new AckWatermarks();
+    private final Watermarks watermarks = new Watermarks();
     private final List<ShardLane> lanes = new ArrayList<>();
     private final LaneContext context;
     private final LockRouter router;
@@ -101,7 +101,7 @@ public final class LockMember {
                 logContext,
                 this::send,
                 settings.limits().bulk());
-        this.context = new LaneContext(ports, ring, settings, ackWatermarks, outbox, logContext);
+        this.context = new LaneContext(ports, ring, settings, watermarks, outbox, logContext);
         this.hotLocks = new HotLocks(ports.ticker());
         for (int shard = 0; shard < settings.shards(); shard++) {
             lanes.add(new ShardLane(context, shard, ports.registers().apply(shard)));
@@ -171,7 +171,7 @@ public final class LockMember {
      * Sends this member's ring version to all others, and checks whether it still owns its shards.
      * A draining member calls this at intervals, so that a lost message costs only moments.
      */
-    public void announceRing() {
+    public void broadcastRingVersion() {
         RingView view = ring.view();
         MemberMessage hint = new MemberMessage.Pushed(view.version(), List.of());
         view.members().stream()
@@ -305,7 +305,7 @@ public final class LockMember {
     }
 
     private void memberGone(String id) {
-        ackWatermarks.forget(id);
+        watermarks.forget(id);
         interested.remove(id);
         diagnosis.history().missed();
         if (draining.contains(id)) {
@@ -343,7 +343,7 @@ public final class LockMember {
     private final class OnMessage implements MemberMessage.Cases<Boolean> {
         @Override
         public Boolean commands(MemberMessage.Commands message) {
-            ackWatermarks.update(message.coordinator(), message.ackedBelow());
+            watermarks.update(message.coordinator(), message.closedBelow());
             Map<Integer, List<LockCommand>> byShard = new LinkedHashMap<>();
             for (MemberMessage.Commands.ShardCommand asked : message.items()) {
                 asked.request().ifPresent(request -> logContext.arrived(request, asked.shard(), asked.command()));
@@ -373,7 +373,7 @@ public final class LockMember {
                 lane(message.shard()).ifPresent(lane -> lane.claimedByOther(message.epoch()));
             }
             // This reclaim is sent even without waits, so that the reclaim period can end early.
-            coordinator.reclaimer().reclaimShard(message.owner(), message.shard());
+            coordinator.reclaimer().reclaimWaitsOf(message.owner(), message.shard());
             watches.sendInterestTo(message.owner());
             return true;
         }

@@ -176,7 +176,7 @@ final class LockRouterTest {
         time.passMillis(100);
         close("m1");
         assertThat(asks).hasSize(2);
-        assertThat(asks.get(1).ackedBelow()).as("the lowest open attempt").isEqualTo(number(0));
+        assertThat(asks.get(1).closedBelow()).as("the lowest open attempt").isEqualTo(number(0));
         // The owner had carried the first attempt out, and its answer comes over the
         // new connection.
         answer(number(0), REPLY);
@@ -251,10 +251,10 @@ final class LockRouterTest {
         owner(1, "m1");
         Call first = call(60_000);
         call(60_000).abandon();
-        assertThat(asks.get(1).ackedBelow()).isEqualTo(number(0));
+        assertThat(asks.get(1).closedBelow()).isEqualTo(number(0));
         first.abandon();
         call(60_000).abandon();
-        assertThat(asks.get(2).ackedBelow()).isEqualTo(number(2));
+        assertThat(asks.get(2).closedBelow()).isEqualTo(number(2));
     }
 
     @Test
@@ -263,7 +263,7 @@ final class LockRouterTest {
         Call call = call(60_000);
         time.passMillis(6_000);
         assertThat(asks).hasSize(7);
-        assertThat(asks.get(6).ackedBelow()).isEqualTo(number(3));
+        assertThat(asks.get(6).closedBelow()).isEqualTo(number(3));
         answer(number(0), REPLY);
         assertThat(call.future().isComplete()).isFalse();
         answer(number(3), REPLY);
@@ -369,6 +369,6 @@ final class LockRouterTest {
         router.outbox().closeOneWay(reclaim);
         call(60_000).abandon();
 
-        assertThat(asks).extracting(Commands::ackedBelow).containsExactly(reclaim.number(), number(1));
+        assertThat(asks).extracting(Commands::closedBelow).containsExactly(reclaim.number(), number(1));
     }
 }

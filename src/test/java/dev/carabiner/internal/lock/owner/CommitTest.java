@@ -38,7 +38,7 @@ final class CommitTest {
             new LockPorts("m1", time, time, new ScriptedBus(), shard -> register),
             new ManualRing(),
             new LockSettings(1, true, false, Duration.ZERO, LockLimits.DEFAULT, 10, Long.MAX_VALUE),
-            new AckWatermarks(),
+            new Watermarks(),
             new Silence(),
             new RequestLogContext("m1"));
 
@@ -201,7 +201,7 @@ final class CommitTest {
         public void changed(List<LockChange> changes) {}
 
         @Override
-        public void announceClaim(int shard, long epoch) {}
+        public void broadcastClaim(int shard, long epoch) {}
 
         @Override
         public void requestHandover(String owner, int shard, long epoch) {}

@@ -25,7 +25,7 @@ public final class InboxQueues {
     }
 
     private static LaneInbox filled(List<LeaseOp> arrivals) {
-        LaneInbox inbox = new LaneInbox(new AckWatermarks(), new InboxMemory(0), () -> 0);
+        LaneInbox inbox = new LaneInbox(new Watermarks(), new InboxMemory(0), () -> 0);
         for (int i = 0; i < arrivals.size(); i++) {
             assertThat(inbox.offer(arrivals.get(i).command(new AttemptId("c", i + 1))))
                     .isEmpty();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 final class LaneInboxTest {
     private final ManualTime time = new ManualTime();
     private final InboxMemory memory = new InboxMemory(0);
-    private final LaneInbox inbox = new LaneInbox(new AckWatermarks(), memory, time::nanoTime);
+    private final LaneInbox inbox = new LaneInbox(new Watermarks(), memory, time::nanoTime);
     private long attempts;
 
     private AttemptId next() {
@@ -80,7 +80,7 @@ final class LaneInboxTest {
         assertThat(taken * 1_000L).isBetween(memory.limitBytes / 2, memory.limitBytes);
 
         offer(release("other"));
-        assertThat(new LaneInbox(new AckWatermarks(), memory, time::nanoTime).offer(acquire(0, 0)))
+        assertThat(new LaneInbox(new Watermarks(), memory, time::nanoTime).offer(acquire(0, 0)))
                 .isEmpty();
         assertThat(inbox.drain()).hasSize(taken + 1);
         assertThat(memory.bytes).isLessThan(2_000);

@@ -126,7 +126,7 @@ final class LockRulesPropertyTest {
             long stepNanos = nanos;
             nanos += random.nextInt(4) == 0 ? random.nextInt(2_000_000_000) : 0;
             state = step.next().withCommitId("step " + numbers);
-            rules.confirmed(soft, step, nanos);
+            rules.onVerified(soft, step, nanos);
             model.observe(state, stepNanos);
             heard(step, commands, stepNanos);
             assertNoWaiterIsForgotten();
@@ -272,7 +272,7 @@ final class LockRulesPropertyTest {
                 nanos += Math.max(0, due - nanos);
                 LockStep step = rules.step(state, soft, List.of(), now());
                 state = step.next().withCommitId("dry " + steps);
-                rules.confirmed(soft, step, nanos);
+                rules.onVerified(soft, step, nanos);
                 model.observe(state, nanos);
                 assertThat(soft.nextDueNanos().isEmpty() || soft.nextDueNanos().getAsLong() - nanos > 0)
                         .as("a step at its due time leaves nothing that is due")

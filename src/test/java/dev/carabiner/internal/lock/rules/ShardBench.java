@@ -122,7 +122,7 @@ final class ShardBench {
 
     void confirm(LockStep step) {
         state = step.next();
-        rules.confirmed(soft, step, nanos);
+        rules.onVerified(soft, step, nanos);
     }
 
     /** Runs one step and confirms it at once. */
