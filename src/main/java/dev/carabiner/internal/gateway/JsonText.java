@@ -1,6 +1,5 @@
 package dev.carabiner.internal.gateway;
 
-import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.BadRequests;
 import io.vertx.core.buffer.Buffer;
@@ -77,7 +76,7 @@ public final class JsonText {
         try {
             value = StrictJson.read(text).orElse(null);
         } catch (StrictJson.Malformed malformed) {
-            throw new OperationFailure(ErrorCode.BAD_REQUEST, field + ": " + malformed.getMessage());
+            throw BadRequests.about(field, field + ": " + malformed.getMessage());
         }
         if (value instanceof JsonObject object) {
             return object;

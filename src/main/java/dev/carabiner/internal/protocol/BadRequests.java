@@ -51,7 +51,7 @@ public final class BadRequests {
         return new OperationFailure(failure.code(), parent + "." + failure.getMessage(), details);
     }
 
-    static OperationFailure about(String field, String message) {
+    public static OperationFailure about(String field, String message) {
         return new OperationFailure(ErrorCode.BAD_REQUEST, message, JsonObject.of(ErrorDetails.FIELD, field));
     }
 
