@@ -10,6 +10,33 @@ const ENDING_LIMIT = 400;
 /** @param {Arguments | null} args the arguments of a request, or one lease of a bulk renewal */
 const leaseKeyOf = args => (args?.leaseId === undefined ? '' : JSON.stringify([args.lock, args.leaseId]));
 
+/** Unsent requests in their order, with an index by lease. */
+class RequestQueue {
+  /** @type {Map<number, string>} Each request with its lease. */
+  leases = new Map();
+  /** @type {Map<string, Set<number>>} */
+  byLease = new Map();
+
+  /**
+   * @param {number} id
+   * @param {string} lease empty if the request names none
+   */
+  add(id, lease) {
+    this.leases.set(id, lease);
+    if (lease !== '') {
+      this.byLease.set(lease, (this.byLease.get(lease) ?? new Set()).add(id));
+    }
+  }
+
+  /** @param {number} id */
+  delete(id) {
+    const lease = this.leases.get(id) ?? '';
+    if (this.leases.delete(id) && this.byLease.get(lease)?.delete(id) && !this.byLease.get(lease)?.size) {
+      this.byLease.delete(lease);
+    }
+  }
+}
+
 /**
  * Keeps the client only a little ahead of what its member has read. Nothing overtakes inside a socket, so a burst
  * waits here. It follows the ordering rule (see the page Architecture). A renewal, or a request with a token, takes
@@ -21,15 +48,11 @@ const leaseKeyOf = args => (args?.leaseId === undefined ? '' : JSON.stringify([a
 export class SendWindow {
   #send;
   #ping;
-  /** @type {Set<number>} The unsent requests without priority. */
-  #backlog = new Set();
-  /** @type {Map<number, string>} All unsent requests, each with its lease. */
-  #unsent = new Map();
-  /** @type {Map<string, Set<number>>} The unsent requests of each lease, in order. */
-  #unsentByLease = new Map();
+  #backlog = new RequestQueue();
+  #urgent = new RequestQueue();
   /** @type {Set<number>} */
   #unread = new Set();
-  /** @type {Set<number>} */
+  /** @type {Set<number>} The releases and cancels in the urgent queue. */
   #unsentEndings = new Set();
   /** @type {Set<number>} */
   #sentEndings = new Set();
@@ -52,7 +75,8 @@ export class SendWindow {
    * @param {Arguments} args
    */
   add(id, args) {
-    this.#enqueue(this.#backlog, id, args);
+    this.#backlog.add(id, leaseKeyOf(args));
+    this.flush();
   }
 
   /**
@@ -63,38 +87,34 @@ export class SendWindow {
    * @param {string} op
    */
   addUrgent(id, args, op) {
-    const ends = op === 'lock.release' || op === 'lock.cancel';
-    const leases = op === 'lock.renewAll' && Array.isArray(args.leases) ? args.leases : [args];
-    const earlier = this.#unsent.size === 0 ? []
-      : leases.flatMap(lease => [...this.#unsentByLease.get(leaseKeyOf(lease)) ?? []]);
-    const behindBacklog = earlier.some(other => this.#backlog.has(other));
-    if (behindBacklog && !op.startsWith('lock.renew') && (args.token ?? null) === null) {
-      this.#enqueue(this.#backlog, id, args);
-      return;
-    }
-    if (behindBacklog || !ends) {
-      earlier.forEach(other => this.#sendNow(other));
-    }
-    if (ends) {
-      this.#enqueue(this.#unsentEndings, id, args);
+    const lease = leaseKeyOf(args);
+    if (this.#backlog.byLease.has(lease) && op !== 'lock.renew' && (args.token ?? null) === null) {
+      this.add(id, args);
+    } else if (op === 'lock.release' || op === 'lock.cancel') {
+      for (const earlier of this.#backlog.byLease.get(lease) ?? []) {
+        this.#backlog.delete(earlier);
+        this.#urgent.add(earlier, lease);
+      }
+      this.#urgent.add(id, lease);
+      this.#unsentEndings.add(id);
+      this.flush();
     } else {
+      for (const key of Array.isArray(args.leases) ? args.leases.map(leaseKeyOf) : [lease]) {
+        [this.#urgent, this.#backlog].forEach(queue => queue.byLease.get(key)?.forEach(each => this.#sendNow(each)));
+      }
       this.#send(id);
     }
   }
 
   /** @param {number} id */
   holdsBack(id) {
-    return this.#unsent.has(id);
+    return this.#backlog.leases.has(id) || this.#urgent.leases.has(id);
   }
 
   /** @param {number} id of a request or ping that was answered or given up */
   remove(id) {
-    const lease = this.#unsent.get(id) ?? '';
-    if (this.#unsentByLease.get(lease)?.delete(id) && this.#unsentByLease.get(lease)?.size === 0) {
-      this.#unsentByLease.delete(lease);
-    }
-    this.#unsent.delete(id);
     this.#backlog.delete(id);
+    this.#urgent.delete(id);
     this.#unread.delete(id);
     this.#unsentEndings.delete(id);
     this.#sentEndings.delete(id);
@@ -106,13 +126,13 @@ export class SendWindow {
 
   /** Sends as much as there is room for. */
   flush() {
-    for (const id of this.#unsentEndings) {
+    for (const id of this.#urgent.leases.keys()) {
       if (this.#sentEndings.size >= ENDING_LIMIT) {
         return;
       }
       this.#sendNow(id);
     }
-    for (const id of this.#backlog) {
+    for (const id of this.#backlog.leases.keys()) {
       if (this.#unread.size >= UNREAD_LIMIT) {
         this.#openPing ??= { confirms: [...this.#unread], id: this.#ping() };
         return;
@@ -121,28 +141,11 @@ export class SendWindow {
     }
   }
 
-  /**
-   * @param {Set<number>} queue
-   * @param {number} id
-   * @param {Arguments} args
-   */
-  #enqueue(queue, id, args) {
-    const lease = leaseKeyOf(args);
-    queue.add(id);
-    this.#unsent.set(id, lease);
-    if (lease !== '') {
-      this.#unsentByLease.set(lease, (this.#unsentByLease.get(lease) ?? new Set()).add(id));
-    }
-    this.flush();
-  }
-
   /** @param {number} id */
   #sendNow(id) {
-    if (this.#unsent.has(id)) {
-      const sent = this.#backlog.has(id) ? this.#unread : this.#sentEndings;
-      this.remove(id);
-      sent.add(id);
-      this.#send(id);
-    }
+    const sent = this.#unsentEndings.has(id) ? this.#sentEndings : this.#unread;
+    this.remove(id);
+    sent.add(id);
+    this.#send(id);
   }
 }

@@ -218,3 +218,13 @@ test('a flood of releases leaves the member reading, and lets renewals pass', as
 
   assert.deepEqual([members.asked('lock.release').length, members.asked('lock.renew').length], [400, 1]);
 });
+
+test('releases that take their acquires along stay within the window', async () => {
+  members.on = {};
+  const leases = Array.from({ length: 2_000 }, (_, number) => ({ lock: `${number}`, leaseId: 'a' }));
+  leases.forEach(lease => watched(client.call('lock.acquire', lease)));
+  leases.toReversed().forEach(lease => watched(client.call('lock.release', { ...lease, token: 1 })));
+  await settle();
+
+  assert.deepEqual([members.asked('lock.acquire').length, members.asked('lock.release').length], [600, 400]);
+});

@@ -5,9 +5,11 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -42,7 +44,7 @@ final class SendWindow {
     /**
      * The unsent calls of each lease, in order. Renewals are left out, because nothing passes them.
      */
-    private final Map<String, Set<Long>> unsentByLease = new HashMap<>();
+    private final Map<String, NavigableSet<Long>> unsentByLease = new HashMap<>();
     // The calls that were sent and may be unread: those that the open ping will confirm, and the
     // rest.
     private final Set<Long> beforePing = new HashSet<>();
@@ -59,23 +61,18 @@ final class SendWindow {
         List<String> leases = own == RENEWAL && unsentByLease.isEmpty() ? List.of() : request.leases();
         int priority = own;
         for (String lease : leases) {
-            for (Long earlier : own == ORDINARY ? Set.<Long>of() : unsentByLease.getOrDefault(lease, Set.of())) {
-                int behind = priorityOf(earlier);
-                if (behind > own && (own == RENEWAL || request.hasToken())) {
-                    // The lease exists, and would expire or block its lock if this call had to
-                    // wait.
-                    queues.get(behind).remove(earlier);
-                    queues.get(own).add(earlier);
-                } else {
-                    priority = Math.max(priority, behind);
-                }
+            NavigableSet<Long> earlier = unsentByLease.get(lease);
+            if (earlier != null && (own == RENEWAL || request.hasToken())) {
+                promote(earlier, own); // The lease exists, and must not wait for an acquire.
+            } else if (earlier != null) {
+                priority = Math.max(priority, priorityOf(earlier.last()));
             }
         }
         queues.get(priority).add(id);
         Unsent call = new Unsent(own == RENEWAL ? List.of() : leases, own == RELEASE || own == CANCEL);
         unsent.put(id, call);
         call.leases().forEach(lease -> unsentByLease
-                .computeIfAbsent(lease, first -> new LinkedHashSet<>(2))
+                .computeIfAbsent(lease, first -> new TreeSet<>())
                 .add(id));
     }
 
@@ -148,6 +145,17 @@ final class SendWindow {
     void onPingResponse() {
         pinging = false;
         beforePing.clear();
+    }
+
+    /** No call of a lease outranks an earlier one, so those to promote are the last ones. */
+    private void promote(NavigableSet<Long> ofLease, int priority) {
+        ofLease.descendingSet().stream()
+                .takeWhile(id -> priorityOf(id) > priority)
+                .sorted()
+                .forEachOrdered(id -> {
+                    queues.get(priorityOf(id)).remove(id);
+                    queues.get(priority).add(id);
+                });
     }
 
     private void dequeue(long id) {
