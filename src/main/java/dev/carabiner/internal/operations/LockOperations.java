@@ -98,6 +98,7 @@ public final class LockOperations {
 
     /** Renews leases of one shard with one command, and returns the reply for each. */
     Future<List<LockReply>> renewAll(int shard, List<GrantId> grants, Principal principal, BooleanSupplier isOpen) {
+        grants.forEach(grant -> locks.coordinator().admitNow(grant.key(), principal));
         return send(
                 call(
                         CallTarget.renewal(
@@ -314,11 +315,15 @@ public final class LockOperations {
 
     /**
      * Makes a call once the acquire of its lease has left the coordinator's backlog, by the
-     * ordering rule. The delay counts toward the timeout.
+     * ordering rule. A call with a token takes the acquire along. Any other waits, which counts
+     * toward its timeout.
      */
     private <T> Future<T> afterAdmission(LeaseArgs lease, Principal principal, Function<Duration, Future<T>> call) {
-        Optional<Future<Void>> admission =
-                locks.coordinator().whenOutOfBacklog(new LeaseKey(lease.lock(), lease.leaseId()), principal);
+        LeaseKey key = new LeaseKey(lease.lock(), lease.leaseId());
+        if (lease.token().isPresent()) {
+            locks.coordinator().admitNow(key, principal);
+        }
+        Optional<Future<Void>> admission = locks.coordinator().whenOutOfBacklog(key, principal);
         if (admission.isEmpty()) {
             return call.apply(LockCoordinator.REPLY_TIMEOUT);
         }

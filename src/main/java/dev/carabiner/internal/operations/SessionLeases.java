@@ -98,8 +98,7 @@ public final class SessionLeases {
     }
 
     /**
-     * Renews each lease as {@link #renew} would, with one command for each shard. A lease whose
-     * acquire is still in the backlog is renewed by itself, so that it holds up no other.
+     * Renews each lease as {@link #renew} would, with one command for each shard.
      *
      * @param access returns the error if the caller may not renew leases of a lock
      */
@@ -116,9 +115,7 @@ public final class SessionLeases {
             Optional<OperationFailure> forbidden = access.apply(lease.lock());
             if (forbidden.isPresent()) {
                 outcomes[i] = new RenewedAll.Failed(forbidden.get());
-            } else if (inBulk
-                    && lease.token().isPresent()
-                    && locks.coordinator().whenOutOfBacklog(key, principal).isEmpty()) {
+            } else if (inBulk && lease.token().isPresent()) {
                 byShard.computeIfAbsent(locks.shardOf(key), shard -> new ArrayList<>())
                         .add(new Renewal(i, new GrantId(key, lease.token().get()), subscriptions.onRequest(key)));
             } else {

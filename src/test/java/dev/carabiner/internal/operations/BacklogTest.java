@@ -14,6 +14,7 @@ import dev.carabiner.internal.protocol.LeaseArgs;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.ReleaseArgs;
 import dev.carabiner.internal.protocol.Released;
+import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.Grant;
 import dev.carabiner.internal.values.LeaseId;
 import dev.carabiner.internal.values.LeaseKey;
@@ -211,6 +212,23 @@ final class BacklogTest {
 
         assertThat(release.succeeded()).isTrue();
         assertThat(cluster.holders()).isEmpty();
+    }
+
+    @Test
+    void release_withAStaleToken_failsNoWaitAndKeepsTheOrderOfItsLock() {
+        burst(900);
+        cluster.time.passMillis(50);
+        Future<Grant> first = crowd.acquire(LockTestCluster.request("first", 60_000), 60_000, false);
+        Future<Grant> last = crowd.acquire(LockTestCluster.request("last"), 60_000, false);
+        LeaseArgs stale = new LeaseArgs(LAST.lock(), LAST.leaseId(), Optional.of(new FencingToken(1)));
+
+        Future<Released> release = crowd.release(new ReleaseArgs(stale, Duration.ZERO), Principal.ANYBODY);
+        cluster.time.passMillis(100);
+        assertThat(LockTestCluster.code(release)).isEqualTo(ErrorCode.LOST);
+
+        cluster.time.passMillis(5_000);
+        assertThat(first.succeeded()).isTrue();
+        assertThat(last.isComplete()).isFalse();
     }
 
     @Test

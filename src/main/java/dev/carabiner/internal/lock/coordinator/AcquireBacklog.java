@@ -5,8 +5,10 @@ import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.values.LockName;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -150,6 +152,19 @@ final class AcquireBacklog {
         }
     }
 
+    /** Admits an acquire although the window is full, and first those ahead of it for its lock. */
+    void admitNow(PendingAcquire acquire) {
+        Deque<Node> inOrder = new ArrayDeque<>();
+        for (Node node = acquire.node.orElse(null); node != null; node = node.ahead) {
+            inOrder.push(node);
+        }
+        for (Node node : inOrder) {
+            if (node.acquire.isIn(AcquirePhase.BACKLOG)) { // A callback may have ended it.
+                admit(node);
+            }
+        }
+    }
+
     private boolean isQuiet(Object connection) {
         return outsideWindow.getOrDefault(connection, 0) <= (spareSlots + 1) / 2;
     }
@@ -192,12 +207,16 @@ final class AcquireBacklog {
                 // The connection moves to the end of the round.
                 byConnection.remove(next.connection);
                 byConnection.put(next.connection, queue);
-                unlink(next);
-                uncount(next);
-                enterWindow(next);
-                onAdmitted.accept(next.acquire);
+                admit(next);
             }
         }
+    }
+
+    private void admit(Node node) {
+        unlink(node);
+        uncount(node);
+        enterWindow(node);
+        onAdmitted.accept(node.acquire);
     }
 
     private void enterWindow(Node node) {

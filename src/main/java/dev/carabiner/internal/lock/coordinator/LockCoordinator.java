@@ -267,7 +267,7 @@ public final class LockCoordinator {
 
     /**
      * Returns a future that completes when the acquire of this lease has left the backlog; empty if
-     * it is not there. By the ordering rule, a later request for the lease waits for that. The
+     * it is not there. A later request without a token waits for that. The
      * delay is short, because the acquire now fails unless it is admitted within
      * {@link #ADMISSION_TIMEOUT}.
      */
@@ -283,8 +283,17 @@ public final class LockCoordinator {
     }
 
     /**
+     * Sends the acquire of this lease now, if it is in the backlog, so that a later request can
+     * follow it.
+     */
+    public void admitNow(LeaseKey key, Principal principal) {
+        inBacklog(key, principal).ifPresent(backlog::admitNow);
+    }
+
+    /**
      * Takes an acquire out of the backlog because its caller cancels it. The acquire fails only in
-     * {@link #onCancelled}, because an earlier attempt may have reached the owner by another member.
+     * {@link #onCancelled}, because an earlier attempt may have reached the owner by another
+     * member.
      *
      * @return what to run if the cancel fails; empty if the backlog has no such acquire
      */
@@ -551,8 +560,8 @@ public final class LockCoordinator {
     private void onWithdrawalReply(PendingAcquire entry, LockReply reply) {
         if (!(reply instanceof LockReply.Cancelled cancelled)) {
             // The owner was too busy for the withdrawal, and an immediate retry would keep it busy.
-            fail(entry, LockFailures.unavailable("the owner of the lock is too busy; the outcome is unknown"));
             entry.timer = Optional.of(timers.after(RETRY_DELAY, () -> withdraw(entry)));
+            fail(entry, LockFailures.unavailable("the owner of the lock is too busy; the outcome is unknown"));
             return;
         }
         remove(entry, Transition.FAIL);
