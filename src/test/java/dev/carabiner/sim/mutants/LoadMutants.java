@@ -29,10 +29,10 @@ final class LoadMutants {
                     failing("LaneInboxTest#next_ofMoreThanFits_letsAReleasePassAllButItsOwnAcquire"),
                     edit("LaneInbox", "passedKeys.addAll(keysOf(command));", "")),
             Mutant.of(
-                    "a release passes its acquire among the unsent calls",
+                    "a renewal passes its own lease among the unsent calls",
                     "Calls for one lease keep their order.",
-                    failing("LockRouterTest#calls_beyondTheWindow_waitAndLetRenewalsOfOtherLeasesPass"),
-                    edit("UnsentCalls", "isFirst(call, byLease.get(lease))", "true")),
+                    failing("LockRouterTest#bulkRenewal_behindAFloodOfReleases_takesTheCallOfItsLeaseAlong"),
+                    edit("UnsentCalls", "call.target().leases().forEach(this::takeAlong);", "")),
             Mutant.of(
                     "a try passes the release of its lock",
                     "A try behind a release finds the lock free.",

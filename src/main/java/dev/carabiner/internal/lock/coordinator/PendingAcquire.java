@@ -136,8 +136,7 @@ final class PendingAcquire {
     /** Returns the target of the call that the coordinator makes in this phase. */
     CallTarget target() {
         if (phase == AcquirePhase.QUEUED || phase == AcquirePhase.WITHDRAWING) {
-            // In QUEUED the call is an early confirmation, which must not pass the release before
-            // it.
+            // In QUEUED the call is an early confirmation, which is of use only behind a release.
             return CallTarget.release(shard, request.key());
         }
         return phase == AcquirePhase.CONFIRMING || connection.isEmpty()

@@ -4,14 +4,15 @@ import dev.carabiner.internal.values.LeaseKey;
 import dev.carabiner.internal.values.LockName;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The calls for one shard that wait for room in the window, in one queue for each
- * {@link CallPriority}. It follows the ordering rule (see the page Architecture): a renewal or
- * release enters its queue only when the earlier calls for its leases have left.
+ * {@link CallPriority}. It follows the ordering rule (see the page Architecture): a renewal takes
+ * the earlier calls for its leases along, and a release enters its queue only when they have left.
  */
 final class UnsentCalls {
     /** Beside releases, every fourth call is an acquire, so that a flood of them starves nobody. */
@@ -21,34 +22,51 @@ final class UnsentCalls {
     private final Set<Call> renewals = new LinkedHashSet<>();
     private final Set<Call> releases = new LinkedHashSet<>();
     private final Set<Call> acquires = new LinkedHashSet<>();
-    // Both indexes are in the order of arrival, and include the calls that are in no queue yet.
+    // The calls that are not among the renewals, in their order of arrival, queued or not.
     private final Map<LeaseKey, Set<Call>> byLease = new HashMap<>();
     private final Map<LockName, Set<Call>> byLock = new HashMap<>();
     private int position;
 
     void add(Call call) {
+        if (call.target().isRenewal()) {
+            call.target().leases().forEach(this::takeAlong);
+            renewals.add(call);
+            return;
+        }
         for (LeaseKey lease : call.target().leases()) {
             byLease.computeIfAbsent(lease, first -> new LinkedHashSet<>(2)).add(call);
-            if (!call.target().isRenewal()) {
-                byLock.computeIfAbsent(lease.lock(), first -> new LinkedHashSet<>(2))
-                        .add(call);
-            }
+            byLock.computeIfAbsent(lease.lock(), first -> new LinkedHashSet<>(2))
+                    .add(call);
         }
         enqueueIfReady(call);
     }
 
+    /**
+     * Moves the calls of a lease to the renewals; with an acquire, all of its lock, for fairness.
+     */
+    private void takeAlong(LeaseKey lease) {
+        Set<Call> own = byLease.getOrDefault(lease, Set.of());
+        boolean hasAcquire = own.stream().anyMatch(acquires::contains);
+        for (Call earlier : List.copyOf(hasAcquire ? byLock.getOrDefault(lease.lock(), own) : own)) {
+            remove(earlier);
+            renewals.add(earlier);
+        }
+    }
+
     /** Removes a call, if it is still here. */
     void remove(Call call) {
-        queueOf(call).remove(call);
-        Set<Call> successors = new LinkedHashSet<>();
+        if (renewals.remove(call)) {
+            return;
+        }
+        releases.remove(call);
+        acquires.remove(call);
         for (LeaseKey lease : call.target().leases()) {
             byLock.computeIfPresent(lease.lock(), (lock, same) -> same.remove(call) && same.isEmpty() ? null : same);
             byLease.computeIfPresent(lease, (key, same) -> same.remove(call) && same.isEmpty() ? null : same);
             if (byLease.containsKey(lease)) {
-                successors.add(byLease.get(lease).iterator().next());
+                enqueueIfReady(byLease.get(lease).iterator().next());
             }
         }
-        successors.forEach(this::enqueueIfReady);
     }
 
     /** The oldest call is always in a queue, so there is no call if the queues are empty. */
@@ -80,21 +98,14 @@ final class UnsentCalls {
     }
 
     private void enqueueIfReady(Call call) {
-        if (call.target().priority() == CallPriority.ACQUIRE
-                || call.target().leases().stream().allMatch(lease -> isFirst(call, byLease.get(lease)))) {
-            queueOf(call).add(call);
+        if (call.target().priority() == CallPriority.ACQUIRE) {
+            acquires.add(call);
+        } else if (call.target().leases().stream().allMatch(lease -> isFirst(call, byLease.get(lease)))) {
+            releases.add(call);
         }
     }
 
     private static boolean isFirst(Call call, @Nullable Set<Call> calls) {
         return calls == null || calls.iterator().next().equals(call);
-    }
-
-    private Set<Call> queueOf(Call call) {
-        return switch (call.target().priority()) {
-            case RENEWAL -> renewals;
-            case RELEASE -> releases;
-            case ACQUIRE -> acquires;
-        };
     }
 }

@@ -314,6 +314,24 @@ final class LockRouterTest {
     }
 
     @Test
+    void bulkRenewal_behindAFloodOfReleases_takesTheCallOfItsLeaseAlong() {
+        owner(1, "m1");
+        LeaseKey own = LockTestCluster.key("own");
+        IntStream.range(0, 2_000).forEach(i -> call(CallTarget.release(0, LockTestCluster.key("r" + i)), "flood"));
+        call(CallTarget.release(0, own), "downgrade");
+        call(CallTarget.renewal(0, List.of(LockTestCluster.key("other"), own)), "renewal");
+        int sent = commands().size();
+
+        answer(1, REPLY);
+        answer(2, REPLY);
+        time.settle();
+
+        assertThat(commands().subList(sent, commands().size()))
+                .extracting(command -> ((LockCommand.Get) command).lock().value())
+                .containsExactly("downgrade", "renewal");
+    }
+
+    @Test
     void calls_thatWereLost_areRepeatedWhenTheProbeIsAnswered() {
         owner(1, "m1");
         IntStream.range(0, 100).forEach(i -> call(CallTarget.of(0), "a"));
@@ -341,7 +359,7 @@ final class LockRouterTest {
 
         assertThat(commands())
                 .extracting(command -> ((LockCommand.Get) command).lock().value())
-                .containsExactly("another shard", "renew y", "release x", "renew x");
+                .containsExactly("another shard", "release x", "renew x", "renew y");
     }
 
     @Test
