@@ -14,8 +14,8 @@ import dev.carabiner.internal.gateway.Readiness;
 import dev.carabiner.internal.gateway.ScriptedOperations;
 import dev.carabiner.internal.gateway.TrustedProxies;
 import dev.carabiner.internal.gateway.http.GatewaySecurity;
-import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.Gateways;
+import dev.carabiner.internal.gateway.server.TestGatewaySettings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -66,7 +66,7 @@ class ProxiesIT {
                 vertx,
                 operations,
                 this::probed,
-                new GatewaySettings("127.0.0.1", 0, 1, 65_536, 4096, 100).withGuard(guard),
+                TestGatewaySettings.withGuard(TestGatewaySettings.of("127.0.0.1", 0, 1, 65_536, 4096, 100), guard),
                 GatewayInstrumentation.NONE));
         member = gateways.actualPort();
         operations.sessions.clear();

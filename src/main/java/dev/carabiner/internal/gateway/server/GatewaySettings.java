@@ -1,7 +1,6 @@
 package dev.carabiner.internal.gateway.server;
 
 import dev.carabiner.config.AuthOptions;
-import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.gateway.http.GatewaySecurity;
 import java.util.OptionalInt;
 
@@ -42,41 +41,6 @@ public record GatewaySettings(
         requireWithin("headers", headers, 1024, 1 << 20);
         requireWithin("connections", connections, 1, 1_000_000);
         rate.ifPresent(perSecond -> requireWithin("rate", perSecond, 1, 1_000_000));
-    }
-
-    /** Settings without a rate limit and with the defaults for headers and security. */
-    public GatewaySettings(String host, int port, int portRange, int frame, int body, int connections) {
-        this(
-                host,
-                OptionalInt.of(port),
-                portRange,
-                frame,
-                body,
-                CarabinerOptions.defaults().limits().headers(),
-                connections,
-                OptionalInt.empty(),
-                OptionalInt.empty(),
-                GatewaySecurity.NONE,
-                AuthOptions.OPEN);
-    }
-
-    public GatewaySettings withRate(OptionalInt other) {
-        return new GatewaySettings(host, port, portRange, frame, body, headers, connections, other, other, guard, auth);
-    }
-
-    public GatewaySettings withGuard(GatewaySecurity other) {
-        return new GatewaySettings(
-                host, port, portRange, frame, body, headers, connections, rate, subjectRate, other, auth);
-    }
-
-    GatewaySettings withoutPort() {
-        return new GatewaySettings(
-                host, OptionalInt.empty(), 1, frame, body, headers, connections, rate, subjectRate, guard, auth);
-    }
-
-    GatewaySettings withAuth(AuthOptions other) {
-        return new GatewaySettings(
-                host, port, portRange, frame, body, headers, connections, rate, subjectRate, guard, other);
     }
 
     private static void requireWithin(String name, int value, int min, int max) {

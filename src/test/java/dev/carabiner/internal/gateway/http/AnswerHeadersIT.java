@@ -8,8 +8,8 @@ import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.RawPeer.Response;
 import dev.carabiner.internal.gateway.Readiness;
 import dev.carabiner.internal.gateway.ScriptedOperations;
-import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.Gateways;
+import dev.carabiner.internal.gateway.server.TestGatewaySettings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -63,7 +63,7 @@ class AnswerHeadersIT {
                 vertx,
                 new ScriptedOperations(),
                 () -> Future.succeededFuture(new Readiness.Verdict(List.of("not yet"))),
-                new GatewaySettings("127.0.0.1", 0, 1, 65_536, 4096, 2).withGuard(guard),
+                TestGatewaySettings.withGuard(TestGatewaySettings.of("127.0.0.1", 0, 1, 65_536, 4096, 2), guard),
                 GatewayInstrumentation.NONE));
         return gateways.actualPort();
     }

@@ -10,6 +10,7 @@ import dev.carabiner.internal.gateway.Readiness;
 import dev.carabiner.internal.gateway.ScriptedOperations;
 import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.Gateways;
+import dev.carabiner.internal.gateway.server.TestGatewaySettings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
@@ -33,7 +34,7 @@ class DashboardIT {
     @BeforeAll
     static void open(Vertx unclustered) throws Exception {
         vertx = unclustered;
-        GatewaySettings settings = new GatewaySettings("127.0.0.1", 0, 1, 65_536, 4_096, 100);
+        GatewaySettings settings = TestGatewaySettings.of("127.0.0.1", 0, 1, 65_536, 4_096, 100);
         port = Await.result(Gateways.open(
                         vertx,
                         new ScriptedOperations(),

@@ -9,8 +9,8 @@ import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.RawPeer.Response;
 import dev.carabiner.internal.gateway.Readiness;
 import dev.carabiner.internal.gateway.ScriptedOperations;
-import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.Gateways;
+import dev.carabiner.internal.gateway.server.TestGatewaySettings;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
@@ -53,7 +53,7 @@ class HostileHttpIT {
                 vertx,
                 operations,
                 () -> Future.succeededFuture(Readiness.Verdict.READY),
-                new GatewaySettings("127.0.0.1", 0, 1, 65_536, 65_536, 100).withRate(rate),
+                TestGatewaySettings.withRate(TestGatewaySettings.of("127.0.0.1", 0, 1, 65_536, 65_536, 100), rate),
                 GatewayInstrumentation.NONE));
         port = opened.actualPort();
         return opened;

@@ -9,8 +9,8 @@ import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.RawPeer.Response;
 import dev.carabiner.internal.gateway.Readiness;
 import dev.carabiner.internal.gateway.ScriptedOperations;
-import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.Gateways;
+import dev.carabiner.internal.gateway.server.TestGatewaySettings;
 import dev.carabiner.internal.operations.Session.Close;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -58,7 +58,7 @@ class HttpGatewayIT {
                 vertx,
                 operations,
                 () -> readiness,
-                new GatewaySettings("127.0.0.1", 0, 1, 65_536, BODY, 100),
+                TestGatewaySettings.of("127.0.0.1", 0, 1, 65_536, BODY, 100),
                 GatewayInstrumentation.NONE));
         port = gateways.actualPort();
         operations.sessions.clear(); // Forget the session of the event bus.

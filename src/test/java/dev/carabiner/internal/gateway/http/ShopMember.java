@@ -7,6 +7,7 @@ import dev.carabiner.internal.gateway.ScriptedOperations;
 import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.Gateways;
 import dev.carabiner.internal.gateway.server.ScriptedGateways;
+import dev.carabiner.internal.gateway.server.TestGatewaySettings;
 import dev.carabiner.internal.protocol.OwnerArgs;
 import dev.carabiner.internal.protocol.RingDocuments;
 import dev.carabiner.ring.HashRing;
@@ -21,7 +22,7 @@ import java.util.function.Function;
  * members and 47 locks, until the test says otherwise.
  */
 final class ShopMember {
-    static final GatewaySettings SETTINGS = new GatewaySettings("127.0.0.1", 0, 1, 65_536, 4_096, 100);
+    static final GatewaySettings SETTINGS = TestGatewaySettings.of("127.0.0.1", 0, 1, 65_536, 4_096, 100);
 
     final ScriptedOperations operations = new ScriptedOperations();
     private final Gateways gateways;

@@ -8,9 +8,9 @@ import dev.carabiner.internal.gateway.Await;
 import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.RawPeer.Response;
 import dev.carabiner.internal.gateway.ScriptedOperations;
-import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.Gateways;
 import dev.carabiner.internal.gateway.server.ScriptedGateways;
+import dev.carabiner.internal.gateway.server.TestGatewaySettings;
 import dev.carabiner.internal.operations.Session;
 import dev.carabiner.internal.operations.Session.Close;
 import dev.carabiner.internal.protocol.Topic;
@@ -46,7 +46,8 @@ class VersionedReadIT {
     @BeforeEach
     void open(Vertx unclustered) throws Exception {
         vertx = unclustered;
-        gateways = ScriptedGateways.open(vertx, operations, new GatewaySettings("127.0.0.1", 0, 1, 65_536, 4096, 2000));
+        gateways =
+                ScriptedGateways.open(vertx, operations, TestGatewaySettings.of("127.0.0.1", 0, 1, 65_536, 4096, 2000));
         port = gateways.actualPort();
     }
 

@@ -8,8 +8,8 @@ import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.gateway.Await;
 import dev.carabiner.internal.gateway.GatewayInstrumentation;
 import dev.carabiner.internal.gateway.Readiness;
-import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.Gateways;
+import dev.carabiner.internal.gateway.server.TestGatewaySettings;
 import dev.carabiner.internal.operations.Operations;
 import dev.carabiner.internal.operations.Session;
 import dev.carabiner.internal.protocol.Broken;
@@ -73,7 +73,7 @@ public final class WireOperations implements Operations {
                         vertx,
                         this,
                         () -> Future.succeededFuture(Readiness.Verdict.READY),
-                        new GatewaySettings("127.0.0.1", 0, 1, 65_536, 65_536, 100),
+                        TestGatewaySettings.of("127.0.0.1", 0, 1, 65_536, 65_536, 100),
                         GatewayInstrumentation.NONE))
                 .actualPort();
     }

@@ -324,7 +324,8 @@ class GatewayTlsIT {
                         vertx,
                         operations,
                         () -> Future.succeededFuture(Readiness.Verdict.READY),
-                        new GatewaySettings("127.0.0.1", 0, 1, 65_536, 65_536, 100).withGuard(guard),
+                        TestGatewaySettings.withGuard(
+                                TestGatewaySettings.of("127.0.0.1", 0, 1, 65_536, 65_536, 100), guard),
                         GatewayInstrumentation.NONE))
                 .actualPort();
     }

@@ -142,7 +142,7 @@ class GatewaysIT {
                 vertx,
                 operations,
                 () -> Future.succeededFuture(Readiness.Verdict.READY),
-                new GatewaySettings("127.0.0.1", port, range, 65_536, 65_536, connections),
+                TestGatewaySettings.of("127.0.0.1", port, range, 65_536, 65_536, connections),
                 GatewayInstrumentation.NONE);
     }
 }

@@ -22,7 +22,7 @@ class HostileIT {
     void open(Vertx unclustered) throws Exception {
         vertx = unclustered;
         gateways = ScriptedGateways.open(
-                vertx, operations, new GatewaySettings("127.0.0.1", 0, 1, 65_536, 65_536, 10_000));
+                vertx, operations, TestGatewaySettings.of("127.0.0.1", 0, 1, 65_536, 65_536, 10_000));
     }
 
     @Test

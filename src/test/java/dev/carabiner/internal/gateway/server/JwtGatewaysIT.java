@@ -60,7 +60,8 @@ class JwtGatewaysIT {
                         "auth.jwt.audience", "carabiner",
                         "auth.jwt.algorithms", algorithms,
                         "auth.jwt.leeway", "0s"));
-        GatewaySettings settings = new GatewaySettings("127.0.0.1", 0, 1, 65_536, 65_536, 100).withAuth(options.auth());
+        GatewaySettings settings = TestGatewaySettings.withAuth(
+                TestGatewaySettings.of("127.0.0.1", 0, 1, 65_536, 65_536, 100), options.auth());
         port = Await.result(Gateways.open(
                         vertx,
                         operations,

@@ -72,10 +72,10 @@ class MountedRouterIT {
         gateways = ScriptedGateways.open(
                 vertx,
                 operations,
-                new GatewaySettings("127.0.0.1", 0, 1, 65_536, 4096, 100)
-                        .withGuard(guard)
-                        .withRate(rate)
-                        .withoutPort());
+                TestGatewaySettings.withoutPort(TestGatewaySettings.withRate(
+                        TestGatewaySettings.withGuard(
+                                TestGatewaySettings.of("127.0.0.1", 0, 1, 65_536, 4096, 100), guard),
+                        rate)));
     }
 
     private void mount() {

@@ -76,7 +76,7 @@ final class ObservedGatewaysIT {
                         vertx,
                         new ScriptedOperations(),
                         () -> Future.succeededFuture(Readiness.Verdict.READY),
-                        new GatewaySettings("127.0.0.1", 0, 1, 65_536, 4096, 100),
+                        TestGatewaySettings.of("127.0.0.1", 0, 1, 65_536, 4096, 100),
                         watch))
                 .actualPort();
     }

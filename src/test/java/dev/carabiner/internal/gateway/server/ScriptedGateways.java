@@ -33,9 +33,11 @@ public final class ScriptedGateways {
 
     /** The settings, but clients must show one of the tokens in this file. */
     public static GatewaySettings askingForTokens(GatewaySettings settings, Path tokens) {
-        return settings.withAuth(CarabinerOptions.defaults()
-                .with(Map.of("auth.mode", "tokens", "auth.tokens", tokens.toString()))
-                .auth());
+        return TestGatewaySettings.withAuth(
+                settings,
+                CarabinerOptions.defaults()
+                        .with(Map.of("auth.mode", "tokens", "auth.tokens", tokens.toString()))
+                        .auth());
     }
 
     /** Opens a socket at {@code /v1/ws}, and waits for its session. */

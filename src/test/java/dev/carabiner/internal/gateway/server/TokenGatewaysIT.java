@@ -85,9 +85,10 @@ class TokenGatewaysIT {
                         "tokens",
                         "auth.tokens",
                         folder.resolve("tokens.yaml").toString()));
-        GatewaySettings settings = new GatewaySettings("127.0.0.1", 0, 1, 65_536, 65_536, 100)
-                .withAuth(options.auth())
-                .withRate(rate);
+        GatewaySettings settings = TestGatewaySettings.withRate(
+                TestGatewaySettings.withAuth(
+                        TestGatewaySettings.of("127.0.0.1", 0, 1, 65_536, 65_536, 100), options.auth()),
+                rate);
         return Gateways.open(on, operations, () -> Future.succeededFuture(Readiness.Verdict.READY), settings, times);
     }
 

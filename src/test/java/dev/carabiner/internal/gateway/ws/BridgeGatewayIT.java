@@ -6,9 +6,9 @@ import dev.carabiner.internal.gateway.Await;
 import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.RawPeer.Response;
 import dev.carabiner.internal.gateway.ScriptedOperations;
-import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.Gateways;
 import dev.carabiner.internal.gateway.server.ScriptedGateways;
+import dev.carabiner.internal.gateway.server.TestGatewaySettings;
 import dev.carabiner.internal.operations.Session.Close;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -35,7 +35,8 @@ class BridgeGatewayIT {
     @BeforeEach
     void open(Vertx unclustered) throws Exception {
         vertx = unclustered;
-        gateways = ScriptedGateways.open(vertx, operations, new GatewaySettings("127.0.0.1", 0, 1, FRAME, 65_536, 100));
+        gateways =
+                ScriptedGateways.open(vertx, operations, TestGatewaySettings.of("127.0.0.1", 0, 1, FRAME, 65_536, 100));
         port = gateways.actualPort();
     }
 

@@ -10,6 +10,7 @@ import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.ScriptedOperations;
 import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.ScriptedGateways;
+import dev.carabiner.internal.gateway.server.TestGatewaySettings;
 import dev.carabiner.internal.operations.Session.Close;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -225,7 +226,8 @@ class RenewalPriorityIT {
     }
 
     private void open(OptionalInt rate) throws Exception {
-        GatewaySettings settings = new GatewaySettings("127.0.0.1", 0, 1, 65_536, 65_536, 100).withRate(rate);
+        GatewaySettings settings =
+                TestGatewaySettings.withRate(TestGatewaySettings.of("127.0.0.1", 0, 1, 65_536, 65_536, 100), rate);
         port = ScriptedGateways.open(vertx, operations, settings).actualPort();
     }
 

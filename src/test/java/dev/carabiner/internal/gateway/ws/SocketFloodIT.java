@@ -8,6 +8,7 @@ import dev.carabiner.internal.gateway.RawPeer.Response;
 import dev.carabiner.internal.gateway.ScriptedOperations;
 import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.ScriptedGateways;
+import dev.carabiner.internal.gateway.server.TestGatewaySettings;
 import dev.carabiner.internal.operations.Session.Close;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -39,7 +40,8 @@ class SocketFloodIT {
     }
 
     private void open(SocketTimeouts times, OptionalInt rate) throws Exception {
-        GatewaySettings settings = new GatewaySettings("127.0.0.1", 0, 1, FRAME, 65_536, 100).withRate(rate);
+        GatewaySettings settings =
+                TestGatewaySettings.withRate(TestGatewaySettings.of("127.0.0.1", 0, 1, FRAME, 65_536, 100), rate);
         port = ScriptedGateways.open(vertx, operations, settings, times).actualPort();
     }
 

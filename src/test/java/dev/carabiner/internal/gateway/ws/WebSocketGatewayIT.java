@@ -9,9 +9,9 @@ import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.RawPeer.Frame;
 import dev.carabiner.internal.gateway.RawPeer.Response;
 import dev.carabiner.internal.gateway.ScriptedOperations;
-import dev.carabiner.internal.gateway.server.GatewaySettings;
 import dev.carabiner.internal.gateway.server.Gateways;
 import dev.carabiner.internal.gateway.server.ScriptedGateways;
+import dev.carabiner.internal.gateway.server.TestGatewaySettings;
 import dev.carabiner.internal.operations.Session.Close;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.WebSocket;
@@ -53,7 +53,7 @@ class WebSocketGatewayIT {
 
     private void open(SocketTimeouts times) throws Exception {
         gateways = ScriptedGateways.open(
-                vertx, operations, new GatewaySettings("127.0.0.1", 0, 1, FRAME, 65_536, 100), times);
+                vertx, operations, TestGatewaySettings.of("127.0.0.1", 0, 1, FRAME, 65_536, 100), times);
         port = gateways.actualPort();
     }
 
