@@ -9,7 +9,6 @@ import dev.carabiner.internal.lock.coordinator.Call;
 import dev.carabiner.internal.lock.coordinator.CallTarget;
 import dev.carabiner.internal.lock.coordinator.LockCoordinator;
 import dev.carabiner.internal.lock.documents.LockDocuments;
-import dev.carabiner.internal.lock.documents.RefusalErrors;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LockCommand;
@@ -297,7 +296,7 @@ public final class LockOperations {
         return call.map(replied -> {
             if (replied.reply() instanceof LockReply.Refused refused) {
                 // These errors do not show the lock's state, so the reader does not matter.
-                throw RefusalErrors.of(refused, Principal.ANYBODY);
+                throw LockDocuments.error(refused, Principal.ANYBODY);
             }
             return result.apply(expected.cast(replied.reply()));
         });

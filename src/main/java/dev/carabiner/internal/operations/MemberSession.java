@@ -3,7 +3,7 @@ package dev.carabiner.internal.operations;
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.lock.coordinator.LockCoordinator;
-import dev.carabiner.internal.lock.documents.EventDocuments;
+import dev.carabiner.internal.lock.documents.LockDocuments;
 import dev.carabiner.internal.lock.rules.Push;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.protocol.AcquireArgs;
@@ -174,7 +174,7 @@ final class MemberSession implements Session {
 
     private void onLost(Push.LeaseLost loss) {
         // Bypasses the watch, which may buffer or drop events. A loss must be sent at once.
-        events.accept(LockEvents.LOST, EventDocuments.lost(loss));
+        events.accept(LockEvents.LOST, LockDocuments.lostEvent(loss));
     }
 
     /** Returns the topics that this session watches. Used on the coordination context. */

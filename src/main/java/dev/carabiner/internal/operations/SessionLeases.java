@@ -4,7 +4,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.LockOptions;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.lock.coordinator.LossSubscriptions;
-import dev.carabiner.internal.lock.documents.RefusalErrors;
+import dev.carabiner.internal.lock.documents.LockDocuments;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockMember;
@@ -148,7 +148,7 @@ public final class SessionLeases {
             subscriptions.renewed(key, renewal.sequence(), renewed.token(), renewed.ttlMillis());
             return new RenewedAll.Succeeded(renewed.ttlMillis());
         }
-        OperationFailure failure = RefusalErrors.of((LockReply.Refused) reply, Principal.ANYBODY);
+        OperationFailure failure = LockDocuments.error((LockReply.Refused) reply, Principal.ANYBODY);
         onFailure(key, renewal.sequence(), failure);
         return failed(failure);
     }

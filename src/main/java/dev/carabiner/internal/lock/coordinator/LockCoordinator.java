@@ -9,7 +9,7 @@ import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.Shards;
 import dev.carabiner.internal.lock.coordinator.AcquirePhase.Transition;
 import dev.carabiner.internal.lock.coordinator.PendingAcquire.Arrival;
-import dev.carabiner.internal.lock.documents.RefusalErrors;
+import dev.carabiner.internal.lock.documents.LockDocuments;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
@@ -509,7 +509,7 @@ public final class LockCoordinator {
             return;
         }
         if (entry.isIdleInQueue()) {
-            end(entry, RefusalErrors.of(push.reason(), push.message()));
+            end(entry, LockDocuments.error(push.reason(), push.message()));
         } else {
             // The early confirmation in flight may have got the lease, and its refusal would give
             // no reason. The reply to a new acquire settles both.
@@ -720,7 +720,7 @@ public final class LockCoordinator {
     }
 
     private static OperationFailure refusal(PendingAcquire entry, LockReply.Refused refused) {
-        return RefusalErrors.of(refused, new Principal(entry.request.subject(), false));
+        return LockDocuments.error(refused, new Principal(entry.request.subject(), false));
     }
 
     private static OperationFailure waitingWithOtherArguments(LeaseRequest request) {

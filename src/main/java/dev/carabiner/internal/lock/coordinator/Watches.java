@@ -1,7 +1,7 @@
 package dev.carabiner.internal.lock.coordinator;
 
 import dev.carabiner.internal.lock.LockPorts;
-import dev.carabiner.internal.lock.documents.EventDocuments;
+import dev.carabiner.internal.lock.documents.LockDocuments;
 import dev.carabiner.internal.lock.messages.Interest;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.rules.LockChange;
@@ -139,7 +139,7 @@ public final class Watches {
         }
         // Each watcher gets its own copy of the event, since it may change it.
         receivers.forEach(
-                watcher -> deliver(watcher, LockEvents.CHANGED, EventDocuments.changed(change, watcher.reader())));
+                watcher -> deliver(watcher, LockEvents.CHANGED, LockDocuments.changedEvent(change, watcher.reader())));
     }
 
     /** Notifies watchers of a new ring, and sends the interest to the members of that ring. */
