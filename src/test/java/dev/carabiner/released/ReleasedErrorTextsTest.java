@@ -92,9 +92,9 @@ final class ReleasedErrorTextsTest {
         LockTestCluster cluster = LockTestCluster.served("m2");
         LockCoordinator coordinator = cluster.member("m2").coordinator();
         int limit = PartitionLocks.LIMIT_BASE + 8;
-        cluster.now(coordinator.acquire(LockTestCluster.permits("a", 1, limit), 0));
+        cluster.now(coordinator.acquire(LockTestCluster.permits("a", 1, limit), 0, "connection"));
 
-        Future<Grant> refused = coordinator.acquire(LockTestCluster.permits("b", 1, limit + 1), 0);
+        Future<Grant> refused = coordinator.acquire(LockTestCluster.permits("b", 1, limit + 1), 0, "connection");
         cluster.time.passMillis(50);
 
         OperationFailure failure = (OperationFailure) refused.cause();

@@ -3,7 +3,6 @@ package dev.carabiner.internal.membership;
 import dev.carabiner.Member;
 import dev.carabiner.MemberState;
 import dev.carabiner.internal.base.binary.Format;
-import dev.carabiner.ring.HashRing;
 import dev.carabiner.ring.RingHash;
 import dev.carabiner.ring.RingMember;
 import io.vertx.core.buffer.Buffer;
@@ -145,15 +144,6 @@ record RingDescriptor(
                 .filter(past -> past.version() == earlier)
                 .findFirst()
                 .map(Past::ring);
-    }
-
-    /**
-     * Draws the ring of all active members, however few they are.
-     *
-     * @throws IllegalArgumentException if a bound of the ring is exceeded
-     */
-    HashRing draw() {
-        return HashRing.of(hash, virtualNodes, ringMembers());
     }
 
     /**

@@ -78,7 +78,7 @@ public final class SessionLeases {
         // An acquire of a live lease renews it, and so does not wait for admission.
         Future<Grant> grant = subscriptions.isLive(key)
                 ? locks.coordinator().reacquireLive(request, waitMillis)
-                : locks.coordinator().acquireFor(request, waitMillis, this);
+                : locks.coordinator().acquire(request, waitMillis, this);
         return grant.onSuccess(granted ->
                         subscriptions.granted(key, sequence, granted.token(), granted.ttlMillis(), releaseOnClose))
                 .onFailure(failure -> onFailure(key, sequence, failure));

@@ -12,9 +12,7 @@ public interface LiveMembers {
     /** How long a silent member may look alive, at most. */
     Duration SILENCE_TIMEOUT = Duration.ofSeconds(5);
 
-    /**
-     * The ids of all members that are alive now, this one included. Never blocks.
-     */
+    /** The ids of all members that are alive now, this one included. Never blocks. */
     Set<String> ids();
 
     /** Whether this member is the Raft leader. */

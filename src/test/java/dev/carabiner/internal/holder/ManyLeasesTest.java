@@ -186,7 +186,7 @@ final class ManyLeasesTest {
     @Test
     void release_ofOneAmongManyReaders_writesOnlyThat() {
         for (int i = 0; i < 500; i++) {
-            var unused = cluster.member("m2").coordinator().acquire(LockTestCluster.shared("r" + i), 0);
+            var unused = cluster.member("m2").coordinator().acquire(LockTestCluster.shared("r" + i), 0, "connection");
         }
         cluster.time.passMillis(100);
         cluster.ring(2, List.of("m2"), List.of("m1"));

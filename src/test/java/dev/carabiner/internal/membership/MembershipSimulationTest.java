@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.Member;
 import dev.carabiner.MemberState;
+import dev.carabiner.ring.HashRing;
 import dev.carabiner.sim.SimMembers;
 import dev.carabiner.sim.SimMembers.SimMember;
 import dev.carabiner.sim.SimNetwork;
@@ -219,7 +220,10 @@ class MembershipSimulationTest {
                     && active.equals(living)
                     && running.stream()
                             .allMatch(member -> member.view().members().equals(stands.members())
-                                    && member.view().ring().equals(stands.draw()));
+                                    && member.view()
+                                            .ring()
+                                            .equals(HashRing.of(
+                                                    stands.hash(), stands.virtualNodes(), stands.ringMembers())));
         }
 
         private void writesRiseByOne() {

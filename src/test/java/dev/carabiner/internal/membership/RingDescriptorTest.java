@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.carabiner.Member;
 import dev.carabiner.MemberState;
 import dev.carabiner.internal.base.binary.Format;
-import dev.carabiner.ring.HashRing;
 import dev.carabiner.ring.RingHash;
 import dev.carabiner.ring.RingMember;
 import io.vertx.core.buffer.Buffer;
@@ -106,7 +105,7 @@ class RingDescriptorTest {
                         member("b", MemberState.JOINING),
                         member("a", MemberState.LEAVING)));
         assertThat(descriptor.members()).extracting(Member::name).containsExactly("a", "b", "c");
-        assertThat(descriptor.draw()).isEqualTo(HashRing.of(RingHash.XXH3, 8, List.of(RingMember.of("c"))));
+        assertThat(descriptor.ringMembers()).containsExactly(RingMember.of("c"));
     }
 
     @Test

@@ -81,7 +81,8 @@ final class LockListingTest {
 
     private Future<Grant> hold(String lock, String id) {
         LeaseKey key = new LeaseKey(new LockName(lock), new LeaseId(id));
-        return member.coordinator().acquire(new LeaseRequest(key, LockMode.SHARED, 1, 1, 600_000, "", "{}", ""), 0);
+        return member.coordinator()
+                .acquire(new LeaseRequest(key, LockMode.SHARED, 1, 1, 600_000, "", "{}", ""), 0, "connection");
     }
 
     private void hold(Iterable<String> locks) {

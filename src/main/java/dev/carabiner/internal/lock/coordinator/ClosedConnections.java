@@ -12,9 +12,7 @@ import java.util.Map;
  * for a time-out. No guarantee depends on this, because timers resend everything too.
  */
 public final class ClosedConnections {
-    /**
-     * The pause before waits and watches are resent, in which the mesh can reconnect.
-     */
+    /** The pause before waits and watches are resent, in which the mesh can reconnect. */
     private static final Duration RESEND_DELAY = Duration.ofMillis(100);
 
     private final Ticker ticker;

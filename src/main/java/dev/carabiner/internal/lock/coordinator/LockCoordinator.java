@@ -130,13 +130,8 @@ public final class LockCoordinator {
      * @return the grant, or a failure that is always an {@link OperationFailure}; completes at the
      *     latest 2 s after the end of the wait
      */
-    public Future<Grant> acquireFor(LeaseRequest request, long waitMillis, Object connection) {
+    public Future<Grant> acquire(LeaseRequest request, long waitMillis, Object connection) {
         return onAcquire(request, waitMillis, Optional.of(connection));
-    }
-
-    /** Acquires a lease for a caller without a connection of its own. */
-    public Future<Grant> acquire(LeaseRequest request, long waitMillis) {
-        return onAcquire(request, waitMillis, Optional.of(this));
     }
 
     /** Retries the acquire of a lease that is live. That renews it, so it skips the backlog. */

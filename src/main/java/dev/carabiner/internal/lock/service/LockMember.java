@@ -134,9 +134,7 @@ public final class LockMember {
         return (int) lanes.stream().filter(ShardLane::isServing).count();
     }
 
-    /**
-     * Counts the leases, waits and shards of this member. Visits every lock that is held here.
-     */
+    /** Counts the leases, waits and shards of this member. Visits every lock that is held here. */
     public LockStats stats() {
         assert ports.timers().isCurrent() : "not on the coordination context";
         int leases = 0;
@@ -217,7 +215,6 @@ public final class LockMember {
                         : Future.failedFuture("the owner is busy"));
     }
 
-    /** Returns the watches of this member's callers. */
     public Watches watches() {
         return watches;
     }
@@ -260,9 +257,7 @@ public final class LockMember {
         return call(CallTarget.of(shard), limit, command, () -> true);
     }
 
-    /**
-     * Sends a command to the owner of a shard, as {@link LockRouter#call} describes.
-     */
+    /** Sends a command to the owner of a shard, as {@link LockRouter#call} describes. */
     public Call call(
             CallTarget target, Duration limit, Function<AttemptId, LockCommand> command, BooleanSupplier isWanted) {
         return router.call(target, limit, command, isWanted);

@@ -35,7 +35,8 @@ final class LockCoordinatorSubjectTest {
                                 subject + "'s",
                                 request.metadata(),
                                 subject),
-                        waitMillis);
+                        waitMillis,
+                        "connection");
     }
 
     @Test

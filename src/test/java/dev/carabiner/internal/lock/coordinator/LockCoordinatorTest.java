@@ -189,7 +189,7 @@ final class LockCoordinatorTest {
     void repeat_otherArguments_isAConflict() {
         cluster.hold("m1", "a");
         Future<Grant> first = queued("b", 30_000);
-        Future<Grant> second = cluster.member("m2").coordinator().acquire(request("b", 77), 30_000);
+        Future<Grant> second = cluster.member("m2").coordinator().acquire(request("b", 77), 30_000, "connection");
         assertThat(code(second)).isEqualTo(ErrorCode.CONFLICT);
         assertThat(first.isComplete()).isFalse();
     }
@@ -266,12 +266,12 @@ final class LockCoordinatorTest {
      */
     private Future<Grant> askOtherwiseWhileGranted(LeaseRequest shared, LeaseRequest exclusive) {
         cluster.hold("m1", "a");
-        Future<Grant> former = cluster.member("m2").coordinator().acquire(shared, 30_000);
+        Future<Grant> former = cluster.member("m2").coordinator().acquire(shared, 30_000, "connection");
         cluster.time.passMillis(50);
         cluster.lose((to, message) -> isWithdrawal(message));
         cluster.member("m2").coordinator().callerGone(shared.key(), former);
         Future<LockReply> released = cluster.release("m1", "a");
-        Future<Grant> next = cluster.member("m2").coordinator().acquire(exclusive, 30_000);
+        Future<Grant> next = cluster.member("m2").coordinator().acquire(exclusive, 30_000, "connection");
         cluster.time.passMillis(20);
         assertThat(released.succeeded()).isTrue();
         cluster.loseNothing();
@@ -280,7 +280,7 @@ final class LockCoordinatorTest {
     }
 
     private ErrorCode refusal(LeaseRequest request) {
-        Future<Grant> tried = cluster.member("m1").coordinator().acquire(request, 0);
+        Future<Grant> tried = cluster.member("m1").coordinator().acquire(request, 0, "connection");
         cluster.time.passMillis(50);
         return code(tried);
     }
@@ -308,9 +308,11 @@ final class LockCoordinatorTest {
         Future<Grant> first = queued("b", 30_000);
         cluster.lose((to, message) -> isWithdrawal(message));
         cluster.member("m2").coordinator().callerGone(key("b"), first);
-        Future<Grant> second = cluster.member("m2").coordinator().acquire(LockTestCluster.shared("b"), 1_000);
+        Future<Grant> second =
+                cluster.member("m2").coordinator().acquire(LockTestCluster.shared("b"), 1_000, "connection");
         assertThat(code(cluster.acquire("m2", "b", 1_000))).isEqualTo(ErrorCode.CONFLICT);
-        Future<Grant> third = cluster.member("m2").coordinator().acquire(LockTestCluster.shared("b"), 1_000);
+        Future<Grant> third =
+                cluster.member("m2").coordinator().acquire(LockTestCluster.shared("b"), 1_000, "connection");
         assertThat(code(second)).isEqualTo(ErrorCode.UNAVAILABLE);
         cluster.time.passMillis(2_900);
         assertThat(code(third)).isEqualTo(ErrorCode.UNAVAILABLE);
@@ -321,7 +323,7 @@ final class LockCoordinatorTest {
         LockTestCluster three = LockTestCluster.served("m2", "m3");
         three.hold("m1", "a");
         Future<Grant> waiting =
-                three.member("m2").coordinator().acquire(LockTestCluster.request("b", 3_600_000), 30_000);
+                three.member("m2").coordinator().acquire(LockTestCluster.request("b", 3_600_000), 30_000, "connection");
         Future<Grant> behind = three.acquire("m3", "c", 30_000);
         three.time.passMillis(50);
         three.lose((to, message) -> message instanceof MemberMessage.Pushed);

@@ -63,7 +63,7 @@ final class DiagnosisTest {
     private List<LockOptions.Held> hold(String lock, String holder) {
         return List.of(new LockOptions.Held(
                 lock,
-                cluster.now(cluster.member("m1").coordinator().acquire(request(lock, holder, ""), 0))
+                cluster.now(cluster.member("m1").coordinator().acquire(request(lock, holder, ""), 0, "connection"))
                         .token()
                         .value()));
     }

@@ -104,7 +104,7 @@ final class ShardLaneTest {
     }
 
     private static Future<Grant> share(LockTestCluster cluster, String id) {
-        return cluster.member("m1").coordinator().acquire(LockTestCluster.shared(id), 0);
+        return cluster.member("m1").coordinator().acquire(LockTestCluster.shared(id), 0, "connection");
     }
 
     @Test

@@ -189,7 +189,7 @@ public final class LockTestCluster {
 
     @CanIgnoreReturnValue
     public Future<Grant> acquire(String member, String id, long waitMillis) {
-        return member(member).coordinator().acquire(request(id), waitMillis);
+        return member(member).coordinator().acquire(request(id), waitMillis, "connection");
     }
 
     public static LeaseRequest shared(String id) {

@@ -44,7 +44,8 @@ class WaitMemoryTest {
                                         "",
                                         "m".repeat(4_000),
                                         ""),
-                                2_000))
+                                2_000,
+                                "connection"))
                 .toList();
         cluster.time.passMillis(100);
 
@@ -84,7 +85,7 @@ class WaitMemoryTest {
 
         Future<Grant> own = cluster.member("m1")
                 .coordinator()
-                .acquire(new LeaseRequest(free, LockMode.EXCLUSIVE, 1, 1, 10_000, "", "{}", ""), 0);
+                .acquire(new LeaseRequest(free, LockMode.EXCLUSIVE, 1, 1, 10_000, "", "{}", ""), 0, "connection");
 
         assertThat(cluster.now(own).token().value()).isPositive();
     }
