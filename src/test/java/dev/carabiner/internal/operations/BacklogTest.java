@@ -8,6 +8,7 @@ import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.Principal;
+import dev.carabiner.internal.lock.rules.TestLimits;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.protocol.LeaseArgs;
@@ -41,7 +42,7 @@ final class BacklogTest {
 
     private static LockTestCluster cluster() {
         LockTestCluster cluster = LockTestCluster.of("m1");
-        cluster.add("m2", LockLimits.DEFAULT.withWindow(4), Duration.ZERO);
+        cluster.add("m2", TestLimits.withWindow(LockLimits.DEFAULT, 4), Duration.ZERO);
         cluster.ring(1, List.of("m1"), List.of("m2"));
         cluster.time.passMillis(1_000);
         cluster.delay(Duration.ofMillis(10));

@@ -4,6 +4,7 @@ import dev.carabiner.LogLines;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.Principal;
+import dev.carabiner.internal.lock.rules.TestLimits;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.ports.ManualTime;
@@ -39,7 +40,7 @@ public final class MemberQueues {
         LogLines silenced = LogLines.of(LockMember.class.getName());
         try (silenced) {
             LockTestCluster cluster = LockTestCluster.of("m1");
-            cluster.add("m2", LockLimits.DEFAULT.withWindow(4), Duration.ZERO);
+            cluster.add("m2", TestLimits.withWindow(LockLimits.DEFAULT, 4), Duration.ZERO);
             cluster.ring(1, List.of("m1"), List.of("m2"));
             cluster.time.passMillis(1_000);
             LockOperations operations = new LockOperations(cluster.member("m2"), cluster.ringOf("m2"));

@@ -4,6 +4,7 @@ import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.Shards;
 import dev.carabiner.internal.lock.rules.LockLimits;
+import dev.carabiner.internal.lock.rules.TestLimits;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.lock.service.LockStats;
 import dev.carabiner.sim.SimBus;
@@ -25,9 +26,10 @@ import java.util.Optional;
 final class LoadCluster {
     private static final int SCALE = 16;
     private static final int SHARDS = 4;
-    private static final LockLimits LIMITS = new LockLimits(
-                    100_000, 200_000, 65_536, LockLimits.DEFAULT.batch() / SCALE, LockLimits.DEFAULT.bulk() / SCALE)
-            .withWindow(LockLimits.DEFAULT.window() / SCALE);
+    private static final LockLimits LIMITS = TestLimits.withWindow(
+            new LockLimits(
+                    100_000, 200_000, 65_536, LockLimits.DEFAULT.batch() / SCALE, LockLimits.DEFAULT.bulk() / SCALE),
+            LockLimits.DEFAULT.window() / SCALE);
     private static final LockSettings SETTINGS =
             new LockSettings(SHARDS, true, false, Duration.ofSeconds(1), LIMITS, 100_000, Long.MAX_VALUE);
 

@@ -6,6 +6,7 @@ import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.Shards;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
 import dev.carabiner.internal.lock.rules.LockLimits;
+import dev.carabiner.internal.lock.rules.TestLimits;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.member.GracefulShutdown;
 import dev.carabiner.internal.values.FencingToken;
@@ -60,9 +61,9 @@ final class SimulationCluster {
         LockLimits bounds =
                 profile.has(Fault.SHORT_MEMORY) ? LockLimits.DEFAULT.withTombstoneBytes(1_000) : LockLimits.DEFAULT;
         if (seed % 5 == 1) {
-            bounds = bounds.withWindow(1); // So that a few callers meet the backlog.
+            bounds = TestLimits.withWindow(bounds, 1); // So that a few callers meet the backlog.
         }
-        this.limits = seed % 2 == 0 ? bounds : bounds.withBulk(1);
+        this.limits = seed % 2 == 0 ? bounds : TestLimits.withBulk(bounds, 1);
         this.history = new LockHistory(members.scheduler(), SimulationCluster::shardOf, profile.drift());
         this.applications = new SimulationApplications(this, profile);
         members.drift(profile.drift() / 2);

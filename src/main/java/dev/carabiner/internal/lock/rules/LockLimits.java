@@ -63,11 +63,6 @@ public record LockLimits(
         return Math.max(1, batch / 4);
     }
 
-    public LockLimits withBulk(int items) {
-        return new LockLimits(
-                waitersPerLock, waitersPerShard, leasesPerShard, batch, items, tombstoneBytes, leaseBytes, window);
-    }
-
     public LockLimits withWaitersPerLock(int waiters) {
         return new LockLimits(
                 waiters,
@@ -87,10 +82,5 @@ public record LockLimits(
     public LockLimits withLeaseBytes(int bytes) {
         return new LockLimits(
                 waitersPerLock, waitersPerShard, leasesPerShard, batch, bulk, tombstoneBytes, bytes, window);
-    }
-
-    public LockLimits withWindow(int acquires) {
-        return new LockLimits(
-                waitersPerLock, waitersPerShard, leasesPerShard, batch, bulk, tombstoneBytes, leaseBytes, acquires);
     }
 }

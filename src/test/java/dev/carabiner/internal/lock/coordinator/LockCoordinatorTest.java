@@ -15,6 +15,7 @@ import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.rules.Push;
 import dev.carabiner.internal.lock.rules.Refusal;
+import dev.carabiner.internal.lock.rules.TestLimits;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.values.Grant;
 import dev.carabiner.internal.values.LeaseRequest;
@@ -612,7 +613,7 @@ final class LockCoordinatorTest {
     @Test
     void reclaim_inSeveralMessages_leavesOutAWaitThatEndsMeanwhile() {
         LockTestCluster small = LockTestCluster.of("m1");
-        small.add("m2", LockLimits.DEFAULT.withBulk(1), Duration.ZERO);
+        small.add("m2", TestLimits.withBulk(LockLimits.DEFAULT, 1), Duration.ZERO);
         small.ring(1, List.of("m1"), List.of("m2"));
         small.time.passMillis(1_000);
         small.hold("m1", "holder");

@@ -6,6 +6,7 @@ import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.LockReply;
+import dev.carabiner.internal.lock.rules.TestLimits;
 import dev.carabiner.internal.ports.ManualRing;
 import dev.carabiner.internal.ports.ManualTime;
 import dev.carabiner.internal.ports.ScriptedBus;
@@ -30,7 +31,7 @@ public final class RouterQueue {
         LockRouter router = new LockRouter(
                 new LockPorts("me", time, time, new ScriptedBus(), shard -> new ScriptedRegister(time)),
                 ring,
-                new LockSettings(1, true, false, Duration.ZERO, LockLimits.DEFAULT.withWindow(1), 1, 1),
+                new LockSettings(1, true, false, Duration.ZERO, TestLimits.withWindow(LockLimits.DEFAULT, 1), 1, 1),
                 (to, message) -> ((MemberMessage.Commands) message).items().forEach(item -> sent.add(item.command())),
                 () -> 0);
         Stream.concat(LeaseOp.fillers(LeaseOp.ACQUIRE, LockRouter.WINDOW_FACTOR).stream(), arrivals.stream())

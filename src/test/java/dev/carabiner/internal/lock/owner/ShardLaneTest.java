@@ -13,6 +13,7 @@ import dev.carabiner.internal.lock.rules.MessagePart;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.rules.Refusal;
 import dev.carabiner.internal.lock.rules.ShardState;
+import dev.carabiner.internal.lock.rules.TestLimits;
 import dev.carabiner.internal.lock.rules.Ticket;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.ports.ManualRing;
@@ -398,8 +399,8 @@ final class ShardLaneTest {
     /** Creates a cluster in which a message carries one wait or tombstone at most. */
     private static LockTestCluster servedInSmallMessages() {
         LockTestCluster cluster = new LockTestCluster();
-        cluster.add("m1", LockLimits.DEFAULT.withBulk(1), Duration.ZERO);
-        cluster.add("m2", LockLimits.DEFAULT.withBulk(1), Duration.ZERO);
+        cluster.add("m1", TestLimits.withBulk(LockLimits.DEFAULT, 1), Duration.ZERO);
+        cluster.add("m2", TestLimits.withBulk(LockLimits.DEFAULT, 1), Duration.ZERO);
         cluster.ring(1, List.of("m1"), List.of("m2"));
         cluster.time.passMillis(1_000);
         return cluster;
