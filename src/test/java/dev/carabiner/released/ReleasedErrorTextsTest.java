@@ -17,7 +17,7 @@ import dev.carabiner.internal.values.Grant;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
-import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -35,9 +35,9 @@ final class ReleasedErrorTextsTest {
     private static final LockBounds BOUNDS =
             new LockBounds(Duration.ofSeconds(30), Duration.ofMillis(100), Duration.ofHours(24), Duration.ofHours(1));
 
-    private static OperationFailure badRequest(Consumer<JsonObject> parser, String field, Object value) {
+    private static OperationFailure badRequest(Function<JsonObject, ?> parser, String field, Object value) {
         JsonObject args = JsonObject.of("lock", "a", field, value);
-        OperationFailure failure = catchThrowableOfType(OperationFailure.class, () -> parser.accept(args));
+        OperationFailure failure = catchThrowableOfType(OperationFailure.class, () -> parser.apply(args));
         assertThat(failure.code()).isEqualTo(ErrorCode.BAD_REQUEST);
         return failure;
     }
@@ -45,8 +45,8 @@ final class ReleasedErrorTextsTest {
     /** {@code JsonLink} learns the longest minimum hold from a renewal, and {@code JobTtl} both bounds. */
     @Test
     void ttl_outOfRange() {
-        Consumer<JsonObject> renew = args -> RenewArgs.parse(args.put("leaseId", "b"), BOUNDS);
-        Consumer<JsonObject> acquire = args -> AcquireArgs.parse(args, BOUNDS);
+        Function<JsonObject, ?> renew = args -> RenewArgs.parse(args.put("leaseId", "b"), BOUNDS);
+        Function<JsonObject, ?> acquire = args -> AcquireArgs.parse(args, BOUNDS);
         for (OperationFailure failure :
                 new OperationFailure[] {badRequest(renew, "ttl", 86_400_001), badRequest(acquire, "ttl", 1)}) {
             Matcher max = JSON_LINK.matcher(failure.getMessage());

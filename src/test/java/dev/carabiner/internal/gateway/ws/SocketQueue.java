@@ -11,6 +11,7 @@ import dev.carabiner.internal.gateway.Sender;
 import dev.carabiner.internal.operations.Session;
 import dev.carabiner.ordering.CongestedQueue;
 import dev.carabiner.ordering.LeaseOp;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.lang.reflect.Proxy;
 import java.util.ArrayDeque;
@@ -59,8 +60,8 @@ public final class SocketQueue implements SocketIntake.Outlet {
                         new ClientSide(Optional.of("127.0.0.1"), "test", false, Optional.empty(), ""),
                         Optional.of(Caller.anybody("test")),
                         Optional.empty(),
-                        new RequestAuthenticator(
-                                Authenticator.open(null, AuthOptions.OPEN).result())));
+                        new RequestAuthenticator(Authenticator.open(unused(Vertx.class), AuthOptions.OPEN)
+                                .result())));
         principal.start((event, data) -> {});
         return principal;
     }
