@@ -12,7 +12,7 @@ import java.util.function.Function;
  * renewed with no holder. Limit the wait with {@link LockOptions#waitingFor}, or use
  * {@link #request} and {@link LockRequest#cancel}.
  *
- * <p>When a verticle is undeployed or fails to start, its waits are canceled, and its later
+ * <p>When a verticle is undeployed or fails to start, its waits are cancelled, and its later
  * requests fail with {@code unavailable}. A lease of {@link #acquire} stays held, because the
  * verticle may have handed it on; see {@link LockOptions#endingWithVerticle}.
  *
