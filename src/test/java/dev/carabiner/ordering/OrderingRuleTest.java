@@ -24,6 +24,7 @@ import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -78,6 +79,7 @@ final class OrderingRuleTest {
     }
 
     /** Tries each request alone, each pair, and each pair behind an acquire. */
+    @Tag("heavy")
     @ParameterizedTest
     @MethodSource("queuesOfRequests")
     void requests_inACongestedQueue_followTheRule(CongestedQueue queue) throws Exception {
