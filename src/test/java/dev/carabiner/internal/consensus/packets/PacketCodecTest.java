@@ -105,7 +105,8 @@ class PacketCodecTest {
         Packet.Announcement news = new Packet.Announcement(
                 GENERATION, true, "b", VotingStatus.ELIGIBLE, false, true, 3, Map.of("b", "n1"));
 
-        assertThat(PacketCodec.decode("a", PacketCodec.encode(news, 4))).isEqualTo(news);
+        assertThat(PacketCodec.decode("a", PacketCodec.encode(news, Format.OLDEST)))
+                .isEqualTo(news);
     }
 
     @Test
