@@ -18,8 +18,7 @@ import java.util.Optional;
  * @param release the version of Carabiner that the member runs; empty if the member joined under an
  *     old release that did not record it
  * @param votes whether the member may be a voter ({@code cluster.vote})
- * @param takesKeys whether the ring gives keys to the member ({@code ring.keys}); always true until
- *     the cluster writes format 5
+ * @param takesKeys whether the ring gives keys to the member ({@code ring.keys})
  */
 public record Member(
         String name,

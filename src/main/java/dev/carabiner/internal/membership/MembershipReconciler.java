@@ -54,12 +54,11 @@ final class MembershipReconciler {
         Optional<Member> sameName = next.stream()
                 .filter(member -> member.name().equals(self.name()) && !isSelf(member))
                 .findFirst();
-        boolean hasPartsAndKeys = format >= RingDescriptor.PARTS_AND_KEYS_FORMAT;
         long incarnation = found.memberById(self.id()).map(Member::incarnation).orElse(nextVersion);
-        applyGoal(goal, next, sameName.isPresent(), own(incarnation, self.takesKeys() || !hasPartsAndKeys));
+        applyGoal(goal, next, sameName.isPresent(), own(incarnation));
 
         Optional<String> lockOwner = placement.owner(found.lockOwner(), next);
-        int spreadParts = lockOwner.isPresent() && hasPartsAndKeys ? placement.spreadParts(found.spreadParts()) : 0;
+        int spreadParts = lockOwner.isPresent() ? placement.spreadParts(found.spreadParts()) : 0;
 
         // After a roll-back write even unchanged members. Otherwise views with a newer version
         // would never change again.
@@ -102,7 +101,7 @@ final class MembershipReconciler {
         members.replaceAll(member -> isSelf(member) ? own : member);
     }
 
-    private Member own(long incarnation, boolean takesKeys) {
+    private Member own(long incarnation) {
         return new Member(
                 self.name(),
                 self.id(),
@@ -116,7 +115,7 @@ final class MembershipReconciler {
                 self.format(),
                 self.release(),
                 self.votes(),
-                takesKeys);
+                self.takesKeys());
     }
 
     private boolean isSelf(Member member) {

@@ -36,9 +36,6 @@ record RingDescriptor(
         Optional<String> lockOwner,
         int spreadParts,
         List<Past> history) {
-    /** The first format that has {@code spreadParts}, and members without keys. */
-    static final int PARTS_AND_KEYS_FORMAT = 5;
-
     /** How many earlier rings a descriptor remembers. */
     static final int MAX_HISTORY = 32;
 

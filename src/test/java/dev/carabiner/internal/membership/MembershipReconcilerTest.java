@@ -156,7 +156,7 @@ class MembershipReconcilerTest {
     }
 
     @Test
-    void memberWithoutKeys_andPartsOfShards_areWrittenFromFormat5On() {
+    void memberWithoutKeys_andPartsOfShards_areWritten() {
         Member keyless = new Member(
                 "self",
                 "s1",
@@ -177,11 +177,10 @@ class MembershipReconcilerTest {
         MembershipReconciler rules =
                 new MembershipReconciler(keyless, SETTINGS, new NextVersion(Set::of, clock), placement);
         RingDescriptor found = UNWRITTEN
-                .next(4, 1, "c1", List.of(life("self", "s1", MemberState.ACTIVE, 1)))
+                .next(Format.NEWEST, 1, "c1", List.of(life("self", "s1", MemberState.ACTIVE, 1)))
                 .withLockOwner(Optional.of("s1"), 0);
 
-        assertSettled(rules.plan(found, found, DesiredMembership.ACTIVE, liveness, 4, "commit"));
-        assertWrites(rules.plan(found, found, DesiredMembership.ACTIVE, liveness, 5, "commit"), next -> {
+        assertWrites(rules.plan(found, found, DesiredMembership.ACTIVE, liveness, Format.NEWEST, "commit"), next -> {
             assertThat(RingDescriptor.from(next.toBuffer())).isEqualTo(next);
             assertThat(next.spreadParts()).isEqualTo(1);
             assertThat(next.ringMembers()).isEmpty();

@@ -4,7 +4,6 @@ import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessageCodec;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
 import dev.carabiner.internal.lock.rules.AttemptId;
-import dev.carabiner.internal.lock.rules.Checkpoints;
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
@@ -59,7 +58,6 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
     private final Map<Handed, Set<Integer>> handedParts = new HashMap<>();
     private final Map<String, Long> gone = new HashMap<>();
     private final Set<Told> told = new HashSet<>();
-    private final Map<Integer, Long> oldFormatUntil = new HashMap<>();
     private final List<Long> losses = new ArrayList<>();
     private final NavigableMap<Long, Boolean> parkedSince = new TreeMap<>();
     private final NavigableMap<Long, Long> floors = new TreeMap<>();
@@ -349,12 +347,7 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
             for (int loss = 0; loss < losses.size(); loss++) {
                 values.add(nothing(shard, loss + 1, losses.get(loss)));
             }
-            boolean old = false;
             for (SimRegister.Write write : registers.get(shard).writes()) {
-                if (old) {
-                    oldFormatUntil.put(shard, write.at().toNanos());
-                }
-                old = ShardStateCodec.formatOf(write.value()) < Checkpoints.FORMAT;
                 values.add(new Stand(
                         shard,
                         write.life(),
@@ -366,12 +359,6 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
             values.sort(Comparator.comparingLong(Stand::atNanos).thenComparingInt(Stand::life));
             stands.add(values);
         }
-    }
-
-    /** Whether the shard has had a format with checkpoints for the ten seconds in which an owner writes the first. */
-    boolean hasCheckpoints(Stand stand) {
-        Long until = oldFormatUntil.get(stand.shard());
-        return until == null || stand.formedNanos() > until + 10_000_000_000L;
     }
 
     private static Stand nothing(int shard, int life, long atNanos) {

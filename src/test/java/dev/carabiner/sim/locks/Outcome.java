@@ -48,9 +48,9 @@ public record Outcome(String code, String message, long token, long ttlMillis, l
         return message.contains("has ended");
     }
 
-    /** Whether the member, or its cluster, is too old for a minimum hold or a downgrade. */
+    /** Whether the member is too old for a minimum hold. */
     boolean saysTooOld() {
-        return message.contains("the cluster writes format") || message.contains("unknown field");
+        return message.contains("unknown field");
     }
 
     @Override

@@ -40,9 +40,7 @@ public final class OverdueCheck implements LockCheck {
                             || before.isNew()) {
                         spent = 0;
                     } else if (stand.epoch() != before.epoch() && isOwned(before)) {
-                        spent = !history.hasCheckpoints(before)
-                                ? 0
-                                : Math.max(0, spent - (long) (boundMillis(lease) * 1e6 * (1 + history.drift())));
+                        spent = Math.max(0, spent - (long) (boundMillis(lease) * 1e6 * (1 + history.drift())));
                     } else if (isStep(earlier, before) && isStep(before, stand)) {
                         spent += stand.formedNanos() - before.formedNanos();
                         long most = (lease.isInMinimumHold() ? lease.minimumHoldMillis() : lease.ttlMillis())

@@ -2,7 +2,6 @@ package dev.carabiner.internal.lock.messages;
 
 import dev.carabiner.internal.base.binary.BinaryReader;
 import dev.carabiner.internal.base.binary.BinaryWriter;
-import dev.carabiner.internal.lock.rules.Checkpoints;
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.InvocationId;
 import dev.carabiner.internal.lock.rules.Ticket;
@@ -57,7 +56,7 @@ final class BinaryLocks {
 
     static void writeLease(BinaryWriter out, HeldLease lease) {
         writeRequest(out, lease.request());
-        if (lease.checkpointMillis() > 0 && out.format() >= Checkpoints.FORMAT) {
+        if (lease.checkpointMillis() > 0) {
             // A minimum hold (below) is never 0, so a second 0 marks a checkpoint and a hold.
             out.number(0).number(0).number(lease.checkpointMillis()).number(lease.minimumHoldMillis());
         } else if (lease.isInMinimumHold()) {

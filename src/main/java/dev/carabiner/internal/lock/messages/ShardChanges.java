@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The form of the leases that one commit has changed. From format 5 on, a commit lists only those
- * leases. Up to format 4, it lists all leases of each lock that it has touched.
+ * The form of the leases that one commit has changed. A commit lists only those leases. Journals
+ * may also hold commits of formats 3 and 4, which list all leases of each lock that they touched.
  */
 final class ShardChanges {
     private static final int BY_LEASE_FORMAT = 5;
@@ -22,13 +22,6 @@ final class ShardChanges {
     private ShardChanges() {}
 
     static void write(BinaryWriter out, ShardState next, Set<GrantId> changed) {
-        if (out.format() < BY_LEASE_FORMAT) {
-            List<LockName> locks =
-                    changed.stream().map(grant -> grant.key().lock()).distinct().toList();
-            out.list(locks, (to, lock) -> to.text(lock.value())
-                    .list(held(next.leases(), lock), ShardChanges::writeLease));
-            return;
-        }
         out.list(changed, (to, grant) -> {
             Optional<HeldLease> lease =
                     Holders.find(held(next.leases(), grant.key().lock()), grant.token());

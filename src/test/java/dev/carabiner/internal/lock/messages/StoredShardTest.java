@@ -3,6 +3,7 @@ package dev.carabiner.internal.lock.messages;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
+import dev.carabiner.internal.base.binary.BinaryWriter;
 import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LockValues;
@@ -60,7 +61,7 @@ final class StoredShardTest {
 
     @Property(tries = 300)
     void extendedTo_manyChanges_readsBackAsTheLastState(
-            @ForAll long seed, @ForAll @IntRange(min = 3, max = Format.NEWEST) int format) {
+            @ForAll long seed, @ForAll @IntRange(min = Format.OLDEST, max = Format.NEWEST) int format) {
         LockValues values = new LockValues(seed);
         ShardState state = owned(values);
         StoredShard stored = StoredShard.snapshot(state, format);
@@ -73,6 +74,34 @@ final class StoredShardTest {
             assertThat(StoredShard.read(stored.bytes()).state()).isEqualTo(state);
             assertThat(StoredTokens.last(stored.bytes())).isEqualTo(state.lastToken());
         }
+    }
+
+    @Property(tries = 100)
+    void read_changesOfFormats3And4_isTheLastState(@ForAll long seed, @ForAll @IntRange(min = 3, max = 4) int format) {
+        LockValues values = new LockValues(seed);
+        ShardState state = owned(values);
+        Buffer bytes = Buffer.buffer().appendBuffer(ShardStateCodec.encode(state, format));
+        for (int i = 0; i < 5; i++) {
+            Set<GrantId> changed = new HashSet<>();
+            state = mixed(state, owned(values), values, changed);
+            bytes.appendBuffer(changeByLock(state, changed));
+            assertThat(StoredShard.read(bytes).state()).isEqualTo(state);
+            assertThat(StoredTokens.last(bytes)).isEqualTo(state.lastToken());
+        }
+    }
+
+    /** Writes a change as formats 3 and 4 have it: with all leases of each lock that it touched. */
+    private static Buffer changeByLock(ShardState next, Set<GrantId> changed) {
+        List<LockName> locks =
+                changed.stream().map(grant -> grant.key().lock()).distinct().toList();
+        return new BinaryWriter(256)
+                .item(next.commitId(), BinaryLocks::writeCommitId)
+                .number(next.lastToken().value())
+                .list(locks, (out, lock) -> out.text(lock.value())
+                        .list(next.leases().getOrDefault(lock, List.of()), (to, lease) -> to.item(
+                                        lease, BinaryLocks::writeLease)
+                                .list(lease.undoableBy(), BinaryLocks::writeInvocation)))
+                .toBuffer();
     }
 
     @Property(tries = 300)
