@@ -6,11 +6,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.cli.ChildProcess;
+import dev.carabiner.released.MixedClients;
+import dev.carabiner.released.OutdatedGreeting;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -18,17 +22,26 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Rolls this build through a cluster of the latest release, and back, while a client works. The tests
- * hold whether this build has the format of that release or the next one.
+ * Rolls this build through a cluster of the latest release, and back, while a client works. The
+ * tests hold whether this build has the format of that release or the next one.
+ *
+ * <p>An outdated release has no format in common with this build, and so shares no cluster with it.
+ * But the clients of each work with the other, and this build opens its data directories.
  */
 @ExtendWith(VertxExtension.class)
 final class RollingUpgradeIT {
     /** The format of the latest release, 0.2.0. */
     private static final int RELEASED = 5;
+
+    /** The format of the latest outdated release. */
+    private static final int OUTDATED = Format.OLDEST - 1;
+
+    /** The jars of all releases but the first. */
+    private static final List<Path> JARS = IntStream.rangeClosed(3, RELEASED)
+            .mapToObj(format -> release(format).orElseThrow())
+            .toList();
 
     @TempDir
     private Path folder;
@@ -48,20 +61,29 @@ final class RollingUpgradeIT {
     @Test
     void recordedJars_areThoseThatTheseTestsRun() throws IOException {
         try (Stream<Path> recorded = Files.list(RollingCluster.RELEASES)) {
-            assertThat(recorded)
-                    .containsExactlyInAnyOrderElementsOf(
-                            IntStream.of(FormatFourUpgradeIT.OUTDATED, FormatFourUpgradeIT.FORMAT, RELEASED)
-                                    .mapToObj(format -> release(format).orElseThrow())
-                                    .toList());
+            assertThat(recorded).containsExactlyInAnyOrderElementsOf(JARS);
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void release_rollsThroughAndBack_withoutALossOrAFailure(boolean directories) throws Throwable {
-        if (directories) {
-            cluster.giveDirectories(0, 1, 2);
-        }
+    @Test
+    void release_withDirectories_rollsBackAndThrough_withoutALossOrAFailure() throws Throwable {
+        cluster.giveDirectories(0, 1, 2);
+        StandingLease standing = cluster.form(3, release(RELEASED));
+        cluster.stopInTurn(ChildProcess::terminate);
+
+        cluster.assertAllRollBack(RELEASED);
+        cluster.whileAClientWorks(() -> {
+            cluster.replace(0, THIS);
+            cluster.replace(0, release(RELEASED));
+            cluster.roll(THIS, RELEASED);
+            cluster.awaitNewestFormat();
+        });
+
+        standing.assertHeldAt(cluster.member(0));
+    }
+
+    @Test
+    void release_withoutDirectories_rollsThroughAndBack_andGetsThem_withoutALossOrAFailure() throws Throwable {
         StandingLease standing = cluster.form(3, release(RELEASED));
 
         cluster.whileAClientWorks(() -> {
@@ -70,29 +92,59 @@ final class RollingUpgradeIT {
             StandingLease written = StandingLease.acquire(cluster.member(1), "written");
             cluster.roll(release(RELEASED), RELEASED);
             written.assertHeldAt(cluster.member(2));
-            switchToNextFormat();
+
+            cluster.allowSwitch();
+            cluster.giveDirectories(0, 1, 2);
+            cluster.roll(THIS, RELEASED);
+            cluster.awaitNewestFormat();
         });
+        cluster.restartAll(ChildProcess::close, THIS);
 
         standing.assertHeldAt(cluster.member(0));
     }
 
     @Test
-    void release_whoseMembersEndedInTurn_leavesDirectoriesThatOpen_andOpensThemAgain() throws Exception {
+    void outdatedCluster_refusesAMemberOfThisBuild_andLeavesDirectoriesThatOpen() throws Throwable {
         cluster.giveDirectories(0, 1, 2);
-        StandingLease standing = cluster.form(3, release(RELEASED));
+        StandingLease standing = cluster.form(3, release(OUTDATED));
+        cluster.whileAClientWorks(this::assertFurtherMemberIsRefused);
         cluster.stopInTurn(ChildProcess::terminate);
 
-        cluster.assertAllRollBack(RELEASED);
+        cluster.restartAll(ChildProcess::terminate, THIS);
+        cluster.awaitNewestFormat();
 
         standing.assertHeldAt(cluster.member(0));
     }
 
-    /** Rolls forward again and waits for the switch, if this build has a newer format than the release. */
-    private void switchToNextFormat() throws InterruptedException {
-        if (cluster.format() < Format.NEWEST) {
-            cluster.allowSwitch();
-            cluster.roll(THIS, RELEASED);
-            cluster.awaitNewestFormat();
+    @Test
+    void member_ofFormat3_servesTheClientsOfThisBuild(Vertx vertx) throws Exception {
+        StandingLease standing = cluster.form(1, release(3));
+
+        new MixedClients(vertx, cluster.url(0)).assertOldMemberServesNewClients();
+
+        standing.assertHeldAt(cluster.member(0));
+    }
+
+    @Test
+    void member_ofThisBuild_servesTheClientsOfAllReleases_andRefusesAnOutdatedMember(Vertx vertx) throws Exception {
+        StandingLease standing = cluster.form(1, THIS);
+
+        for (Path jar : JARS) {
+            new MixedClients(vertx, cluster.url(0)).assertOldCommandsWork(jar, folder);
+        }
+        OutdatedGreeting.assertRefused(cluster.name(), cluster.meshPort(0));
+
+        standing.assertHeldAt(cluster.member(0));
+    }
+
+    private void assertFurtherMemberIsRefused() throws InterruptedException {
+        try (ChildProcess early = cluster.startFurtherMember()) {
+            assertThat(early.awaitExit(RollingCluster.START_TIMEOUT)).isEqualTo(1);
+            early.awaitError("carabiner: data.dir: set, but member node-", Duration.ZERO);
+            early.awaitError(
+                    " runs an older release (expected: this release on all members first; then give each one its"
+                            + " directory)",
+                    Duration.ZERO);
         }
     }
 }

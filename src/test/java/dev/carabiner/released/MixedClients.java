@@ -27,15 +27,15 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Checks how today's code gets on with the release of format 3, which knows neither minimum holds nor
- * downgrades. Each check uses only the member at {@code url}.
+ * Checks that the clients of one release work with the members of another. Each check uses only the
+ * member at {@code url}.
  */
-public record FormatThree(Vertx vertx, String url) {
+public record MixedClients(Vertx vertx, String url) {
     private static final Duration BOUND = Duration.ofSeconds(90);
     private static final Duration HOLD = Duration.ofMinutes(20);
     private static final LockOptions WAITING = LockOptions.defaults().waitingFor(TestCluster.TIMEOUT);
 
-    /** The member is of that release, and the clients are today's. */
+    /** The member is of format 3, without minimum holds and downgrades. The clients are today's. */
     public void assertOldMemberServesNewClients() throws InterruptedException {
         CarabinerClient client = await(CarabinerClient.connect(vertx, url));
         LeaseSet set = await(client.locks().acquireAll(List.of("set/b", "set/a"), WAITING));
@@ -53,7 +53,7 @@ public record FormatThree(Vertx vertx, String url) {
         await(client.close());
     }
 
-    /** The cluster is today's, and the commands are those of that release, with its Java client. */
+    /** The cluster is today's, and the commands are those of this jar, with its Java client. */
     public void assertOldCommandsWork(Path jar, Path folder) throws InterruptedException {
         Map<String, String> environment = Map.of("CARABINER_URL", url);
         CarabinerClient client = await(CarabinerClient.connect(vertx, url));
@@ -74,7 +74,13 @@ public record FormatThree(Vertx vertx, String url) {
         try (ChildProcess locks = ChildProcess.startRelease(jar, folder, environment, "locks", "--prefix", "old/");
                 ChildProcess writer = ChildProcess.startRelease(jar, folder, environment, "lock", "old/job", "true")) {
             assertThat(locks.awaitExit(BOUND)).isZero();
-            assertThat(locks.out()).hasSize(2).last().asString().matches("old/job +shared .* " + lease.token() + " .*");
+            // Format 3 knows no minimum holds, and shows the lock as held.
+            String state = jar.endsWith("format-3.jar") ? "shared" : "kept";
+            assertThat(locks.out())
+                    .hasSize(2)
+                    .last()
+                    .asString()
+                    .matches("old/job +%s .* %d .*".formatted(state, lease.token()));
             awaitWaiter(client, "old/job", writer);
 
             assertThat(await(client.call("lock.break", JsonObject.of("lock", "old/job", "reason", "test")))
