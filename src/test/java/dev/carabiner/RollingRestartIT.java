@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.cluster.TestCluster;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,10 +19,11 @@ import org.junit.jupiter.api.Test;
 final class RollingRestartIT {
     private static final int HOLDERS = 12;
     private static final int QUEUE = 9;
+    private static final int PAST = 5;
 
     @Test
     @Tag("alone")
-    void rollingRestart_underLoad_losesNoLeaseNoPlaceAndFailsNoRequest() throws Exception {
+    void rollingRestart_underLoad_losesNoLeaseNoPlaceNoHistoryAndFailsNoRequest() throws Exception {
         try (TestClients clients = new TestClients();
                 ThreeMembers cluster = ThreeMembers.start();
                 Standstill standstill = Standstill.watched()) {
@@ -37,6 +39,7 @@ final class RollingRestartIT {
             }
             List<Integer> order = new ArrayList<>();
             List<Future<Void>> queue = queue(roamers, order);
+            JsonArray history = leaveHistory(roamers.get(0));
             Probe probe = Probe.start(roamers);
             Keeper keeper = new Keeper(clients, roamers, leases);
 
@@ -64,6 +67,7 @@ final class RollingRestartIT {
                 assertThat(roamers.get(0).ask("lock.renew", id).getLong("token"))
                         .isEqualTo(leases.get(i).getLong("token"));
             }
+            assertThat(pastLeases(roamers.get(0))).hasSize(PAST).isEqualTo(history);
             // All waits were in the queue before the first member left; only now is the
             // lock released.
             roamers.get(1).ask("lock.release", lock("queue").put("leaseId", "first"));
@@ -74,6 +78,20 @@ final class RollingRestartIT {
             System.getLogger(RollingRestartIT.class.getName())
                     .log(System.Logger.Level.INFO, "rolling restart, acquire and release: {0}", probe);
         }
+    }
+
+    /** Acquires and releases a lock a few times, and returns its past leases. */
+    private static JsonArray leaveHistory(Roamer roamer) throws Exception {
+        for (int i = 0; i < PAST; i++) {
+            JsonObject id = lock("past").put("leaseId", "past-" + i);
+            roamer.ask("lock.acquire", id.copy().put("holder", "holder-" + i).put("wait", 10_000));
+            roamer.ask("lock.release", id);
+        }
+        return pastLeases(roamer);
+    }
+
+    private static JsonArray pastLeases(Roamer roamer) throws Exception {
+        return roamer.ask("lock.history", lock("past")).getJsonArray("leases");
     }
 
     /**

@@ -30,7 +30,8 @@ import java.util.List;
  *       gateways do so before the next step: a client that comes to another member at once finds
  *       its locks served there.
  *   <li>The coordinator withdraws what still waits there: those callers live in this process.
- *       The member writes what is left of the leases that no other one has taken over.
+ *       The member writes what is left of the leases that no other one has taken over. Meanwhile
+ *       it hands its history of past leases to a member that stays.
  *   <li>The member leaves the register. Owners keep the waits of a member that they saw leaving,
  *       and forget those of one that died.
  * </ol>
@@ -130,12 +131,14 @@ final class MemberLeave {
                         other.state() == MemberState.ACTIVE && !other.id().equals(cluster.memberId()));
     }
 
-    /** Carries out steps 3 and 4. Ends within 4 s, and never fails. */
+    /** Carries out steps 3 and 4. Ends within 5.5 s, and never fails. */
     Future<Void> finish() {
         if (cluster.raftStatus().isLost()) {
             membership.giveUp();
         }
-        Future<Void> gone = givenUp();
+        Future<Boolean> history =
+                CallerPromise.call(vertx, coordination(), () -> locks.member().handOverHistory());
+        Future<Void> gone = Future.join(givenUp(), history).mapEmpty();
         for (DeferredStopVerticle deferredStop : verticles) {
             gone = gone.transform(before -> deferredStop.end()).otherwiseEmpty();
         }

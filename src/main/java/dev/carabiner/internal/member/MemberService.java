@@ -405,7 +405,7 @@ public final class MemberService {
      * until then they may hold locks, and ask for more. Vert.x starts it when it closes, so no
      * other code needs to. Later calls join the first one.
      *
-     * @return done when this member is out; takes 27 s at most once the application's verticles
+     * @return done when this member is out; takes 29 s at most once the application's verticles
      *     have stopped, of which waiting for its work may take 17 s; never fails
      */
     Future<Void> depart() {

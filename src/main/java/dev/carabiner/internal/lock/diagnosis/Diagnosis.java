@@ -1,25 +1,36 @@
 package dev.carabiner.internal.lock.diagnosis;
 
 import dev.carabiner.internal.lock.LockPorts;
+import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.rules.LockView;
+import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.protocol.PartitionLocks;
 import dev.carabiner.internal.values.LockName;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 /** The lease history and the deadlock detection of one member. */
-public record Diagnosis(Surveys surveys, LeaseHistory history, NestedWaits waits, Deadlocks deadlocks) {
+public record Diagnosis(
+        Surveys surveys, LeaseHistory history, HistoryHandover handover, NestedWaits waits, Deadlocks deadlocks) {
     private static final List<String> STANDBY_PREFIXES =
             List.of("election/", PartitionLocks.PREFIX, "carabiner.shards/");
 
     /** Connects the parts. {@code read} queries the owner of a lock for its current state. */
     public static Diagnosis of(
-            LockPorts ports, Surveys surveys, long historyBytes, Function<LockName, Future<LockView>> read) {
+            LockPorts ports,
+            SharedRing ring,
+            BiConsumer<String, MemberMessage> send,
+            long historyBytes,
+            Function<LockName, Future<LockView>> read) {
+        Surveys surveys = new Surveys(ports, ring, send);
+        LeaseHistory history = new LeaseHistory(ports, surveys, historyBytes);
         NestedWaits waits = new NestedWaits(ports.ticker(), surveys);
         return new Diagnosis(
                 surveys,
-                new LeaseHistory(ports, surveys, historyBytes),
+                history,
+                new HistoryHandover(ports, ring, send, surveys, history),
                 waits,
                 new Deadlocks(ports, surveys, waits, read));
     }

@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,8 +42,12 @@ public final class LeaseHistory implements EndedLeases {
     private final Kind released;
     private final Kind lost;
     private final Map<LockChange.Cause, LossLog> logs = new EnumMap<>(LockChange.Cause.class);
-    private final long startedMillis;
+    private long startedMillis;
     private long missedMillis;
+    /** Up to this time, members that handed over their history may have dropped leases of any lock. */
+    private long forgottenMillis;
+    /** False once the handover has begun, which walks the stores over many iterations. */
+    private boolean isRecording;
 
     /** Released and lost leases have separate budgets, or releases would evict all losses. */
     private record Kind(PastLeases stored, List<JsonObject> copies, Set<LockName> overflowLocks) {
@@ -55,6 +60,7 @@ public final class LeaseHistory implements EndedLeases {
         this.ports = ports;
         this.surveys = surveys;
         this.isOn = bytes > 0;
+        this.isRecording = isOn;
         this.released = new Kind(bytes / 2);
         this.lost = new Kind(bytes / 2);
         this.startedMillis = ports.ticker().wallMillis();
@@ -64,14 +70,13 @@ public final class LeaseHistory implements EndedLeases {
 
     @Override
     public void confirmed(List<LockStep.Ended> leases) {
-
         for (LockStep.Ended ended : leases) {
             LockName lock = ended.lease().key().lock();
             PastLease lease = PastLease.of(ended);
             if (!lease.isReleased()) {
                 logs.computeIfAbsent(lease.end(), first -> new LossLog(ports)).add(lock, lease);
             }
-            if (isOn) {
+            if (isRecording) {
                 store(lock, lease, kindOf(lease));
             }
         }
@@ -89,6 +94,33 @@ public final class LeaseHistory implements EndedLeases {
                         Op.LOCK_HISTORY.label(),
                         JsonObject.of("lock", args.lock().value(), "count", args.count()))
                 .map(responses -> HistoryDocument.of(args, responses));
+    }
+
+    boolean isRecording() {
+        return isRecording;
+    }
+
+    void stopRecording() {
+        isRecording = false;
+    }
+
+    /** Returns all leases, once recording has stopped. Losses matter most, so they come first. */
+    Iterator<PastLeases.Entry> entries() {
+        return Stream.concat(lost.stored().entries(), released.stored().entries()).iterator();
+    }
+
+    HistoryPiece.Gaps gaps() {
+        return new HistoryPiece.Gaps(startedMillis, missedMillis, Math.max(forgottenMillis, Math.max(released.stored().forgottenMillis(), lost.stored().forgottenMillis())));
+    }
+
+    /** Adds a piece of another member's history. The last piece brings the gaps of that history. */
+    void inherit(HistoryPiece piece) {
+        piece.entries().forEach(entry -> kindOf(entry.lease()).stored().inherit(entry));
+        piece.gaps().ifPresent(gaps -> {
+            startedMillis = Math.min(startedMillis, gaps.startedMillis());
+            missedMillis = Math.max(missedMillis, gaps.missedMillis());
+            forgottenMillis = Math.max(forgottenMillis, gaps.forgottenMillis());
+        });
     }
 
     private Kind kindOf(PastLease lease) {
@@ -115,7 +147,7 @@ public final class LeaseHistory implements EndedLeases {
     }
 
     private JsonObject onCopies(JsonObject message) {
-        if (isOn && !message.getString("owner").equals(ports.memberId())) {
+        if (isRecording && !message.getString("owner").equals(ports.memberId())) {
             Surveys.objects(message, COPIES).forEach(copy -> {
                 PastLease lease = PastLease.from(copy.getJsonArray("lease"));
                 kindOf(lease).stored().add(new LockName(copy.getString("lock")), lease);
@@ -141,7 +173,6 @@ public final class LeaseHistory implements EndedLeases {
                 startedMillis,
                 "missed",
                 missedMillis,
-                "dropped",
-                dropped);
+                "dropped", Math.max(dropped, forgottenMillis));
     }
 }

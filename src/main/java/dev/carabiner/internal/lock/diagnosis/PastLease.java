@@ -7,10 +7,15 @@ import dev.carabiner.internal.values.LockMode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.Comparator;
 
 /** A lease that has ended. Its times are on the wall clocks of its owners. */
 record PastLease(
         String holder, long token, LockMode mode, long acquiredMillis, long endedMillis, LockChange.Cause end) {
+    /** Orders the leases of one lock, the oldest first. Only copies of one lease compare as equal. */
+    static final Comparator<PastLease> BY_END =
+            Comparator.comparingLong(PastLease::endedMillis).thenComparingLong(PastLease::token);
+
     /** The heap size of this record, its string and its list entry, without the characters. */
     private static final int FIXED_BYTES = 110;
 

@@ -2,20 +2,23 @@ package dev.carabiner.internal.lock.diagnosis;
 
 import dev.carabiner.internal.protocol.HistoryArgs;
 import dev.carabiner.internal.values.LockName;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * Stores past leases within a byte limit. It evicts from the lock with the most leases, so a busy
  * lock evicts only its own. In a flood of lock names that are used once, these names evict each
- * other. It has no clock, thread or I/O.
+ * other. The oldest go first, in whatever order the leases were added. It has no clock, thread or
+ * I/O.
  */
 final class PastLeases {
     /** The heap size of a lock's entry, without its name and its leases. */
@@ -23,9 +26,12 @@ final class PastLeases {
     /** The number of leases of a lock that survive a flood of names that are used once. */
     private static final int FLOOR = 32;
 
+    private static final Comparator<LockEntry> OLDEST_FIRST =
+            Comparator.comparingLong((LockEntry lock) -> lock.placeMillis).thenComparing(lock -> lock.name.value());
+
     private final long limitBytes;
     private final Map<LockName, LockEntry> byLock = new HashMap<>();
-    /** The locks by their number of leases, and then by how long they have had that number. */
+    /** The locks by their number of leases, and then the oldest first. */
     private final NavigableMap<Integer, Set<LockEntry>> bySize = new TreeMap<>();
 
     private long bytes;
@@ -33,10 +39,15 @@ final class PastLeases {
     /** The latest end of a lease among the locks that were evicted entirely. */
     private long forgottenMillis;
 
+    /** @param droppedMillis the time up to which leases of the lock may have been dropped */
+    record Entry(LockName lock, PastLease lease, long droppedMillis) {}
+
     private static final class LockEntry {
         final LockName name;
-        /** Newest first. */
-        Deque<PastLease> leases = new ArrayDeque<>(1);
+        /** In the order of {@link PastLease#BY_END}. */
+        final ArrayList<PastLease> leases = new ArrayList<>(1);
+        /** The end of its oldest lease when it took its place in {@code bySize}. */
+        long placeMillis;
 
         long droppedMillis;
         int peak;
@@ -44,6 +55,10 @@ final class PastLeases {
         LockEntry(LockName name, long droppedMillis) {
             this.name = name;
             this.droppedMillis = droppedMillis;
+        }
+
+        Stream<PastLease> newestFirst() {
+            return IntStream.rangeClosed(1, leases.size()).mapToObj(back -> leases.get(leases.size() - back));
         }
 
         int bytes() {
@@ -55,6 +70,7 @@ final class PastLeases {
         this.limitBytes = limitBytes;
     }
 
+    /** Adds a lease, unless it is here already. */
     void add(LockName name, PastLease lease) {
         LockEntry lock = byLock.get(name);
         if (lock == null) {
@@ -63,7 +79,11 @@ final class PastLeases {
             bytes += lock.bytes();
         }
         int before = lock.leases.size();
-        lock.leases.addFirst(lease);
+        int found = Collections.binarySearch(lock.leases, lease, PastLease.BY_END);
+        if (found >= 0) {
+            return;
+        }
+        lock.leases.add(-found - 1, lease);
         bytes += lease.bytes();
         boolean evictsOwn =
                 bytes > limitBytes && before + 1 >= largest && (before >= FLOOR || (before > 0 && !isFlooded()));
@@ -81,14 +101,33 @@ final class PastLeases {
         }
     }
 
+    /** Adds a lease of another store, with what that store knows about dropped ones. */
+    void inherit(Entry entry) {
+        add(entry.lock(), entry.lease());
+        LockEntry lock = byLock.get(entry.lock());
+        if (lock != null) { // Otherwise forgottenMillis covers the lease, and so all older ones.
+            lock.droppedMillis = Math.max(lock.droppedMillis, entry.droppedMillis());
+        }
+    }
+
+    /** Returns all leases lazily, the newest of each lock first. Nothing may be added meanwhile. */
+    Stream<Entry> entries() {
+        return byLock.values().stream()
+                .flatMap(lock -> lock.newestFirst().map(lease -> new Entry(lock.name, lease, lock.droppedMillis)));
+    }
+
     Stream<PastLease> newestFirst(LockName name) {
-        return Stream.ofNullable(byLock.get(name)).flatMap(lock -> lock.leases.stream());
+        return Stream.ofNullable(byLock.get(name)).flatMap(LockEntry::newestFirst);
     }
 
     /** Returns the time up to which leases of this lock may have been dropped; 0 if none was. */
     long droppedMillis(LockName name) {
         LockEntry lock = byLock.get(name);
         return lock == null ? forgottenMillis : lock.droppedMillis;
+    }
+
+    long forgottenMillis() {
+        return forgottenMillis;
     }
 
     long bytes() {
@@ -104,7 +143,7 @@ final class PastLeases {
     }
 
     private void dropOldest(LockEntry lock) {
-        PastLease dropped = lock.leases.removeLast();
+        PastLease dropped = lock.leases.remove(0);
         bytes -= dropped.bytes();
         lock.droppedMillis = Math.max(lock.droppedMillis, dropped.endedMillis());
     }
@@ -117,12 +156,13 @@ final class PastLeases {
             bytes -= lock.bytes();
             forgottenMillis = Math.max(forgottenMillis, lock.droppedMillis);
         } else {
-            bySize.computeIfAbsent(size, first -> new LinkedHashSet<>()).add(lock);
+            lock.placeMillis = lock.leases.get(0).endedMillis();
+            bySize.computeIfAbsent(size, first -> new TreeSet<>(OLDEST_FIRST)).add(lock);
         }
         largest = bySize.isEmpty() ? 0 : bySize.lastKey();
         lock.peak = Math.max(lock.peak, size);
-        if (size < lock.peak / 2) { // A deque never shrinks by itself.
-            lock.leases = new ArrayDeque<>(lock.leases);
+        if (size < lock.peak / 2) { // A list never shrinks by itself.
+            lock.leases.trimToSize();
             lock.peak = size;
         }
     }

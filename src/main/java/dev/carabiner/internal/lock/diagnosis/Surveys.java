@@ -45,7 +45,7 @@ public final class Surveys {
     private record PendingSurvey(
             String topic, Map<String, Member> awaited, Map<Member, JsonObject> responses, Promise<Void> done) {}
 
-    public Surveys(LockPorts ports, SharedRing ring, BiConsumer<String, MemberMessage> send) {
+    Surveys(LockPorts ports, SharedRing ring, BiConsumer<String, MemberMessage> send) {
         this.ports = ports;
         this.ring = ring;
         this.send = send;

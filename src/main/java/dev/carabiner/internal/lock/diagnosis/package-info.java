@@ -3,7 +3,8 @@
  * grant depends on it, and it stores nothing in a register.
  *
  * <p>May use {@code dev.carabiner}, {@code values}, {@code lock}, {@code lock.messages},
- * {@code lock.rules}, {@code protocol}, {@code base.text}, {@code ports} and Vert.x.
+ * {@code lock.rules}, {@code protocol}, {@code base.binary}, {@code base.text},
+ * {@code base.timing}, {@code ports} and Vert.x.
  *
  * <p>Entry class: {@link Diagnosis}. The coordination context owns all state. On an idle member,
  * this package runs no timer and sends no message.

@@ -8,6 +8,7 @@ import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.MessagePart;
 import dev.carabiner.internal.lock.rules.Push;
 import dev.carabiner.internal.lock.rules.SoftTransfer;
+import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,10 @@ public sealed interface MemberMessage {
         R changed(Changed message);
 
         R diagnostic(Diagnostic message);
+
+        R handedHistory(HandedHistory message);
+
+        R historyReceipt(HistoryReceipt message);
     }
 
     /**
@@ -211,7 +216,7 @@ public sealed interface MemberMessage {
     }
 
     /**
-     * A query about history or deadlocks, or its response. No lock depends on it. Needs format 5.
+     * A query about history or deadlocks, or its response. No lock depends on it.
      *
      * @param number identifies the query at the member that sent it
      * @param topic empty in a response
@@ -221,6 +226,30 @@ public sealed interface MemberMessage {
         @Override
         public <R> R match(Cases<R> cases) {
             return cases.diagnostic(this);
+        }
+    }
+
+    /**
+     * A piece of the history of a member that leaves. No lock depends on it. Needs format 6.
+     *
+     * @param number identifies this message at the sender
+     */
+    record HandedHistory(long ringVersion, String sender, long number, Buffer piece) implements MemberMessage {
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.handedHistory(this);
+        }
+    }
+
+    /**
+     * The reply to the {@link HandedHistory} with this number.
+     *
+     * @param taken false if the sender of the history should turn to another member
+     */
+    record HistoryReceipt(long ringVersion, long number, boolean taken) implements MemberMessage {
+        @Override
+        public <R> R match(Cases<R> cases) {
+            return cases.historyReceipt(this);
         }
     }
 }

@@ -28,6 +28,9 @@ public final class MemberMessageCodec {
     private static final int WATCHING = 7;
     private static final int CHANGED = 8;
     private static final int DIAGNOSTIC = 9;
+    // From format 6 on.
+    private static final int HANDED_HISTORY = 10;
+    private static final int HISTORY_RECEIPT = 11;
 
     private static final int BYTES_PER_COMMAND = 112;
 
@@ -68,7 +71,9 @@ public final class MemberMessageCodec {
             case WATCHING -> new MemberMessage.Watching(ringVersion, in.id(), readInterest(in));
             case CHANGED -> new MemberMessage.Changed(ringVersion, in.list(BinaryReplies::readChange));
             case DIAGNOSTIC -> new MemberMessage.Diagnostic(ringVersion, in.id(), in.number(), in.text(), in.text());
-            default -> throw new IllegalArgumentException("message: " + kind + " (expected: 1 to 9)");
+            case HANDED_HISTORY -> new MemberMessage.HandedHistory(ringVersion, in.id(), in.number(), in.bytes());
+            case HISTORY_RECEIPT -> new MemberMessage.HistoryReceipt(ringVersion, in.number(), in.flag());
+            default -> throw new IllegalArgumentException("message: " + kind + " (expected: 1 to 11)");
         };
     }
 
@@ -190,6 +195,19 @@ public final class MemberMessageCodec {
                     .number(message.number())
                     .text(message.topic())
                     .text(message.json());
+        }
+
+        @Override
+        public BinaryWriter handedHistory(MemberMessage.HandedHistory message) {
+            return head(HANDED_HISTORY, message)
+                    .id(message.sender())
+                    .number(message.number())
+                    .bytes(message.piece());
+        }
+
+        @Override
+        public BinaryWriter historyReceipt(MemberMessage.HistoryReceipt message) {
+            return head(HISTORY_RECEIPT, message).number(message.number()).flag(message.taken());
         }
     }
 

@@ -15,7 +15,6 @@ import dev.carabiner.internal.lock.coordinator.LockRouter;
 import dev.carabiner.internal.lock.coordinator.LossSubscriptions;
 import dev.carabiner.internal.lock.coordinator.Watches;
 import dev.carabiner.internal.lock.diagnosis.Diagnosis;
-import dev.carabiner.internal.lock.diagnosis.Surveys;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessageCodec;
 import dev.carabiner.internal.lock.owner.InterestedCoordinators;
@@ -110,7 +109,7 @@ public final class LockMember {
                 ports, ring, settings, this::send, () -> coordinator().backlog());
         this.coordinator = new LockCoordinator(ports, router, shards, settings, context.waits());
         this.closedConnections = new ClosedConnections(ports, router, coordinator.reclaimer(), watches);
-        this.diagnosis = Diagnosis.of(ports, new Surveys(ports, ring, this::send), settings.historyBytes(), this::read);
+        this.diagnosis = Diagnosis.of(ports, ring, this::send, settings.historyBytes(), this::read);
         outbox.reportEndedLeasesTo(diagnosis.history());
     }
 
@@ -184,6 +183,16 @@ public final class LockMember {
      */
     public void checkpoint() {
         lanes.forEach(ShardLane::checkpoint);
+    }
+
+    /** Hands the history to a member that stays. Completes within 2 s, and never fails. */
+    public Future<Boolean> handOverHistory() {
+        boolean isFinal = isIdle(); // Otherwise more leases may end here, which the heir will lack.
+        return diagnosis.handover().run().onSuccess(taken -> {
+            if (taken && isFinal) {
+                diagnosis.handover().announceComplete();
+            }
+        });
     }
 
     /** Whether this member has nothing to write. */
@@ -302,7 +311,7 @@ public final class LockMember {
     private void memberGone(String id) {
         watermarks.forget(id);
         interested.remove(id);
-        diagnosis.history().missed();
+        diagnosis.handover().memberGone(id);
         if (draining.contains(id)) {
             // The member drained, and has sent its callers to other coordinators. Their waits keep
             // their places for the 6 s in which an owner expects a reclaim.
@@ -400,6 +409,18 @@ public final class LockMember {
         @Override
         public Boolean diagnostic(MemberMessage.Diagnostic message) {
             diagnosis.surveys().onMessage(message);
+            return true;
+        }
+
+        @Override
+        public Boolean handedHistory(MemberMessage.HandedHistory message) {
+            diagnosis.handover().onPiece(message);
+            return true;
+        }
+
+        @Override
+        public Boolean historyReceipt(MemberMessage.HistoryReceipt message) {
+            diagnosis.handover().onReceipt(message);
             return true;
         }
     }

@@ -13,6 +13,7 @@ import dev.carabiner.internal.gateway.http.GatewaySecurity;
 import dev.carabiner.internal.gateway.http.HostOriginCheck;
 import dev.carabiner.internal.gateway.ws.BridgeFrames.Framing;
 import dev.carabiner.internal.gateway.ws.MessageAssembler.Unacceptable;
+import dev.carabiner.internal.lock.diagnosis.HistoryNoise;
 import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.BeginAnewArgs;
 import dev.carabiner.internal.protocol.BreakArgs;
@@ -71,7 +72,8 @@ class DecoderFuzzTest {
         HEADERS,
         ARGUMENTS,
         FRAGMENTS,
-        JOURNAL
+        JOURNAL,
+        HISTORY
     }
 
     @Test
@@ -109,6 +111,7 @@ class DecoderFuzzTest {
                 case ARGUMENTS -> arguments(chance);
                 case FRAGMENTS -> fragments(chance);
                 case JOURNAL -> JournalNoise.isRead(chance);
+                case HISTORY -> HistoryNoise.isRead(chance);
             };
         } catch (OperationFailure refused) {
             assertThat(refused.code()).isIn(REFUSALS);

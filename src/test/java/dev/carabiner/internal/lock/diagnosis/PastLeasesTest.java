@@ -6,6 +6,7 @@ import dev.carabiner.internal.lock.rules.LockChange;
 import dev.carabiner.internal.values.LockMode;
 import dev.carabiner.internal.values.LockName;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 final class PastLeasesTest {
@@ -14,9 +15,13 @@ final class PastLeasesTest {
     private final PastLeases past = new PastLeases(50_000);
     private long now;
 
+    private static PastLease endedAt(long millis) {
+        return new PastLease("holder", millis, LockMode.EXCLUSIVE, millis, millis, LockChange.Cause.RELEASED);
+    }
+
     private void add(LockName lock) {
         now++;
-        past.add(lock, new PastLease("holder", now, LockMode.EXCLUSIVE, now, now, LockChange.Cause.RELEASED));
+        past.add(lock, endedAt(now));
         assertThat(past.bytes()).isLessThanOrEqualTo(50_000);
     }
 
@@ -37,6 +42,21 @@ final class PastLeasesTest {
         IntStream.range(0, 20_000).forEach(i -> add(i % 1_000 == 0 ? QUIET : new LockName("once-" + i)));
 
         assertThat(past.newestFirst(QUIET)).hasSize(21);
+    }
+
+    @Test
+    void leases_addedLateOrTwice_standOnceAndInTheOrderOfTheirEnds() {
+        LongStream.of(5, 2, 9, 2, 7, 9).forEach(at -> past.add(QUIET, endedAt(at)));
+
+        assertThat(past.newestFirst(QUIET).map(PastLease::token)).containsExactly(9L, 7L, 5L, 2L);
+    }
+
+    @Test
+    void floodOfOlderNames_leavesANewerLockItsLease() {
+        past.add(QUIET, endedAt(5_000));
+        LongStream.range(1, 1_000).forEach(at -> past.add(new LockName("once-" + at), endedAt(at)));
+
+        assertThat(past.newestFirst(QUIET)).hasSize(1);
     }
 
     @Test

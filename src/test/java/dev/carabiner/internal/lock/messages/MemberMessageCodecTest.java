@@ -142,8 +142,8 @@ final class MemberMessageCodecTest {
                 .isThrownBy(() -> MemberMessageCodec.decode(Buffer.buffer(new byte[] {99, 1, 0})))
                 .withMessage("message format: 99 (expected: " + Format.rangeFrom(Format.OLDEST_STORED) + ")");
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> MemberMessageCodec.decode(Buffer.buffer(new byte[] {Format.NEWEST, 10, 0})))
-                .withMessage("message: 10 (expected: 1 to 9)");
+                .isThrownBy(() -> MemberMessageCodec.decode(Buffer.buffer(new byte[] {Format.NEWEST, 12, 0})))
+                .withMessage("message: 12 (expected: 1 to 11)");
     }
 
     @Test
@@ -154,6 +154,12 @@ final class MemberMessageCodecTest {
                 1,
                 List.of(new MemberMessage.Commands.ShardCommand(0, LockCommand.Forget.coordinator("coordinator"))));
         assertThatIllegalArgumentException().isThrownBy(() -> MemberMessageCodec.encode(ask, Format.NEWEST));
+    }
+
+    @Test
+    void decode_historyAndItsReceipt_isTheSame() {
+        assertSame(new MemberMessage.HandedHistory(3, "leaver", 7, Buffer.buffer("piece")));
+        assertSame(new MemberMessage.HistoryReceipt(3, 7, true));
     }
 
     @Test
