@@ -3,6 +3,7 @@ package dev.carabiner.internal.lock.diagnosis;
 import dev.carabiner.LockOptions;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.rules.LockView;
+import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.values.LeaseKey;
 import dev.carabiner.internal.values.LockName;
@@ -10,11 +11,13 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -63,12 +66,12 @@ public final class Deadlocks {
 
     /** Returns the result of {@code lock.deadlocks}. */
     public Future<JsonObject> all() {
-        return surveys.queryAll(Op.LOCK_DEADLOCKS.label(), new JsonObject())
-                .map(responses -> JsonObject.of(
-                        FIELD,
-                        new JsonArray(responses.each(FIELD).toList()),
-                        "silent",
-                        new JsonArray(responses.silent())));
+        JsonArray deadlocks = new JsonArray();
+        return surveys.queryAll(
+                        Op.LOCK_DEADLOCKS.label(),
+                        new JsonObject(),
+                        (member, response) -> deadlocks.addAll(response.getJsonArray(FIELD)))
+                .map(silent -> JsonObject.of(FIELD, deadlocks, "silent", new JsonArray(silent)));
     }
 
     private void searchLater() {
@@ -111,9 +114,13 @@ public final class Deadlocks {
         if (suspects.stream().noneMatch(this::isOwn)) {
             return Future.succeededFuture(List.of());
         }
-        List<Future<LockView>> reads =
-                suspects.stream().map(NestedWait::lock).distinct().map(read).toList();
-        return Future.join(reads).transform(all -> waits.queryAll()).map(again -> {
+        UnaryOperator<LockView> narrowed = WaitGraph.narrowingTo(suspects);
+        List<Future<LockView>> reads = suspects.stream()
+                .map(NestedWait::lock)
+                .distinct()
+                .map(lock -> read.apply(lock).map(narrowed))
+                .toList();
+        return Future.join(reads).transform(all -> waits.queryAll()).compose(again -> {
             Set<String> still = again.stream().map(NestedWait::id).collect(Collectors.toSet());
             Map<LockName, LockView> locks = reads.stream()
                     .filter(Future::succeeded)
@@ -122,12 +129,29 @@ public final class Deadlocks {
             List<NestedWait> lasting = suspects.stream()
                     .filter(wait -> still.contains(wait.id()) && locks.containsKey(wait.lock()))
                     .toList();
-            return new WaitGraph(lasting, locks, Set.of())
-                    .cycles().stream()
-                            .filter(cycle -> isReportedHere(cycle, lasting))
-                            .limit(REPORT_LIMIT)
-                            .map(cycle -> Deadlock.of(cycle, broken -> new WaitGraph(lasting, locks, broken)))
-                            .toList();
+            return deadlocksAmong(lasting, locks);
+        });
+    }
+
+    /** Choosing the leases to break takes several graphs, so each deadlock gets its own iteration. */
+    private Future<List<Deadlock>> deadlocksAmong(List<NestedWait> lasting, Map<LockName, LockView> locks) {
+        List<List<WaitGraph.Blocked>> cycles = new WaitGraph(lasting, locks, Set.of())
+                .cycles().stream()
+                        .filter(cycle -> isReportedHere(cycle, lasting))
+                        .limit(REPORT_LIMIT)
+                        .toList();
+        List<Deadlock> deadlocks = new ArrayList<>();
+        Future<?> done = Future.succeededFuture();
+        for (List<WaitGraph.Blocked> cycle : cycles) {
+            done = done.compose(before -> nextIteration())
+                    .map(now -> deadlocks.add(Deadlock.of(cycle, broken -> new WaitGraph(lasting, locks, broken))));
+        }
+        return done.map(deadlocks);
+    }
+
+    private Future<Void> nextIteration() {
+        return Future.future(next -> {
+            var unused = ports.timers().after(Timers.NEXT_ITERATION, next::complete);
         });
     }
 

@@ -1,60 +1,69 @@
 package dev.carabiner.internal.lock.diagnosis;
 
+import dev.carabiner.Member;
 import dev.carabiner.internal.protocol.HistoryArgs;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
+import java.util.TreeSet;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Merges all members' histories of a lock, and lists the reasons why leases may be missing. */
 final class HistoryDocument {
-    private static final Comparator<PastLease> NEWEST_FIRST =
-            Comparator.comparingLong(PastLease::token).reversed();
-
-    private final Surveys.Responses responses;
+    private final HistoryArgs args;
+    // One lease of each kind beyond the count shows that more exist.
+    private final NavigableSet<PastLease> released = new TreeSet<>(PastLease.BY_END);
+    private final NavigableSet<PastLease> lost = new TreeSet<>(PastLease.BY_END);
+    private final Map<Member, JsonObject> responses = new LinkedHashMap<>();
     private final JsonArray gaps = new JsonArray();
 
-    private HistoryDocument(Surveys.Responses responses) {
-        this.responses = responses;
+    HistoryDocument(HistoryArgs args) {
+        this.args = args;
     }
 
-    static JsonObject of(HistoryArgs args, Surveys.Responses responses) {
-        HistoryDocument document = new HistoryDocument(responses);
-        List<JsonObject> leases = Stream.concat(
-                        document.newest(args.count(), PastLease::isReleased, "released"),
-                        document.newest(args.count(), lease -> !lease.isReleased(), "expired or broken"))
-                .sorted(NEWEST_FIRST)
+    void add(Member member, JsonObject response) {
+        responses.put(member, response);
+        for (Object row : response.getJsonArray("leases")) {
+            PastLease lease = PastLease.from((JsonArray) row);
+            NavigableSet<PastLease> kind = lease.isReleased() ? released : lost;
+            kind.add(lease);
+            if (kind.size() > args.count() + 1) {
+                kind.pollFirst();
+            }
+        }
+    }
+
+    /** Completes the document. Call it once, with the names of the members that did not respond. */
+    JsonObject toJson(List<String> silent) {
+        List<JsonObject> leases = Stream.concat(newest(released, "released"), newest(lost, "expired or broken"))
+                .sorted(Comparator.comparingLong(PastLease::token).reversed())
                 .map(PastLease::toJson)
                 .toList();
-        document.addGaps();
-        return JsonObject.of("lock", args.lock().value(), "leases", new JsonArray(leases), "incomplete", document.gaps);
+        addGaps(silent);
+        return JsonObject.of("lock", args.lock().value(), "leases", new JsonArray(leases), "incomplete", gaps);
     }
 
-    private Stream<PastLease> newest(int count, Predicate<PastLease> kind, String label) {
-        List<PastLease> all = responses.byMember().values().stream()
-                .flatMap(response -> response.getJsonArray("leases").stream())
-                .map(row -> PastLease.from((JsonArray) row))
-                .filter(kind)
-                .distinct()
-                .sorted(Comparator.comparingLong(PastLease::endedMillis)
-                        .reversed()
-                        .thenComparing(NEWEST_FIRST))
-                .toList();
+    private Stream<PastLease> newest(NavigableSet<PastLease> kind, String label) {
         gapUntil(
-                all.stream().skip(count).mapToLong(PastLease::endedMillis).max(),
+                kind.descendingSet().stream()
+                        .skip(args.count())
+                        .mapToLong(PastLease::endedMillis)
+                        .max(),
                 "count",
-                "only the last " + count + " " + label + " leases are shown");
-        return all.stream().limit(count);
+                "only the last " + args.count() + " " + label + " leases are shown");
+        return kind.descendingSet().stream().limit(args.count());
     }
 
-    private void addGaps() {
-        responses.silent().forEach(name -> gaps.add(gap("silent", "the member " + name + " did not respond")));
-        responses.byMember().forEach((member, response) -> {
+    private void addGaps(List<String> silent) {
+        silent.forEach(name -> gaps.add(gap("silent", "the member " + name + " did not respond")));
+        responses.forEach((member, response) -> {
             if (!response.getBoolean("on")) {
                 gaps.add(gap("off", "the member " + member.name() + " keeps no history"));
             }
@@ -68,7 +77,7 @@ final class HistoryDocument {
     }
 
     private LongStream times(String field) {
-        return responses.byMember().values().stream()
+        return responses.values().stream()
                 .mapToLong(response -> response.getLong(field))
                 .filter(millis -> millis > 0);
     }

@@ -104,7 +104,7 @@ public final class HistoryHandover {
 
     /** Tells all members that an heir has every lease that this member will ever have recorded. */
     public void announceComplete() {
-        var unused = surveys.queryAll(COMPLETE, JsonObject.of("member", ports.memberId()));
+        surveys.tellAll(COMPLETE, JsonObject.of("member", ports.memberId()));
     }
 
     /** Notes a gap in the history, unless the member that has left the ring handed over all of it. */
@@ -142,7 +142,7 @@ public final class HistoryHandover {
             return;
         }
         Buffer piece = heir.unconfirmed.orElseGet(() -> HistoryPiece.encodeNext(heir.unsent, history.gaps()));
-heir.unconfirmed = Optional.of(piece);
+        heir.unconfirmed = Optional.of(piece);
         long number = ++lastNumber;
         var unused = ports.timers().after(RECEIPT_TIMEOUT, () -> {
             if (isInFlight(number)) {
@@ -150,8 +150,7 @@ heir.unconfirmed = Optional.of(piece);
                 sendPiece();
             }
         });
-        send.accept(
-                heir.id, new MemberMessage.HandedHistory(ring.view().version(), ports.memberId(), number, piece));
+        send.accept(heir.id, new MemberMessage.HandedHistory(ring.view().version(), ports.memberId(), number, piece));
     }
 
     private boolean isInFlight(long number) {

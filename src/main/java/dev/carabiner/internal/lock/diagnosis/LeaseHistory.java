@@ -90,10 +90,12 @@ public final class LeaseHistory implements EndedLeases {
 
     /** Returns the result of {@code lock.history}. */
     public Future<JsonObject> of(HistoryArgs args) {
+        HistoryDocument document = new HistoryDocument(args);
         return surveys.queryAll(
                         Op.LOCK_HISTORY.label(),
-                        JsonObject.of("lock", args.lock().value(), "count", args.count()))
-                .map(responses -> HistoryDocument.of(args, responses));
+                        JsonObject.of("lock", args.lock().value(), "count", args.count()),
+                        document::add)
+                .map(document::toJson);
     }
 
     boolean isRecording() {
@@ -106,11 +108,19 @@ public final class LeaseHistory implements EndedLeases {
 
     /** Returns all leases, once recording has stopped. Losses matter most, so they come first. */
     Iterator<PastLeases.Entry> entries() {
-        return Stream.concat(lost.stored().entries(), released.stored().entries()).iterator();
+        return Stream.concat(lost.stored().entries(), released.stored().entries())
+                .iterator();
     }
 
     HistoryPiece.Gaps gaps() {
-        return new HistoryPiece.Gaps(startedMillis, missedMillis, Math.max(forgottenMillis, Math.max(released.stored().forgottenMillis(), lost.stored().forgottenMillis())));
+        return new HistoryPiece.Gaps(
+                startedMillis,
+                missedMillis,
+                Math.max(
+                        forgottenMillis,
+                        Math.max(
+                                released.stored().forgottenMillis(),
+                                lost.stored().forgottenMillis())));
     }
 
     /** Adds a piece of another member's history. The last piece brings the gaps of that history. */
@@ -140,8 +150,7 @@ public final class LeaseHistory implements EndedLeases {
     }
 
     private void sendCopies(Kind kind) {
-        var unused = surveys.queryAll(
-                COPIES, JsonObject.of("owner", ports.memberId(), COPIES, new JsonArray(kind.copies())));
+        surveys.tellAll(COPIES, JsonObject.of("owner", ports.memberId(), COPIES, new JsonArray(kind.copies())));
         kind.copies().clear();
         kind.overflowLocks().clear();
     }
@@ -173,6 +182,7 @@ public final class LeaseHistory implements EndedLeases {
                 startedMillis,
                 "missed",
                 missedMillis,
-                "dropped", Math.max(dropped, forgottenMillis));
+                "dropped",
+                Math.max(dropped, forgottenMillis));
     }
 }

@@ -8,6 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -111,11 +112,13 @@ public final class NestedWaits {
 
     /** Returns the old waits of all members that respond, oldest first. */
     Future<List<NestedWait>> queryAll() {
-        return surveys.queryAll(TOPIC, new JsonObject()).map(responses -> responses.byMember().entrySet().stream()
-                .flatMap(response -> Surveys.objects(response.getValue(), TOPIC)
-                        .map(wait -> NestedWait.from(response.getKey().id(), wait)))
-                .sorted(Comparator.comparingLong(NestedWait::waitedMillis).reversed())
-                .toList());
+        List<NestedWait> all = new ArrayList<>();
+        return surveys.queryAll(TOPIC, new JsonObject(), (member, response) -> Surveys.objects(response, TOPIC)
+                        .forEach(wait -> all.add(NestedWait.from(member.id(), wait))))
+                .map(silent -> all.stream()
+                        .sorted(Comparator.comparingLong(NestedWait::waitedMillis)
+                                .reversed())
+                        .toList());
     }
 
     private JsonObject oldest() {

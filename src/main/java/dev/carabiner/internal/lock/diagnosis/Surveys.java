@@ -1,6 +1,7 @@
 package dev.carabiner.internal.lock.diagnosis;
 
 import dev.carabiner.Member;
+import dev.carabiner.internal.base.timing.Pacer;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.ports.RingView;
@@ -22,33 +23,33 @@ import java.util.stream.Stream;
 
 /** Sends a query to all members, including this one, and collects the timely responses. */
 public final class Surveys {
-    private static final int FIRST_FORMAT = 5;
+
     private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(1_500);
     /** Per topic, because responses can be large, and are built on the loop that renews leases. */
     private static final int PENDING_LIMIT = 4;
+    /** How much JSON one iteration reads or writes: about the longest history of one lock. */
+    private static final int ITERATION_BYTES = 128 << 10;
+    /** The size of its response is not known before a query runs, so each counts as this much. */
+    private static final int QUERY_BYTES = ITERATION_BYTES / 2;
+    /** How many messages may wait for an iteration. Further ones are dropped, as if they were lost. */
+    private static final int BACKLOG_LIMIT = 256;
 
     private final LockPorts ports;
     private final SharedRing ring;
     private final BiConsumer<String, MemberMessage> send;
+    private final Pacer pacer;
     private final Map<String, UnaryOperator<JsonObject>> topics = new HashMap<>();
     private final Map<Long, PendingSurvey> pending = new HashMap<>();
     private long lastNumber;
 
-    /** @param silent the names of the members that did not respond */
-    record Responses(Map<Member, JsonObject> byMember, List<String> silent) {
-        /** Returns the objects in the array {@code field} of every response. */
-        Stream<JsonObject> each(String field) {
-            return byMember.values().stream().flatMap(response -> objects(response, field));
-        }
-    }
-
     private record PendingSurvey(
-            String topic, Map<String, Member> awaited, Map<Member, JsonObject> responses, Promise<Void> done) {}
+            String topic, Map<String, Member> awaited, BiConsumer<Member, JsonObject> onResponse, Promise<Void> done) {}
 
     Surveys(LockPorts ports, SharedRing ring, BiConsumer<String, MemberMessage> send) {
         this.ports = ports;
         this.ring = ring;
         this.send = send;
+        this.pacer = new Pacer(ports.timers(), ITERATION_BYTES);
     }
 
     static Stream<JsonObject> objects(JsonObject json, String field) {
@@ -59,11 +60,19 @@ public final class Surveys {
         topics.put(topic, responder);
     }
 
-    Future<Responses> queryAll(String topic, JsonObject query) {
+    /** Sends a query whose responses do not matter. */
+    void tellAll(String topic, JsonObject query) {
+        var unused = queryAll(topic, query, (member, response) -> {});
+    }
+
+    /**
+     * Passes on each response as it arrives, so that no step grows with the number of members.
+     *
+     * @return the names of the members that did not respond
+     */
+    Future<List<String>> queryAll(String topic, JsonObject query, BiConsumer<Member, JsonObject> onResponse) {
         RingView view = ring.view();
-        if (view.format() < FIRST_FORMAT) {
-            return Future.failedFuture(LockFailures.needsFormat(topic, FIRST_FORMAT, view.format()));
-        }
+
         if (pending.values().stream()
                         .filter(other -> other.topic().equals(topic))
                         .count()
@@ -72,8 +81,7 @@ public final class Surveys {
                     topic + ": " + PENDING_LIMIT + " in flight at this member (expected: fewer)"));
         }
         long number = ++lastNumber;
-        PendingSurvey survey =
-                new PendingSurvey(topic, new LinkedHashMap<>(), new LinkedHashMap<>(), Promise.promise());
+        PendingSurvey survey = new PendingSurvey(topic, new LinkedHashMap<>(), onResponse, Promise.promise());
         pending.put(number, survey);
         MemberMessage message =
                 new MemberMessage.Diagnostic(view.version(), ports.memberId(), number, topic, query.encode());
@@ -85,13 +93,18 @@ public final class Surveys {
         return survey.done().future().map(done -> {
             timeout.cancel();
             pending.remove(number);
-            return new Responses(
-                    survey.responses(),
-                    survey.awaited().values().stream().map(Member::name).toList());
+            return survey.awaited().values().stream().map(Member::name).toList();
         });
     }
 
+    /** Handles a query or a response. A burst is spread over iterations, so that renewals pass it. */
     public void onMessage(MemberMessage.Diagnostic message) {
+        if (pacer.waiting() < BACKLOG_LIMIT) {
+            pacer.run(message.topic().isEmpty() ? message.json().length() : QUERY_BYTES, () -> handle(message));
+        }
+    }
+
+    private void handle(MemberMessage.Diagnostic message) {
         UnaryOperator<JsonObject> topic = topics.get(message.topic());
         PendingSurvey survey = message.topic().isEmpty() ? pending.get(message.number()) : null;
         if (topic != null) {
@@ -102,7 +115,7 @@ public final class Surveys {
                             ring.view().version(), ports.memberId(), message.number(), "", response));
         } else if (survey != null) {
             Optional.ofNullable(survey.awaited().remove(message.sender()))
-                    .ifPresent(member -> survey.responses().put(member, new JsonObject(message.json())));
+                    .ifPresent(member -> survey.onResponse().accept(member, new JsonObject(message.json())));
             if (survey.awaited().isEmpty()) {
                 survey.done().tryComplete();
             }

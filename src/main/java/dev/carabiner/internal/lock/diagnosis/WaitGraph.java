@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -58,6 +59,27 @@ final class WaitGraph {
             }
         }
         reduce();
+    }
+
+    /**
+     * Returns a function that leaves a view only the holders that these waits name or have become.
+     * No others affect a graph, and a lock may have a hundred thousand.
+     */
+    static UnaryOperator<LockView> narrowingTo(List<NestedWait> waits) {
+        Set<LockOptions.Held> named =
+                waits.stream().flatMap(wait -> wait.holding().stream()).collect(Collectors.toSet());
+        Set<LeaseKey> keys = waits.stream().map(wait -> wait.request().key()).collect(Collectors.toSet());
+        return view -> new LockView(
+                view.lock(),
+                view.mode(),
+                view.limit(),
+                view.newestToken(),
+                view.holders().stream()
+                        .filter(holder -> named.contains(asHeld(holder.lease()))
+                                || keys.contains(holder.lease().key()))
+                        .toList(),
+                view.waiters(),
+                view.waiting());
     }
 
     /** Returns all waits that are stuck, in a cycle or behind one. */
@@ -153,17 +175,15 @@ final class WaitGraph {
     private Stream<LeaseKey> waitsPinning(HeldLease lease) {
         return lease.isInMinimumHold() || broken.contains(lease.id())
                 ? Stream.empty()
-                : pinnedBy
-                        .getOrDefault(
-                                new LockOptions.Held(
-                                        lease.key().lock().value(),
-                                        lease.token().value()),
-                                List.of())
-                        .stream()
+                : pinnedBy.getOrDefault(asHeld(lease), List.of()).stream()
                         .map(NestedWait::request)
                         .filter(request ->
                                 request.subject().equals(lease.request().subject()))
                         .map(LeaseRequest::key)
                         .filter(stuck::containsKey);
+    }
+
+    private static LockOptions.Held asHeld(HeldLease lease) {
+        return new LockOptions.Held(lease.key().lock().value(), lease.token().value());
     }
 }

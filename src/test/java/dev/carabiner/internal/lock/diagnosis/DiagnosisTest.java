@@ -15,7 +15,7 @@ import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.operations.LockOperations;
 import dev.carabiner.internal.operations.SessionLeases;
-import dev.carabiner.internal.ports.RingView;
+import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.HistoryArgs;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.Grant;
@@ -236,18 +236,18 @@ final class DiagnosisTest {
     }
 
     @Test
-    void format4_refusesWhatOlderMembersCannotRead_andServesAWaitThatNamesLeases() {
-        RingView view = cluster.ringOf("m2").view();
-        cluster.ring("m2", new RingView(2, 4, view.members(), view.ring()));
-        LeaseRequest permit =
-                new LeaseRequest(LockTestCluster.key("p"), LockMode.PERMIT, 1, 2, 1_000, "", "{}", "", true);
+    void burstOfQueries_isAnsweredOverSeveralIterations_andItsExcessIsDropped() {
+        cluster.sent.clear();
+        for (int number = 0; number < 1_000; number++) {
+            cluster.replay("m1", new MemberMessage.Diagnostic(1, "m2", number, "lock.history", "{\"lock\":\"a\"}"));
+        }
+        cluster.time.settle();
+        assertThat(cluster.sent).hasSize(2);
 
-        assertThat(await("m2", permit, List.of()).cause())
-                .hasMessageStartingWith("otherLimits: the cluster writes format 4");
-        assertThat(cluster.member("m2").diagnosis().deadlocks().all().cause()).hasMessageContaining("format 4");
-        Future<Grant> wait = await("m2", request("a", "again", ""), hold("a", "alice"));
-        cluster.time.passMillis(8_000);
-        assertThat(wait.isComplete()).isFalse();
-        assertThat(cluster.sent).noneMatch(MemberMessage.Diagnostic.class::isInstance);
+        cluster.time.pass(Timers.NEXT_ITERATION);
+        assertThat(cluster.sent).hasSize(4);
+
+        cluster.time.pass(Duration.ofNanos(1_000));
+        assertThat(cluster.sent).hasSize(2 + 256);
     }
 }

@@ -51,6 +51,14 @@ final class WaitGraphTest {
                     .allMatch(wait -> stuck.contains(wait.request().key())
                             == graph.blocked().stream()
                                     .anyMatch(found -> found.request().equals(wait.request())));
+            Map<LockName, LockView> narrowed = new LinkedHashMap<>(locks);
+            narrowed.replaceAll((lock, view) -> WaitGraph.narrowingTo(nested).apply(view));
+            assertThat(new WaitGraph(nested, narrowed, Set.of()).blocked())
+                    .as("seed %d", seed)
+                    .isEqualTo(graph.blocked());
+            assertThat(narrowed.values().stream().flatMap(view -> view.holders().stream()))
+                    .allMatch(holder ->
+                            nested.stream().anyMatch(wait -> wait.holding().contains(held(holder.lease()))));
             assertThat(graph.cycles().isEmpty()).as("seed %d", seed).isEqualTo(stuck.isEmpty());
 
             Set<GrantId> broken = new HashSet<>();
