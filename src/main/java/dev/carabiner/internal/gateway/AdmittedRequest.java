@@ -34,8 +34,9 @@ public record AdmittedRequest(
             ClientSide client,
             Sender sender,
             String base,
-            ClientRates rates) {
-        Exchange exchange = new Exchange(context.request(), target.query());
+            ClientRates rates,
+            ResponseBudget budget) {
+        Exchange exchange = new Exchange(context.request(), target.query(), budget);
         context.put(KEY, new AdmittedRequest(context, target, client, sender, base, rates, exchange));
     }
 

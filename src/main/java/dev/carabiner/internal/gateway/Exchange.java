@@ -15,8 +15,9 @@ import java.util.Map;
  * does nothing.
  *
  * @param query the decoded query parameters
+ * @param budget counts the answer until it is sent
  */
-public record Exchange(HttpServerRequest request, Map<String, String> query) {
+public record Exchange(HttpServerRequest request, Map<String, String> query, ResponseBudget budget) {
     /** The id of this request in logs. */
     public RequestId id() {
         return new RequestId(request.response().headers().get(RequestIds.HEADER));
@@ -59,7 +60,7 @@ public record Exchange(HttpServerRequest request, Map<String, String> query) {
                 && error.getJsonObject("details").containsKey("scope")) {
             response.putHeader("WWW-Authenticate", "Bearer error=\"insufficient_scope\"");
         }
-        response.end(bytes).onFailure(Exchange::peerGone);
+        end(bytes);
     }
 
     /** Answers with a result that the client may cache, and revalidate by its tag. */
@@ -77,13 +78,23 @@ public record Exchange(HttpServerRequest request, Map<String, String> query) {
                 .putHeader("Cache-Control", content.caching())
                 .putHeader("X-Content-Type-Options", "nosniff");
         if (content.isKnownTo(request)) {
-            response.setStatusCode(304).end().onFailure(Exchange::peerGone);
+            end(304);
             return;
         }
         response.putHeader("Content-Type", content.type())
-                .putHeader("Content-Length", Integer.toString(content.bytes().length()))
-                .end(content.bytes())
-                .onFailure(Exchange::peerGone);
+                .putHeader("Content-Length", Integer.toString(content.bytes().length()));
+        end(content.bytes());
+    }
+
+    /** Sends the headers that are set, and this body. The headers must include its length. */
+    public void end(Buffer body) {
+        HttpOutput.end(request, body, budget);
+    }
+
+    /** Sends the headers that are set, with this status and no body. */
+    public void end(int status) {
+        request.response().setStatusCode(status);
+        end(Buffer.buffer());
     }
 
     /** Answers with the error, in the form of the error table. */
@@ -107,7 +118,8 @@ public record Exchange(HttpServerRequest request, Map<String, String> query) {
 
     /** Answers OPTIONS. */
     public void allow(String methods) {
-        request.response().setStatusCode(204).putHeader("Allow", methods).end().onFailure(Exchange::peerGone);
+        request.response().putHeader("Allow", methods);
+        end(204);
     }
 
     /** Answers that the path does not support the method. */
@@ -130,7 +142,4 @@ public record Exchange(HttpServerRequest request, Map<String, String> query) {
                     .encode();
         }
     }
-
-    /** Ignores a peer that closed the connection during the answer. The close handlers clean up. */
-    private static void peerGone(Throwable closed) {}
 }

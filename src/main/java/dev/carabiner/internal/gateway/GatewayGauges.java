@@ -1,9 +1,10 @@
 package dev.carabiner.internal.gateway;
 
 /**
- * How many connections are open at the gateways of one member at one moment.
+ * What the gateways of one member hold at one moment.
  *
  * @param connections HTTP and WebSocket connections together
  * @param sockets WebSockets only
+ * @param unsentBytes what counts against the {@link ResponseBudget}
  */
-public record GatewayGauges(int connections, int sockets) {}
+public record GatewayGauges(int connections, int sockets, long unsentBytes) {}

@@ -23,6 +23,9 @@ public interface GatewayObserver {
     /** The HTTP gateway answered with this status, on any path. */
     default void responded(int status) {}
 
+    /** A reader was closed to keep the {@link ResponseBudget}. */
+    default void slowReaderClosed() {}
+
     /** A timer of the gateways' event loop fired this many nanoseconds late. */
     default void loopDelay(long nanos) {}
 }

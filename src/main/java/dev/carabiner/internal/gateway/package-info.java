@@ -24,7 +24,8 @@
  *       answered with {@code internal}.
  *   <li>Every call goes through {@link ObservedOperations}, which times, counts and logs it.
  *   <li>Everything that a peer can make grow is bounded: connections, bodies, frames, requests in
- *       flight, and the queue for a peer that does not read.
+ *       flight, and the queue for a peer that does not read. All those queues share one
+ *       {@link ResponseBudget}, so every HTTP answer ends through its {@link Exchange}.
  *   <li>A gateway slows down a peer that asks too much where it can (it queues the requests of
  *       a socket, and then stops reading), and refuses its requests where it cannot.
  *   <li>One context owns the state of each request and of each socket: that of the server which has

@@ -19,6 +19,7 @@ final class GatewayMeters implements GatewayObserver {
     private final Meters<Op, Timer> latency;
     private final LateCounter[] responses = new LateCounter[STATUSES];
     private final Timer loopDelay;
+    private final Counter slowReaders;
 
     /** Counters for the possible outcomes of one operation at one gateway. */
     private record Outcomes(Counter ok, Meters<ErrorCode, LateCounter> failed) {}
@@ -33,6 +34,9 @@ final class GatewayMeters implements GatewayObserver {
             responses[status] = new LateCounter(() -> responses(own));
         }
         loopDelay = LockMeters.loopDelay(registry, "gateways");
+        slowReaders = Counter.builder("carabiner.slow.readers.closed")
+                .description("Readers that were closed because unsent responses exceeded their share of the heap")
+                .register(registry);
     }
 
     private Outcomes outcomes(Gateway gateway, Op op) {
@@ -88,6 +92,11 @@ final class GatewayMeters implements GatewayObserver {
     @Override
     public void responded(int status) {
         responses[Math.min(Math.max(status, 0), STATUSES - 1)].increment();
+    }
+
+    @Override
+    public void slowReaderClosed() {
+        slowReaders.increment();
     }
 
     @Override

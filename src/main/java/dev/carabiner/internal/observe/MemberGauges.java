@@ -27,7 +27,7 @@ final class MemberGauges {
             "cluster.tls.ca");
 
     private final MeterRegistry registry;
-    private volatile Seen seen = new Seen(MemberStats.UNKNOWN, new GatewayGauges(0, 0));
+    private volatile Seen seen = new Seen(MemberStats.UNKNOWN, new GatewayGauges(0, 0, 0));
 
     /** All values, as of one moment. */
     private record Seen(MemberStats member, GatewayGauges gateways) {}
@@ -97,6 +97,10 @@ final class MemberGauges {
         gauge("carabiner.connections", "Open HTTP and WebSocket connections", now -> now.gateways()
                 .connections());
         gauge("carabiner.sockets", "Open WebSockets", now -> now.gateways().sockets());
+        gauge(
+                "carabiner.unsent.bytes",
+                "Memory of the responses and events that wait for their readers",
+                now -> now.gateways().unsentBytes());
     }
 
     void set(MemberStats member, GatewayGauges gateways) {

@@ -55,6 +55,26 @@ public final class Channels {
         }
     }
 
+    /**
+     * Ends a connection at once with a reset, and so frees all that it has not sent, also in the
+     * operating system. It bypasses all handlers: that of TLS would first wait seconds to send its
+     * alert. May be called on any thread.
+     */
+    public static void cut(Channel channel) {
+        Runnable cut = () -> {
+            ChannelHandlerContext first = channel.pipeline().firstContext();
+            if (channel.isOpen() && first != null) {
+                channel.config().setOption(ChannelOption.SO_LINGER, 0);
+                first.close().addListener(closed -> {});
+            }
+        };
+        if (channel.eventLoop().inEventLoop()) {
+            cut.run();
+        } else {
+            channel.eventLoop().execute(cut);
+        }
+    }
+
     /** Whether an event in the pipeline of a channel says that its server or client shuts down. */
     public static boolean isShutdown(Object event) {
         return event instanceof ShutdownEvent;

@@ -32,7 +32,7 @@ class MetricNamesTest {
                     .watch(() -> Future.succeededFuture(MemberStats.UNKNOWN))
                     .metrics()
                     .orElseThrow()
-                    .write("", new GatewayGauges(0, 0))
+                    .write("", new GatewayGauges(0, 0, 0))
                     .result()
                     .body();
         } finally {

@@ -45,7 +45,7 @@ public final class MetricSurface {
                     .watch(() -> Future.succeededFuture(stats))
                     .metrics()
                     .orElseThrow()
-                    .write("", new GatewayGauges(0, 0))
+                    .write("", new GatewayGauges(0, 0, 0))
                     .result()
                     .body());
         } finally {

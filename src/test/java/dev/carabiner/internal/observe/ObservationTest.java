@@ -62,7 +62,7 @@ final class ObservationTest {
                 .watch(() -> Future.succeededFuture(STATS))
                 .metrics()
                 .orElseThrow()
-                .write(accept, new GatewayGauges(5, 4))
+                .write(accept, new GatewayGauges(5, 4, 3))
                 .result();
     }
 
@@ -214,6 +214,7 @@ final class ObservationTest {
         assertThat(page.value("carabiner_raft_state")).isEqualTo(1);
         assertThat(page.value("carabiner_connections")).isEqualTo(5);
         assertThat(page.value("carabiner_sockets")).isEqualTo(4);
+        assertThat(page.value("carabiner_unsent_bytes")).isEqualTo(3);
         assertThat(page.value("carabiner_file_unusable", "setting", "auth.tokens"))
                 .isEqualTo(1);
         assertThat(page.value("carabiner_file_unusable", "setting", "auth.jwt.keys"))
@@ -254,7 +255,7 @@ final class ObservationTest {
                 .watch(() -> Future.succeededFuture(early))
                 .metrics()
                 .orElseThrow()
-                .write("", new GatewayGauges(0, 0))
+                .write("", new GatewayGauges(0, 0, 0))
                 .result()
                 .body();
         assertThat(Exposition.parse(body).value("carabiner_leases")).isNaN();

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.gateway.http;
 
+import dev.carabiner.internal.gateway.Exchange;
 import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
@@ -59,7 +60,8 @@ public final class CrossOrigin {
      * Answers the request if it is a preflight from an allowed origin, and returns whether it was.
      * Call {@link #put} first.
      */
-    public boolean answered(HttpServerRequest request) {
+    public boolean answered(Exchange exchange) {
+        HttpServerRequest request = exchange.request();
         boolean asks = request.method().equals(HttpMethod.OPTIONS)
                 && request.headers().contains("Origin")
                 && request.headers().contains("Access-Control-Request-Method");
@@ -67,12 +69,10 @@ public final class CrossOrigin {
             return false;
         }
         request.response()
-                .setStatusCode(204)
                 .putHeader("Access-Control-Allow-Methods", METHODS)
                 .putHeader("Access-Control-Allow-Headers", REQUEST_HEADERS)
-                .putHeader("Access-Control-Max-Age", REMEMBERED)
-                .end()
-                .onFailure(gone -> {});
+                .putHeader("Access-Control-Max-Age", REMEMBERED);
+        exchange.end(204);
         return true;
     }
 }

@@ -76,15 +76,11 @@ final class Dashboard {
         Buffer bytes = files.getOrDefault(name, Buffer.buffer());
         HttpServerResponse response = exchange.request().response();
         AnswerHeaders.putForPage(response); // Stops browsers from using an old page with a newer member.
-        response.putHeader("Content-Type", typeOf(name))
-                .putHeader("Content-Length", Integer.toString(bytes.length()))
-                .end(bytes)
-                .onFailure(Dashboard::peerGone);
+        response.putHeader("Content-Type", typeOf(name)).putHeader("Content-Length", Integer.toString(bytes.length()));
+        exchange.end(bytes);
     }
 
     private static String typeOf(String name) {
         return TYPES.getOrDefault(name.substring(name.lastIndexOf('.') + 1), "application/octet-stream");
     }
-
-    private static void peerGone(Throwable closed) {}
 }

@@ -71,8 +71,7 @@ public final class MetricsEndpoint {
         response.putHeader("Content-Type", text.contentType())
                 .putHeader("Content-Length", Integer.toString(bytes.length()))
                 .putHeader("Cache-Control", "no-store")
-                .putHeader("X-Content-Type-Options", "nosniff")
-                .end(bytes)
-                .onFailure(gone -> {});
+                .putHeader("X-Content-Type-Options", "nosniff");
+        exchange.end(bytes);
     }
 }

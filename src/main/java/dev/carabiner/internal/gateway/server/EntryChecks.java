@@ -11,6 +11,7 @@ import dev.carabiner.internal.gateway.Exchange;
 import dev.carabiner.internal.gateway.GatewayObserver;
 import dev.carabiner.internal.gateway.RawTarget;
 import dev.carabiner.internal.gateway.RequestAuthenticator;
+import dev.carabiner.internal.gateway.ResponseBudget;
 import dev.carabiner.internal.gateway.Sender;
 import dev.carabiner.internal.gateway.TrustedProxies;
 import dev.carabiner.internal.gateway.http.AnswerHeaders;
@@ -70,6 +71,7 @@ final class EntryChecks {
     private final CrossOrigin crossOrigin;
     private final HostOriginCheck origins;
     private final ClientRates rates;
+    private final ResponseBudget budget;
     private final GatewayObserver observer;
     private final RequestAuthenticator authenticator;
     /** The connections of the member's own server; empty in the server of an application. */
@@ -78,6 +80,7 @@ final class EntryChecks {
     EntryChecks(
             GatewaySettings settings,
             ClientRates rates,
+            ResponseBudget budget,
             GatewayObserver observer,
             RequestAuthenticator authenticator,
             Optional<ConnectionLimiter> own) {
@@ -86,6 +89,7 @@ final class EntryChecks {
         this.crossOrigin = new CrossOrigin(guard.origins());
         this.origins = new HostOriginCheck(settings.host(), guard);
         this.rates = rates;
+        this.budget = budget;
         this.observer = observer;
         this.authenticator = authenticator;
         this.own = own;
@@ -105,8 +109,8 @@ final class EntryChecks {
     }
 
     /** Adds the answer to paths that no route has taken. Call this after all routes are added. */
-    static void mountEnd(Router router) {
-        router.route().handler(context -> new Exchange(context.request(), Map.of()).fail(unknown(context)));
+    void mountEnd(Router router) {
+        router.route().handler(context -> exchange(context.request()).fail(unknown(context)));
     }
 
     private static OperationFailure unknown(RoutingContext context) {
@@ -136,7 +140,7 @@ final class EntryChecks {
             if (!isForPrograms(request, mount, uri)) {
                 origins.check(headers(request), client);
             }
-            if (crossOrigin.answered(request)) {
+            if (crossOrigin.answered(exchange(request))) {
                 return;
             }
             String base = client.prefix() + mount;
@@ -155,10 +159,10 @@ final class EntryChecks {
                         ? authenticator.anonymous(client)
                         : authenticator.senderOf(context, target, client, rates);
                 RequestAuthenticator.refuseInQuery(target.query());
-                AdmittedRequest.admit(context, target, client, sender, base, rates);
+                AdmittedRequest.admit(context, target, client, sender, base, rates, budget);
             };
         } catch (RuntimeException refused) {
-            new Exchange(request, Map.of()).fail(refused);
+            exchange(request).fail(refused);
             return;
         }
         if (prepared.isComplete()) {
@@ -169,7 +173,7 @@ final class EntryChecks {
     }
 
     /** Holds the request and its body back while the key of its token is fetched. */
-    private static void admitLater(RoutingContext context, Runnable admission, Future<Void> prepared) {
+    private void admitLater(RoutingContext context, Runnable admission, Future<Void> prepared) {
         HttpServerRequest request = context.request();
         boolean pauses = !request.isEnded();
         if (pauses) {
@@ -185,11 +189,11 @@ final class EntryChecks {
         });
     }
 
-    private static void admit(RoutingContext context, Runnable admission) {
+    private void admit(RoutingContext context, Runnable admission) {
         try {
             admission.run();
         } catch (RuntimeException refused) {
-            new Exchange(context.request(), Map.of()).fail(refused);
+            exchange(context.request()).fail(refused);
             return;
         }
         context.next();
@@ -278,12 +282,13 @@ final class EntryChecks {
         return mount.endsWith("/") ? mount.substring(0, mount.length() - 1) : mount;
     }
 
-    private static void redirect(HttpServerRequest request, String target) {
-        request.response()
-                .setStatusCode(308)
-                .putHeader("Location", target)
-                .end()
-                .onFailure(gone -> {});
+    private void redirect(HttpServerRequest request, String target) {
+        request.response().putHeader("Location", target);
+        exchange(request).end(308);
+    }
+
+    private Exchange exchange(HttpServerRequest request) {
+        return new Exchange(request, Map.of(), budget);
     }
 
     /**
@@ -299,7 +304,7 @@ final class EntryChecks {
 
     private void refuseUnseen(RoutingContext context) {
         HttpServerRequest request = context.request();
-        Exchange exchange = new Exchange(request, Map.of());
+        Exchange exchange = exchange(request);
         if (AdmittedRequest.isAdmitted(context)) {
             exchange.fail(new IllegalStateException("the router failed", context.failure()));
             return;
@@ -331,7 +336,7 @@ final class EntryChecks {
         AnswerHeaders.put(request.response());
         // The server closes the connection after this answer, because it cannot know where the next
         // request would begin.
-        Exchange exchange = new Exchange(request, Map.of());
+        Exchange exchange = exchange(request);
         if (cause instanceof TooLongHttpHeaderException) {
             exchange.fail(headersTooLarge());
         } else if (cause instanceof TooLongHttpLineException) {

@@ -25,7 +25,7 @@ record GatewayRouter(
         routes.mount(router);
         WebSocketGateway.mount(router, gateways::webSocket);
         BridgeGateway.mount(router, gateways::webSocket);
-        EntryChecks.mountEnd(router);
+        checks.mountEnd(router);
         return router;
     }
 }

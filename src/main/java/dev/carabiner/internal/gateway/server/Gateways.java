@@ -4,6 +4,7 @@ import dev.carabiner.Identity;
 import dev.carabiner.internal.gateway.GatewayInstrumentation;
 import dev.carabiner.internal.gateway.Readiness;
 import dev.carabiner.internal.gateway.RequestAuthenticator;
+import dev.carabiner.internal.gateway.ResponseBudget;
 import dev.carabiner.internal.gateway.ws.SocketTimeouts;
 import dev.carabiner.internal.operations.Operations;
 import dev.carabiner.internal.vertx.UnlistedVerticle;
@@ -37,24 +38,27 @@ public final class Gateways {
             Readiness readiness,
             GatewaySettings settings,
             GatewayInstrumentation watch) {
-        return open(vertx, operations, readiness, settings, SocketTimeouts.DEFAULT, watch);
+        return open(
+                vertx,
+                operations,
+                readiness,
+                settings,
+                SocketTimeouts.DEFAULT,
+                watch,
+                ResponseBudget.ofHeap(watch.observer()));
     }
 
     static Future<Gateways> open(
-            Vertx vertx, Operations operations, Readiness readiness, GatewaySettings settings, SocketTimeouts times) {
-        return open(vertx, operations, readiness, settings, times, GatewayInstrumentation.NONE);
-    }
-
-    private static Future<Gateways> open(
             Vertx vertx,
             Operations operations,
             Readiness readiness,
             GatewaySettings settings,
             SocketTimeouts times,
-            GatewayInstrumentation watch) {
+            GatewayInstrumentation watch,
+            ResponseBudget budget) {
         // Use a verticle, so that Vert.x stops it before it closes its server. In the other order,
         // sockets that this member closes would look like sockets closed by their clients.
-        GatewaysVerticle verticle = new GatewaysVerticle(operations, readiness, settings, times, watch);
+        GatewaysVerticle verticle = new GatewaysVerticle(operations, readiness, settings, times, watch, budget);
         return UnlistedVerticle.deploy(vertx, verticle).map(deployment -> new Gateways(deployment, verticle));
     }
 

@@ -12,6 +12,7 @@ import dev.carabiner.internal.gateway.GatewayObserver;
 import dev.carabiner.internal.gateway.ObservedOperations;
 import dev.carabiner.internal.gateway.Readiness;
 import dev.carabiner.internal.gateway.RequestAuthenticator;
+import dev.carabiner.internal.gateway.ResponseBudget;
 import dev.carabiner.internal.gateway.eventbus.EventBusGateway;
 import dev.carabiner.internal.gateway.http.Contract;
 import dev.carabiner.internal.gateway.http.GatewaySecurity;
@@ -58,6 +59,7 @@ final class GatewaysVerticle extends VerticleBase {
     private final GatewayInstrumentation watch;
     private final ConnectionLimiter limiter;
     private final ClientRates rates;
+    private final ResponseBudget budget;
     private final WebGateways web;
 
     // Written once, when the verticle starts.
@@ -81,14 +83,16 @@ final class GatewaysVerticle extends VerticleBase {
             Readiness readiness,
             GatewaySettings settings,
             SocketTimeouts times,
-            GatewayInstrumentation watch) {
+            GatewayInstrumentation watch,
+            ResponseBudget budget) {
+        this.budget = budget;
         this.watch = watch;
         this.operations = operations;
         this.readiness = readiness;
         this.settings = settings;
         this.limiter = new ConnectionLimiter(settings.connections());
         this.rates = new ClientRates(settings.rate(), settings.subjectRate());
-        this.web = new WebGateways(settings, times, rates, observed(Gateway.HTTP), observed(Gateway.WEBSOCKET));
+        this.web = new WebGateways(settings, times, rates, budget, observed(Gateway.HTTP), observed(Gateway.WEBSOCKET));
     }
 
     OptionalInt actualPort() {
@@ -111,7 +115,8 @@ final class GatewaysVerticle extends VerticleBase {
     /** Runs on a worker: it reads the contract from the jar, and loads hundreds of classes. */
     private OwnRoutes buildRoutes(Authenticator authenticator) {
         Optional<MetricsEndpoint> metrics = watch.metrics()
-                .map(page -> new MetricsEndpoint(page, () -> new GatewayGauges(limiter.open(), web.openSockets())));
+                .map(page -> new MetricsEndpoint(
+                        page, () -> new GatewayGauges(limiter.open(), web.openSockets(), budget.usedBytes())));
         GatewayRouter router = new GatewayRouter(vertx, Contract.load(), web, new Health(readiness), metrics);
         routers = new Routers(router, authenticator);
         EntryChecks checks = checks(new RequestAuthenticator(authenticator), Optional.of(limiter));
@@ -144,7 +149,7 @@ final class GatewaysVerticle extends VerticleBase {
     }
 
     private EntryChecks checks(RequestAuthenticator authenticator, Optional<ConnectionLimiter> own) {
-        return new EntryChecks(settings, rates, watch.observer(), authenticator, own);
+        return new EntryChecks(settings, rates, budget, watch.observer(), authenticator, own);
     }
 
     @Override

@@ -4,9 +4,11 @@ import dev.carabiner.internal.gateway.ClientRates;
 import dev.carabiner.internal.gateway.ConnectionLimiter;
 import dev.carabiner.internal.gateway.ObservedOperations;
 import dev.carabiner.internal.gateway.OpenCount;
+import dev.carabiner.internal.gateway.ResponseBudget;
 import dev.carabiner.internal.gateway.http.BodyReader;
 import dev.carabiner.internal.gateway.http.HttpGateway;
 import dev.carabiner.internal.gateway.ws.BacklogBudget;
+import dev.carabiner.internal.gateway.ws.EventHandover;
 import dev.carabiner.internal.gateway.ws.SocketLimits;
 import dev.carabiner.internal.gateway.ws.SocketTimeouts;
 import dev.carabiner.internal.gateway.ws.WebSocketGateway;
@@ -50,12 +52,14 @@ final class WebGateways {
             GatewaySettings settings,
             SocketTimeouts times,
             ClientRates rates,
+            ResponseBudget budget,
             ObservedOperations http,
             ObservedOperations webSocket) {
         this.settings = settings;
         this.http = http;
         this.webSocket = webSocket;
-        this.limits = new SocketLimits(settings.frame(), times, rates, BacklogBudget.ofHeap());
+        this.limits = new SocketLimits(
+                settings.frame(), times, rates, BacklogBudget.ofHeap(), budget, EventHandover.ofHeap());
         this.requests = new OpenCount("requests", settings.connections());
         this.sockets = new OpenCount("sockets", settings.connections());
     }

@@ -1,6 +1,7 @@
 package dev.carabiner.internal.gateway.ws;
 
 import dev.carabiner.internal.gateway.ClientRates;
+import dev.carabiner.internal.gateway.ResponseBudget;
 
 /**
  * The limits that apply to every socket.
@@ -9,5 +10,13 @@ import dev.carabiner.internal.gateway.ClientRates;
  * @param times the timeouts for its client
  * @param rates how many requests its client may make, over all its connections together
  * @param backlogs how much all sockets together may read ahead
+ * @param responses how much all connections together may leave unread
+ * @param events how many events may be on their way to all sockets together
  */
-public record SocketLimits(int maxFrame, SocketTimeouts times, ClientRates rates, BacklogBudget backlogs) {}
+public record SocketLimits(
+        int maxFrame,
+        SocketTimeouts times,
+        ClientRates rates,
+        BacklogBudget backlogs,
+        ResponseBudget responses,
+        EventHandover events) {}

@@ -1,6 +1,9 @@
 package dev.carabiner.internal.gateway.ws;
 
+import dev.carabiner.internal.gateway.UnsentBytes;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.Channel;
+import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.ServerWebSocket;
 import java.io.IOException;
@@ -10,11 +13,12 @@ import java.time.Duration;
 /**
  * Writes to one socket, and tracks whether the client keeps up. While the write queue is full, the
  * socket is not read, so a client that sends requests without reading the responses slows itself
- * down. Owned by the event loop of its socket.
+ * down. The queue counts against the budget of all connections. Owned by the event loop of its
+ * socket.
  */
 final class SocketOutput {
     /** The size of the write queue above which reading pauses, until half of this size is left. */
-    private static final long PAUSE_LIMIT = 64 << 10;
+    private static final int PAUSE_LIMIT = 64 << 10;
     /**
      * The size of the write queue above which the next message closes the connection. It is far
      * above the size that pauses reading, because events and the responses to earlier requests are
@@ -26,6 +30,8 @@ final class SocketOutput {
     private final Channel channel;
     private final ReadBackpressure backpressure;
     private final Runnable onRoom;
+    private final UnsentBytes unsent;
+    private final int pieceLimit;
     /**
      * Counted here: Vert.x checks the socket's own limit only after handling everything that it
      * read at once.
@@ -46,12 +52,21 @@ final class SocketOutput {
      * @param channel the channel of the socket
      * @param backpressure is held while the queue is full
      * @param onRoom runs when the queue is no longer full
+     * @param evict closes the socket as one of the slowest readers; runs on any thread
      */
-    SocketOutput(ServerWebSocket socket, Channel channel, ReadBackpressure backpressure, Runnable onRoom) {
+    SocketOutput(
+            ServerWebSocket socket,
+            Channel channel,
+            SocketLimits limits,
+            ReadBackpressure backpressure,
+            Runnable onRoom,
+            Runnable evict) {
         this.socket = socket;
         this.channel = channel;
         this.backpressure = backpressure;
         this.onRoom = onRoom;
+        this.unsent = limits.responses().open(evict);
+        this.pieceLimit = Math.min(limits.maxFrame(), UnsentBytes.PIECE_LIMIT);
     }
 
     /** Queues a message. Returns false, and queues nothing, if too much is queued already. */
@@ -62,9 +77,12 @@ final class SocketOutput {
         if (queued > CLOSE_LIMIT) {
             return false;
         }
-        int size = message.length();
-        queued += size;
-        socket.writeTextMessage(message).onComplete(done -> onWritten(size)).onFailure(this::onWriteFailure);
+        int size = ByteBufUtil.utf8Bytes(message);
+        if (size <= pieceLimit) {
+            count(socket.writeTextMessage(message), size);
+        } else {
+            TextPieces.split(message, pieceLimit, (piece, bytes) -> count(socket.writeFrame(piece), bytes));
+        }
         if (!full && queued > PAUSE_LIMIT) {
             full = true;
             fullSinceNanos = congested ? fullSinceNanos : System.nanoTime();
@@ -73,8 +91,15 @@ final class SocketOutput {
         return true;
     }
 
+    private void count(Future<Void> write, int size) {
+        queued += size;
+        unsent.queued(size);
+        write.onComplete(done -> onWritten(size)).onFailure(this::onWriteFailure);
+    }
+
     private void onWritten(int size) {
         queued -= size;
+        unsent.written(size);
         if (full && queued <= PAUSE_LIMIT / 2) {
             full = false;
             backpressure.release(ReadBackpressure.Reason.RESPONSES_UNREAD);
@@ -92,10 +117,28 @@ final class SocketOutput {
             fullSinceNanos = full ? fullSinceNanos : System.nanoTime();
             backpressure.hold(ReadBackpressure.Reason.PONGS_UNREAD);
             socket.drainHandler(drained -> {
-                congested = false;
+                forgetPongs();
                 backpressure.release(ReadBackpressure.Reason.PONGS_UNREAD);
             });
+            unsent.queued(PAUSE_LIMIT); // About as much as a full channel holds.
         }
+    }
+
+    private void forgetPongs() {
+        if (congested) {
+            congested = false;
+            unsent.written(PAUSE_LIMIT);
+        }
+    }
+
+    /** Tells the budget of writes that linger. Called several times a second. */
+    void reportUnsent() {
+        unsent.report();
+    }
+
+    /** Notes that the connection is gone. Its pending writes fail by themselves. */
+    void onClosed() {
+        forgetPongs();
     }
 
     void ping() {

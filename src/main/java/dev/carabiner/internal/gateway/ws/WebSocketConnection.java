@@ -16,6 +16,7 @@ import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RenewalsAndReleases;
 import dev.carabiner.internal.protocol.RequestFrame;
 import dev.carabiner.internal.vertx.Channels;
+import dev.carabiner.internal.vertx.Contexts;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.websocketx.CorruptedWebSocketFrameException;
 import io.vertx.core.Context;
@@ -102,9 +103,15 @@ final class WebSocketConnection {
         this.backpressure = new ReadBackpressure(socket::pause, this::resume);
         this.inFlight = new InFlightLimit(backpressure);
         this.intake = new SocketIntake(subprotocol, principal, limits, backpressure, new IntakeOutlet());
-        this.output = new SocketOutput(socket, channel, backpressure, intake::onRoom);
+        this.output = new SocketOutput(
+                socket,
+                channel,
+                limits,
+                backpressure,
+                intake::onRoom,
+                () -> Contexts.emit(context, this, WebSocketConnection::evict));
         this.principal = principal;
-        principal.start((event, data) -> context.runOnContext(ignored -> sendEvent(event, data)));
+        principal.start((event, data) -> limits.events().pass(context, event, () -> sendEvent(event, data)));
         Channels.joinWrites(channel);
         socket.frameHandler(this::onFrame);
         socket.exceptionHandler(this::onException);
@@ -132,12 +139,14 @@ final class WebSocketConnection {
             boolean moved = Short.valueOf(MOVED).equals(socket.closeStatusCode());
             boolean notByClient = moved || broken || output.isBroken() || TlsTruncation.isTruncated(channel);
             end(notByClient ? Close.BY_SERVER : Close.BY_CLIENT);
+            output.onClosed();
             action.run();
         });
     }
 
     /** Checks the timeouts of the client; called several times a second. */
     void tick(long nowNanos) {
+        output.reportUnsent();
         if (!closed) {
             principal
                     .reasonToClose(times.auth(), nowNanos)
@@ -324,6 +333,9 @@ final class WebSocketConnection {
     }
 
     private void succeed(Subprotocol.Request request, JsonObject result) {
+        if (closed) {
+            return; // Encoding a large document would delay other sockets for nothing.
+        }
         Optional<String> response;
         try {
             response = request.encoder().success(result);
@@ -359,6 +371,12 @@ final class WebSocketConnection {
             end(Close.BY_SERVER);
             output.sendClose(code, reason);
         }
+    }
+
+    /** Frees the memory of a slow reader. Its session ends first, so that it keeps its leases. */
+    private void evict() {
+        end(Close.BY_SERVER);
+        Channels.cut(channel);
     }
 
     private void end(Close cause) {

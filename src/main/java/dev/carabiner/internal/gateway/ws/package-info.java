@@ -17,7 +17,7 @@
  *   <li>No browser message over the bridge ever reaches the event bus. The bridge is only another
  *       {@link Subprotocol}, and {@link WebSocketConnection} authenticates the callers of both.
  *   <li>A session is closed {@code BY_CLIENT} only after a close frame or an end of stream that the
- *       client sent; in TLS, the end of stream needs a {@code close_notify}. Silence, a full queue,
+ *       client sent; in TLS, the end of stream needs a {@code close_notify}. Silence, slow reading,
  *       a broken connection, a stop of this member and the close code 4000 are {@code BY_SERVER}:
  *       the client may still be at work, and must keep its leases.
  *   <li>A client that is disconnected with 1001 has a response to each request, except its waits

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.gateway.Await;
+import dev.carabiner.internal.gateway.GatewayInstrumentation;
+import dev.carabiner.internal.gateway.GatewayObserver;
 import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.Readiness;
+import dev.carabiner.internal.gateway.ResponseBudget;
 import dev.carabiner.internal.gateway.ScriptedOperations;
 import dev.carabiner.internal.gateway.ws.SocketTimeouts;
 import io.vertx.core.Future;
@@ -25,8 +28,24 @@ public final class ScriptedGateways {
     public static Gateways open(
             Vertx vertx, ScriptedOperations operations, GatewaySettings settings, SocketTimeouts times)
             throws Exception {
+        return open(vertx, operations, settings, times, ResponseBudget.ofHeap(GatewayObserver.NONE));
+    }
+
+    static Gateways open(
+            Vertx vertx,
+            ScriptedOperations operations,
+            GatewaySettings settings,
+            SocketTimeouts times,
+            ResponseBudget budget)
+            throws Exception {
         Gateways gateways = Await.result(Gateways.open(
-                vertx, operations, () -> Future.succeededFuture(Readiness.Verdict.READY), settings, times));
+                vertx,
+                operations,
+                () -> Future.succeededFuture(Readiness.Verdict.READY),
+                settings,
+                times,
+                GatewayInstrumentation.NONE,
+                budget));
         operations.sessions.clear(); // Forget the session of the event bus.
         return gateways;
     }

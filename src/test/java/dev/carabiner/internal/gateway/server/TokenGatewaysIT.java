@@ -6,9 +6,12 @@ import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.access.NewToken;
 import dev.carabiner.internal.gateway.Await;
+import dev.carabiner.internal.gateway.GatewayInstrumentation;
+import dev.carabiner.internal.gateway.GatewayObserver;
 import dev.carabiner.internal.gateway.RawPeer;
 import dev.carabiner.internal.gateway.RawPeer.Response;
 import dev.carabiner.internal.gateway.Readiness;
+import dev.carabiner.internal.gateway.ResponseBudget;
 import dev.carabiner.internal.gateway.ScriptedOperations;
 import dev.carabiner.internal.gateway.ws.SocketTimeouts;
 import dev.carabiner.internal.operations.Session.Close;
@@ -89,7 +92,14 @@ class TokenGatewaysIT {
                 TestGatewaySettings.withAuth(
                         TestGatewaySettings.of("127.0.0.1", 0, 1, 65_536, 65_536, 100), options.auth()),
                 rate);
-        return Gateways.open(on, operations, () -> Future.succeededFuture(Readiness.Verdict.READY), settings, times);
+        return Gateways.open(
+                on,
+                operations,
+                () -> Future.succeededFuture(Readiness.Verdict.READY),
+                settings,
+                times,
+                GatewayInstrumentation.NONE,
+                ResponseBudget.ofHeap(GatewayObserver.NONE));
     }
 
     @Test

@@ -6,7 +6,9 @@ import dev.carabiner.internal.access.Authenticator;
 import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.gateway.ClientRates;
 import dev.carabiner.internal.gateway.ClientSide;
+import dev.carabiner.internal.gateway.GatewayObserver;
 import dev.carabiner.internal.gateway.RequestAuthenticator;
+import dev.carabiner.internal.gateway.ResponseBudget;
 import dev.carabiner.internal.gateway.Sender;
 import dev.carabiner.internal.operations.Session;
 import dev.carabiner.ordering.CongestedQueue;
@@ -36,8 +38,13 @@ public final class SocketQueue implements SocketIntake.Outlet {
     }
 
     private List<LeaseOp> drain(OptionalInt rate, List<LeaseOp> arrivals) {
-        SocketLimits limits =
-                new SocketLimits(65_536, SocketTimeouts.DEFAULT, new ClientRates(rate, rate), BacklogBudget.ofHeap());
+        SocketLimits limits = new SocketLimits(
+                65_536,
+                SocketTimeouts.DEFAULT,
+                new ClientRates(rate, rate),
+                BacklogBudget.ofHeap(),
+                ResponseBudget.ofHeap(GatewayObserver.NONE),
+                EventHandover.ofHeap());
         SocketIntake intake = new SocketIntake(
                 JsonFrames.plain(), principal(), limits, new ReadBackpressure(() -> {}, () -> {}), this);
         hasRoom = rate.isPresent();
