@@ -1,12 +1,15 @@
 package dev.carabiner.live;
 
+import dev.carabiner.SlowDisk;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Causes the faults that a cluster survives only with data directories. */
+/** Causes the faults that need data directories. */
 final class DirectoryFaults {
+    private static final int[] SYNC_MILLIS = {300, 900, 3_000};
+
     private DirectoryFaults() {}
 
     /** Kills all members, or a majority of the voters and any others, or any members. */
@@ -29,6 +32,15 @@ final class DirectoryFaults {
             count++;
         }
         return count;
+    }
+
+    /** Delays each sync of one voter, mostly the leader, for long enough that the others react. */
+    static Blow slow(Arena arena) {
+        LiveMember victim = arena.chance() ? arena.leader() : arena.voter();
+        int millis = SYNC_MILLIS[arena.random().nextInt(SYNC_MILLIS.length)];
+        SlowDisk disk = SlowDisk.of(victim.pid(), Duration.ofMillis(millis));
+        String what = "syncs of " + millis + " ms at " + arena.withRole(victim);
+        return new Blow(what, Set.of(), Set.of(), arena.between(10, 20), disk::close);
     }
 
     static Blow delete(Arena arena) {

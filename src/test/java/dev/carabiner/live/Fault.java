@@ -1,6 +1,7 @@
 package dev.carabiner.live;
 
 import com.google.errorprone.annotations.Immutable;
+import dev.carabiner.SlowDisk;
 
 /** A kind of fault. */
 enum Fault {
@@ -28,7 +29,8 @@ enum Fault {
     DRAIN_AND_KILL("kill -9 while another drains", 5, false, Combined::drainAndKill),
     KILL_SUBSET("kill -9 of any subset at once", 3, false, DirectoryFaults::killSubset),
     DELETE_DIRECTORY("one data directory deleted", 3, false, DirectoryFaults::delete),
-    DAMAGE_FILE("one journal damaged", 3, false, DirectoryFaults::damage);
+    DAMAGE_FILE("one journal damaged", 3, false, DirectoryFaults::damage),
+    SLOW_DISK("one disk slow", 3, false, DirectoryFaults::slow);
 
     /** Causes the fault, and describes what it did. */
     @Immutable
@@ -54,13 +56,14 @@ enum Fault {
     }
 
     boolean needsDirectories() {
-        return this == KILL_SUBSET || this == DELETE_DIRECTORY || this == DAMAGE_FILE;
+        return this == KILL_SUBSET || this == DELETE_DIRECTORY || this == DAMAGE_FILE || this == SLOW_DISK;
     }
 
     /** Whether this fault can be caused in such a cluster. */
     boolean fits(LiveCluster cluster) {
         return cluster.members().size() >= members
-                && (!cuts || cluster.network().canCut());
+                && (!cuts || cluster.network().canCut())
+                && (this != SLOW_DISK || SlowDisk.isPossible());
     }
 
     /** Causes the fault; returns once it has taken effect. */

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -138,6 +139,11 @@ final class LiveMember {
             Thread.currentThread().interrupt();
             return false;
         }
+    }
+
+    /** The id of the current or latest process. */
+    long pid() {
+        return Objects.requireNonNull(process, "not started").pid();
     }
 
     void pause() {

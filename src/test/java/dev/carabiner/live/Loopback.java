@@ -25,6 +25,16 @@ record Loopback(String why) implements Network {
     }
 
     @Override
+    public boolean canLose() {
+        return false;
+    }
+
+    @Override
+    public void lose(int from, int to, int percent) {
+        throw new UnsupportedOperationException("loopback loses nothing");
+    }
+
+    @Override
     public void unplug(int member) {
         throw new UnsupportedOperationException("loopback cannot be cut");
     }

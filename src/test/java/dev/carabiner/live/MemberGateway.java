@@ -54,6 +54,15 @@ final class MemberGateway {
         }
     }
 
+    /** The text of a member's metrics; empty if it does not send them. */
+    Optional<String> metrics(MemberAddress member) {
+        return client.sendAsync(request(member, "/metrics").GET().build(), HttpResponse.BodyHandlers.ofString())
+                .handle((response, failure) -> Optional.ofNullable(response))
+                .join()
+                .filter(response -> response.statusCode() == 200)
+                .map(HttpResponse::body);
+    }
+
     /** Asks for a lock. The future never fails. */
     CompletableFuture<Answer> acquire(MemberAddress member, String lock, JsonObject args) {
         return post(member, lock, "acquire", args);

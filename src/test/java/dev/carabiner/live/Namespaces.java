@@ -100,6 +100,24 @@ final class Namespaces implements Network {
     }
 
     @Override
+    public boolean canLose() {
+        return Command.attempt("ip", "netns", "exec", name(0), "nft", "--check", lossRule(1, 1))
+                .succeeded();
+    }
+
+    @Override
+    public void lose(int from, int to, int percent) {
+        Command.run("ip", "netns", "exec", name(to), "nft", lossRule(from, percent));
+        undo.push(() -> Command.run("ip", "netns", "exec", name(to), "nft", "flush table ip loss"));
+    }
+
+    /** The receiver drops the packets, because the sender's TCP would learn of a drop at once. */
+    private String lossRule(int from, int percent) {
+        return "add table ip loss; add chain ip loss arrivals { type filter hook input priority 0; };"
+                + " add rule ip loss arrivals ip saddr " + host(from) + " numgen random mod 100 < " + percent + " drop";
+    }
+
+    @Override
     public void unplug(int member) {
         Command.run("ip", "-n", name(member), "link", "set", "eth0", "down");
         undo.push(() -> Command.run("ip", "-n", name(member), "link", "set", "eth0", "up"));

@@ -19,10 +19,16 @@ interface Network extends AutoCloseable {
     /** Drops everything that one member sends to another. */
     void cut(int from, int to);
 
+    /** Whether a share of the packets can be dropped. */
+    boolean canLose();
+
+    /** Drops this share of the packets that one member sends to another, at random. */
+    void lose(int from, int to, int percent);
+
     /** Takes a member off the network, so that its clients do not reach it either. */
     void unplug(int member);
 
-    /** Undoes all cuts. */
+    /** Undoes all cuts and losses. */
     void heal();
 
     /** One line for people. */
