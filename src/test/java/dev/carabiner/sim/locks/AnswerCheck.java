@@ -20,7 +20,7 @@ public final class AnswerCheck implements LockCheck {
 
     @Override
     public Optional<String> violation(LockHistory history) {
-        return GrantAnswers.of(history).all().stream()
+        return history.answers().all().stream()
                 .filter(told -> !stood(history, told))
                 .findFirst()
                 .map(told -> told.said().owner() + " answered " + told.said().reply() + " to "

@@ -65,7 +65,7 @@ public final class EndedCheck implements LockCheck {
                 endable.add(call.key);
             }
         }
-        GrantAnswers answers = GrantAnswers.of(history);
+        GrantAnswers answers = history.answers();
         for (List<Stand> stands : history.stands()) {
             for (int i = 1; i < stands.size(); i++) {
                 Stand before = stands.get(i - 1);

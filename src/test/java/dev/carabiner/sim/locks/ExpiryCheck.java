@@ -28,7 +28,7 @@ public final class ExpiryCheck implements LockCheck {
 
     @Override
     public Optional<String> violation(LockHistory history) {
-        GrantAnswers answers = GrantAnswers.of(history);
+        GrantAnswers answers = history.answers();
         Map<Grant, Term> terms = terms(answers);
         Map<LeaseKey, List<Asked>> commands = history.commandsByKey();
         for (List<Stand> stands : history.stands()) {

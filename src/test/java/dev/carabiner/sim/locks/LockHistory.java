@@ -64,6 +64,7 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
     private final List<Long> begunAnew = new ArrayList<>();
     private final List<List<Stand>> stands = new ArrayList<>();
     private @Nullable List<Asked> breaks;
+    private @Nullable GrantAnswers answers;
 
     /** An answer as an owner sent it. */
     public record Said(String owner, AttemptId to, LockReply reply, long atNanos) {}
@@ -379,6 +380,14 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
 
     public List<Said> said() {
         return said;
+    }
+
+    /** The answers that told of grants. Call this only when the run is over. */
+    GrantAnswers answers() {
+        if (answers == null) {
+            answers = GrantAnswers.of(this);
+        }
+        return answers;
     }
 
     /** When an owner first sent word that this wait has ended. */

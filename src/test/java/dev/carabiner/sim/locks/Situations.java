@@ -3,13 +3,16 @@ package dev.carabiner.sim.locks;
 import static dev.carabiner.sim.locks.HolderLife.NEVER;
 
 import dev.carabiner.internal.lock.rules.HeldLease;
+import dev.carabiner.internal.values.GrantId;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
-/** Counts what a history has of sets, minimum holds and downgrades, to show that the checks had work. */
+/** Counts what a history has of the rarer features of locks, to show that the checks had work. */
 public final class Situations {
     /** What the runs of one build must reach. */
     public enum Situation {
@@ -32,6 +35,9 @@ public final class Situations {
         RENEWED_IN_PLACE_OF_KEPT,
         DOWNGRADE_OF_A_HOLDER,
         DOWNGRADE_LETS_READERS_IN,
+        RENEWED_BEYOND_A_CHECKPOINT,
+        CRASH_AFTER_A_LATE_RENEWAL,
+        CHECKPOINT_OVER_A_CRASH,
         SHARDS_SPREAD,
         SHARDS_GATHERED
     }
@@ -56,6 +62,7 @@ public final class Situations {
         kept.forEach(all::countKept);
         history.works().forEach(all::countWork);
         all.countDowngrades();
+        history.stands().forEach(all::countCheckpoints);
         return all.counts;
     }
 
@@ -140,6 +147,28 @@ public final class Situations {
         count(
                 Situation.DOWNGRADE_OF_A_HOLDER,
                 demand.calls(work.key(), Call.Kind.DOWNGRADE).anyMatch(call -> call.heard(Outcome.OK)));
+    }
+
+    private void countCheckpoints(List<Stand> stands) {
+        Set<GrantId> renewedLate = new HashSet<>();
+        for (int i = 1; i < stands.size(); i++) {
+            Stand before = stands.get(i - 1);
+            Stand stand = stands.get(i);
+            boolean crash = stand.epoch() != before.epoch() && !history.isOrderly(before, stand);
+            for (HeldLease lease : stand.all()) {
+                long was = before.same(lease).map(HeldLease::checkpointMillis).orElse(0L);
+                boolean extended = was > 0
+                        && !stand.isRaised()
+                        && !lease.isInMinimumHold()
+                        && (lease.checkpointMillis() == 0 || lease.checkpointMillis() > was);
+                count(Situation.RENEWED_BEYOND_A_CHECKPOINT, extended);
+                count(Situation.CHECKPOINT_OVER_A_CRASH, crash && was > 0);
+                count(Situation.CRASH_AFTER_A_LATE_RENEWAL, crash && was == 0 && renewedLate.contains(lease.id()));
+                if (extended) {
+                    renewedLate.add(lease.id());
+                }
+            }
+        }
     }
 
     private void countDowngrades() {

@@ -60,7 +60,7 @@ public final class TruthCheck implements LockCheck {
             // No client holds a grant of which no owner has told.
             case "lost" ->
                 isFreeAt(stands, call)
-                        || leases.anyMatch(lease -> GrantAnswers.of(history).of(lease).stream()
+                        || leases.anyMatch(lease -> history.answers().of(lease).stream()
                                 .allMatch(told -> told.said().atNanos() >= call.sentNanos));
             case "conflict" ->
                 atOnce(stands, stand -> stand.findInUse(call.key)

@@ -108,6 +108,15 @@ class MutantsTest {
     }
 
     @Test
+    void earlyExpiryAfterACheckpoint_isCaughtWithinFiftySeeds() {
+        try (MutantCompiler compiler = new MutantCompiler()) {
+            assertThat(MutantHunt.hunt(compiler.compile(RestartMutants.STALE_CHECKPOINT), 50))
+                    .hasValueSatisfying(
+                            caught -> assertThat(caught.invariants()).contains("CheckpointCheck"));
+        }
+    }
+
+    @Test
     @Tag("simulate")
     @EnabledIfSystemProperty(named = "carabiner.mutants", matches = "\\d+")
     void everyMutant_isCaught() throws IOException {

@@ -7,12 +7,14 @@ import java.util.List;
 
 /** Mutants of what keeps the state, and the time of leases, over a restart. */
 final class RestartMutants {
+    static final Mutant STALE_CHECKPOINT = Mutant.of(
+            "a renewal leaves the checkpoint",
+            "What extends a lease beyond its checkpoint is committed.",
+            failing("CheckpointsTest#extension_afterACheckpoint_isCommitted"),
+            edit("Batch", "lease.checkpointMillis() < termMillis", "false"));
+
     static final List<Mutant> ALL = List.of(
-            Mutant.of(
-                    "a renewal leaves the checkpoint",
-                    "What extends a lease beyond its checkpoint is committed.",
-                    failing("CheckpointsTest#extension_afterACheckpoint_isCommitted"),
-                    edit("Batch", "lease.checkpointMillis() < termMillis", "false")),
+            STALE_CHECKPOINT,
             Mutant.of(
                     "a claim ignores checkpoints",
                     "A new owner goes on from the checkpoint.",

@@ -11,6 +11,7 @@ import dev.carabiner.sim.locks.AnswerCheck;
 import dev.carabiner.sim.locks.BreakCheck;
 import dev.carabiner.sim.locks.Call;
 import dev.carabiner.sim.locks.CancelCheck;
+import dev.carabiner.sim.locks.CheckpointCheck;
 import dev.carabiner.sim.locks.CountCheck;
 import dev.carabiner.sim.locks.DowngradeCheck;
 import dev.carabiner.sim.locks.EarlyEndCheck;
@@ -68,6 +69,8 @@ final class LockSimulation {
      */
     private static final Duration QUIET = Duration.ofSeconds(90);
 
+    private static final int LONG_HOLDERS = 4;
+
     private static final List<LockCheck> ALWAYS = List.of(
             new TokenCheck(),
             new SingleGrantCheck(),
@@ -90,6 +93,7 @@ final class LockSimulation {
     private final SimulationCluster cluster;
     private final SimScheduler scheduler;
     private final List<SimulationClient> clients = new ArrayList<>();
+    private final List<SimulationLongHolder> longHolders = new ArrayList<>();
 
     // Owned by the simulation, which has one thread.
     private long calmNanos;
@@ -140,19 +144,29 @@ final class LockSimulation {
             clients.add(client);
             client.start();
         }
+        SimulationStorm storm = new SimulationStorm(cluster, profile, clients);
+        for (int i = 0; i < LONG_HOLDERS; i++) {
+            SimulationLongHolder holder =
+                    new SimulationLongHolder(new SimulationClient(cluster, profile, "long" + i), storm);
+            longHolders.add(holder);
+            holder.start();
+        }
         if (scheduler.chance(0.6)) {
             cluster.applications().startClient();
         }
         Future<Void> rivalsServed = cluster.applications().startRivals();
-        SimulationStorm storm = new SimulationStorm(cluster, profile, clients);
+
         storm.rage();
         calmNanos = scheduler.nowNanos();
         storm.end();
         cluster.applications().calmDown();
         serves();
         clients.forEach(SimulationClient::stop);
+        longHolders.forEach(SimulationLongHolder::stop);
         await("the last set of each rival", scheduler.nowNanos() + QUIET.toNanos(), rivalsServed::isComplete);
-        comesToRest();
+        comesToRest(longHolders.stream().map(SimulationLongHolder::key).toList());
+        longHolders.forEach(SimulationLongHolder::release);
+        comesToRest(List.of());
         return judge();
     }
 
@@ -213,10 +227,10 @@ final class LockSimulation {
         }
     }
 
-    /** Checks that without new requests no wait, no lease and no call is left. */
-    private void comesToRest() {
+    /** Checks that without new requests no wait and no call is left, and no lease but the {@code kept}. */
+    private void comesToRest(List<LeaseKey> kept) {
         long end = scheduler.nowNanos() + QUIET.toNanos();
-        while (!isAtRest()) {
+        while (!isAtRest(kept)) {
             if (scheduler.nowNanos() > end) {
                 throw new Violation(List.of("Liveness"), "no rest: " + unrest(), null);
             }
@@ -224,10 +238,10 @@ final class LockSimulation {
         }
     }
 
-    private boolean isAtRest() {
+    private boolean isAtRest(List<LeaseKey> kept) {
         return clients.stream().allMatch(SimulationClient::isIdle)
                 && serving().stream().allMatch(node -> node.underWay() == 0)
-                && leases().isEmpty();
+                && kept.containsAll(leases());
     }
 
     /**
@@ -300,6 +314,7 @@ final class LockSimulation {
         checks.add(new WorkCheck(profile.coldStartGrace(), profile.promisesExclusion()));
         checks.add(new EarlyEndCheck(profile.shutdownsOnly()));
         checks.add(new LateEndCheck());
+        checks.add(new CheckpointCheck(profile.coldStartGrace()));
         checks.add(new GraceCheck(profile.coldStartGrace()));
         if (profile.hasDirectories()) {
             checks.add(new NoSecondGraceCheck());

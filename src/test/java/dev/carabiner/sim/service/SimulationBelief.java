@@ -1,6 +1,5 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.internal.values.Grant;
 import dev.carabiner.internal.values.LeaseRequest;
 import dev.carabiner.sim.locks.Hold;
 import dev.carabiner.sim.locks.Outcome;
@@ -28,8 +27,8 @@ final class SimulationBelief {
         this.request = request;
     }
 
-    void granted(Grant grant, long sentNanos) {
-        extend(grant.token().value(), sentNanos + lessMargin(grant.waitedMillis()), grant.ttlMillis());
+    void granted(Outcome outcome, long ttlMillis, long sentNanos) {
+        extend(outcome.token(), sentNanos + lessMargin(outcome.waitedMillis()), ttlMillis);
     }
 
     void renewed(Outcome outcome, long sentNanos) {

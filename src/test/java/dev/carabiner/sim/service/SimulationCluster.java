@@ -140,6 +140,12 @@ final class SimulationCluster {
                 .findFirst();
     }
 
+    /** The member that the register of this lease names as its owner. */
+    Optional<String> ownerOf(LeaseKey key) {
+        return Optional.ofNullable(registers.get(shardOf(key)).value())
+                .flatMap(value -> ShardStateCodec.decode(value).owner());
+    }
+
     /** The members that have not been killed; some may be paused. */
     List<SimulationNode> running() {
         return List.copyOf(running);

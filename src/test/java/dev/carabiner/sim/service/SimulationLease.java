@@ -179,7 +179,7 @@ final class SimulationLease {
         Future<Grant> granted = attempt.granted;
         if (granted != null && granted.succeeded()) {
             if (stage != Stage.OVER) {
-                belief.granted(granted.result(), attempt.sentNanos);
+                belief.granted(outcome, granted.result().ttlMillis(), attempt.sentNanos);
                 token = granted.result().token().value();
                 spokenAt = Optional.of(attempt.node);
                 ttlMillis = granted.result().ttlMillis();

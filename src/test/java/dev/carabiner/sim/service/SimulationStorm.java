@@ -345,6 +345,13 @@ final class SimulationStorm {
         }
     }
 
+    /** Often crashes the owner of a lease just after a renewal that may have moved its checkpoint. */
+    void renewedLate(LeaseKey key) {
+        if (!profile.hasNone(Fault.CRASH, Fault.DEATH_AT_GRANT, Fault.POWER) && random.nextBoolean()) {
+            cluster.ownerOf(key).ifPresent(owner -> soon(owner, Duration.ofSeconds(2), this::crash));
+        }
+    }
+
     private void soon(String member, Duration most, Consumer<SimulationNode> fault) {
         scheduler.world().runAfter(scheduler.between(Duration.ZERO, most), () -> cluster.running().stream()
                 .filter(node -> storming && node.id().equals(member))
