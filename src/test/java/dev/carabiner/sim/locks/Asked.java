@@ -13,6 +13,9 @@ public final class Asked {
     public final long sentNanos;
     public final List<Arrival> arrivals = new ArrayList<>();
 
+    /** The answers that members have sent, each to one copy. */
+    final List<LockHistory.Said> answers = new ArrayList<>();
+
     /** A copy of the command that reached a member. */
     public record Arrival(String owner, long atNanos) {}
 
@@ -33,6 +36,21 @@ public final class Asked {
     /** Whether a copy reached any member before that time. */
     public boolean reachedAny(long beforeNanos) {
         return arrivals.stream().anyMatch(arrival -> arrival.atNanos() < beforeNanos);
+    }
+
+    /**
+     * Whether the step that wrote this value may have applied the command: its writer had received a
+     * copy, and not yet answered it.
+     */
+    boolean isUnansweredAt(Stand stand) {
+        int open = 0;
+        for (Arrival arrival : arrivals) {
+            open += arrival.owner().equals(stand.writer()) && arrival.atNanos() <= stand.formedNanos() ? 1 : 0;
+        }
+        for (LockHistory.Said said : answers) {
+            open -= said.owner().equals(stand.writer()) && said.atNanos() < stand.formedNanos() ? 1 : 0;
+        }
+        return open > 0;
     }
 
     /** Whether a copy reached that member before that time. */

@@ -33,7 +33,7 @@ public final class BreakCheck implements LockCheck {
                 }
                 for (HeldLease lease : stands.get(i - 1).grantedSince(stand)) {
                     long granted = grantedNanos.getOrDefault(lease.token().value(), 0L);
-                    if (history.isBroken(lease, stand)
+                    if (history.breaks().hasEnded(lease, stand)
                             && breaks.stream().noneMatch(call -> mayMean(call, lease, granted))) {
                         return Optional.of(lease.key() + " token " + lease.token() + ", granted at "
                                 + LockHistory.seconds(granted) + ", was broken in " + stand

@@ -30,7 +30,7 @@ public final class CancelCheck implements LockCheck {
                     && asked.command instanceof LockCommand.Cancel cancel
                     && cancelled.ended()
                     && cancelled.token().isEmpty()
-                    && history.endPushedNanos(cancel.key()) > said.atNanos()) {
+                    && !history.pushes().hasEndOfWait(cancel.key(), 0, said.atNanos())) {
                 return Optional.of(
                         "no coordinator is told of " + cancel + " at " + LockHistory.seconds(said.atNanos()));
             }

@@ -90,11 +90,7 @@ public final class EarlyEndCheck implements LockCheck {
     /** Whether an operator broke the lease, or its last term lacked the voters to renew it. */
     private static boolean isLostToOthers(LockHistory history, Work work) {
         long ttlNanos = work.request().ttlMillis() * 1_000_000;
-        if (history.servedNanos(work.toldNanos - ttlNanos, work.toldNanos) < ttlNanos) {
-            return true;
-        }
-        Hold hold = new Hold(work.demand.name, work.request(), work.token(), work.beganNanos, NEVER);
-        ExclusionCheck.endTheBroken(history, List.of(hold));
-        return hold.untilNanos() <= work.toldNanos;
+        return history.servedNanos(work.toldNanos - ttlNanos, work.toldNanos) < ttlNanos
+                || history.breaks().isBrokenAt(work.key(), work.token(), work.toldNanos);
     }
 }

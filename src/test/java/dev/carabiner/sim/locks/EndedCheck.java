@@ -75,7 +75,7 @@ public final class EndedCheck implements LockCheck {
                 for (HeldLease lease : before.all()) {
                     if (forgotten
                             || !answers.of(lease).isEmpty()
-                            || (!stand.holds(lease.key(), lease.token().value()) && history.isBroken(lease, stand))) {
+                            || history.breaks().hasEnded(lease, stand)) {
                         endable.add(lease.key());
                     }
                 }

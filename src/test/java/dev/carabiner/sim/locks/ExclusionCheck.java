@@ -1,6 +1,5 @@
 package dev.carabiner.sim.locks;
 
-import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.values.LeaseKey;
 import dev.carabiner.internal.values.LeaseRequest;
 import dev.carabiner.internal.values.LockMode;
@@ -20,8 +19,7 @@ import java.util.Optional;
 public final class ExclusionCheck implements LockCheck {
     @Override
     public Optional<String> violation(LockHistory history) {
-        endTheBroken(history, history.holds());
-        return among(history.holds());
+        return among(history.breaks().cutFrom(history.holds()));
     }
 
     static Optional<String> among(List<Hold> holds) {
@@ -41,32 +39,6 @@ public final class ExclusionCheck implements LockCheck {
             }
         }
         return Optional.empty();
-    }
-
-    /**
-     * Ends what clients believe to hold where an operator has broken the lease. They may hear
-     * of it later.
-     */
-    static void endTheBroken(LockHistory history, List<Hold> holds) {
-        if (history.breaks().isEmpty()) {
-            return;
-        }
-        Map<Long, List<Hold>> byToken = new HashMap<>();
-        for (Hold hold : holds) {
-            byToken.computeIfAbsent(hold.token, token -> new ArrayList<>()).add(hold);
-        }
-        for (List<Stand> stands : history.stands()) {
-            for (int i = 1; i < stands.size(); i++) {
-                Stand end = stands.get(i);
-                for (HeldLease lease : stands.get(i - 1).grantedSince(end)) {
-                    if (history.isBroken(lease, end)) {
-                        byToken.getOrDefault(lease.token().value(), List.of()).stream()
-                                .filter(hold -> hold.request.key().equals(lease.key()))
-                                .forEach(hold -> hold.endAt(end.formedNanos()));
-                    }
-                }
-            }
-        }
     }
 
     private static Optional<String> beside(Hold hold, List<Hold> held) {

@@ -41,7 +41,7 @@ public final class ExpiryCheck implements LockCheck {
                     continue;
                 }
                 for (HeldLease lease : stand.endedSince(before)) {
-                    if (!history.isBroken(lease, stand)
+                    if (!history.breaks().hasEnded(lease, stand)
                             && !isUndone(answers, commands.getOrDefault(lease.key(), List.of()), lease, stand)) {
                         long unconfirmed =
                                 Math.min(lease.ttlMillis(), LockLimits.CONFIRMATION_TIMEOUT.toMillis()) * 1_000_000;
@@ -79,14 +79,14 @@ public final class ExpiryCheck implements LockCheck {
         terms.merge(grant, term, (one, two) -> one.end() >= two.end() ? one : two);
     }
 
-    /** Whether a request that may end this lease had reached its owner before the lease ended. */
+    /** Whether the step that ended this lease may have applied a request that may end it. */
     private static boolean isUndone(GrantAnswers answers, List<Asked> commands, HeldLease lease, Stand end) {
         List<LockCommand> arrived = commands.stream()
                 .filter(asked -> asked.reachedAny(end.formedNanos() + 1))
                 .map(asked -> asked.command)
                 .toList();
         return commands.stream()
-                .filter(asked -> asked.reached(end.writer(), end.formedNanos() + 1))
+                .filter(asked -> asked.isUnansweredAt(end))
                 .anyMatch(asked -> end.same(lease).isPresent()
                         ? asked.command instanceof LockCommand.ReleaseAfter keep
                                 && GrantAnswers.means(keep.token(), lease)

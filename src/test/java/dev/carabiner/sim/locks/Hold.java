@@ -2,6 +2,7 @@ package dev.carabiner.sim.locks;
 
 import dev.carabiner.internal.values.LeaseRequest;
 import dev.carabiner.internal.values.LockMode;
+import java.util.stream.Stream;
 
 /**
  * A span of true time in which a client, by its own clock and what it was told, believed to
@@ -44,6 +45,14 @@ public final class Hold {
     /** Notes that the client stopped believing to hold the lease. */
     public void endAt(long nanos) {
         untilNanos = Math.min(untilNanos, nanos);
+    }
+
+    /** The parts of this hold that lie outside a span. */
+    Stream<Hold> without(long beginNanos, long endNanos) {
+        return Stream.of(
+                        new Hold(client, request, token, fromNanos, Math.min(untilNanos, beginNanos)),
+                        new Hold(client, request, token, Math.max(fromNanos, endNanos), untilNanos))
+                .filter(part -> part.fromNanos < part.untilNanos);
     }
 
     boolean overlaps(Hold other) {

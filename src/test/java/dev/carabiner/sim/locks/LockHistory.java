@@ -4,7 +4,6 @@ import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessageCodec;
 import dev.carabiner.internal.lock.messages.ShardStateCodec;
 import dev.carabiner.internal.lock.rules.AttemptId;
-import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.Push;
@@ -53,7 +52,7 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
     private final Map<String, Integer> reached = new TreeMap<>();
     private BiConsumer<String, Push.GrantedFromQueue> grantListener = (owner, grant) -> {};
     private final List<Heard> heard = new ArrayList<>();
-    private final Map<LeaseKey, Long> endsPushed = new HashMap<>();
+    private final SentPushes pushes = new SentPushes();
     private final List<Handed> handed = new ArrayList<>();
     private final Map<Handed, Set<Integer>> handedParts = new HashMap<>();
     private final Map<String, Long> gone = new HashMap<>();
@@ -63,7 +62,7 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
     private final NavigableMap<Long, Long> floors = new TreeMap<>();
     private final List<Long> begunAnew = new ArrayList<>();
     private final List<List<Stand>> stands = new ArrayList<>();
-    private @Nullable List<Asked> breaks;
+    private @Nullable Breaks breaks;
     private @Nullable GrantAnswers answers;
 
     /** An answer as an owner sent it. */
@@ -239,8 +238,9 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
         return losses.stream().filter(loss -> loss >= nanos).findFirst();
     }
 
-    boolean wasLost() {
-        return !losses.isEmpty();
+    /** When all registers were first lost; {@link Long#MAX_VALUE} if they never were. */
+    long firstLossNanos() {
+        return losses.isEmpty() ? Long.MAX_VALUE : losses.get(0);
     }
 
     @Override
@@ -251,12 +251,12 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
             return sent(to, ask);
         }
         if (message instanceof MemberMessage.Pushed pushed) {
-            pushed.pushes().stream()
-                    .filter(Push.GrantedFromQueue.class::isInstance)
-                    .forEach(push -> grantListener.accept(from, (Push.GrantedFromQueue) push));
-            pushed.pushes().stream()
-                    .filter(Push.WaitEnded.class::isInstance)
-                    .forEach(push -> endsPushed.putIfAbsent(push.key(), now()));
+            for (Push push : pushed.pushes()) {
+                pushes.add(new SentPushes.Sent(from, push, now()));
+                if (push instanceof Push.GrantedFromQueue grant) {
+                    grantListener.accept(from, grant);
+                }
+            }
         }
         if (message instanceof MemberMessage.Claimed claimed) {
             told.add(new Told(claimed.shard(), claimed.epoch(), to));
@@ -276,14 +276,22 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
 
     private void noteSaid(String owner, AttemptId to, LockReply reply) {
         if (!asked.containsKey(partOf(to, 0))) {
-            said.add(new Said(owner, to, reply, now()));
+            add(new Said(owner, to, reply, now()));
         }
         for (int i = 0; asked.containsKey(partOf(to, i)); i++) {
-            said.add(new Said(
+            add(new Said(
                     owner,
                     partOf(to, i),
                     reply instanceof LockReply.Each each ? each.replies().get(i) : reply,
                     now()));
+        }
+    }
+
+    private void add(Said answer) {
+        said.add(answer);
+        Asked command = asked.get(answer.to());
+        if (command != null) {
+            command.answers.add(answer);
         }
     }
 
@@ -390,9 +398,8 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
         return answers;
     }
 
-    /** When an owner first sent word that this wait has ended. */
-    long endPushedNanos(LeaseKey key) {
-        return endsPushed.getOrDefault(key, Long.MAX_VALUE);
+    SentPushes pushes() {
+        return pushes;
     }
 
     /** The pushes that have reached their coordinators, in the order of their arrival. */
@@ -471,29 +478,15 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
                                 && what.commitId().equals(before.state().get().commitId()));
     }
 
-    /**
-     * Whether the writer of {@code end} was asked to break exactly that grant before the content of
-     * {@code end} was settled.
-     */
-    boolean isBroken(HeldLease lease, Stand end) {
-        return breaks().stream()
-                .filter(asked -> asked.command instanceof LockCommand.Break command
-                        && command.lock().equals(lease.key().lock())
-                        && command.tokens().contains(lease.token()))
-                .anyMatch(asked -> asked.reached(end.writer(), end.formedNanos() + 1));
-    }
-
-    /** Whether the writer of {@code stand} had been sent such a command before its content was settled. */
+    /** Whether the step that wrote {@code stand} may have applied such a command. */
     boolean wasAsked(Stand stand, Predicate<LockCommand> which) {
-        return asked.values().stream()
-                .anyMatch(one -> which.test(one.command) && one.reached(stand.writer(), stand.formedNanos() + 1));
+        return asked.values().stream().anyMatch(one -> which.test(one.command) && one.isUnansweredAt(stand));
     }
 
-    List<Asked> breaks() {
+    /** The leases that were broken. Call this only when the run is over. */
+    Breaks breaks() {
         if (breaks == null) {
-            breaks = asked.values().stream()
-                    .filter(asked -> asked.command instanceof LockCommand.Break)
-                    .toList();
+            breaks = Breaks.of(this);
         }
         return breaks;
     }

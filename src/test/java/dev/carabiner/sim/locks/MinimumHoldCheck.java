@@ -60,7 +60,7 @@ public final class MinimumHoldCheck implements LockCheck {
                 - ROUNDING_NANOS;
         return kept.end()
                 .filter(end -> end.same(kept.lease()).isPresent()
-                        || (end.formedNanos() < earliest && !history.isBroken(kept.lease(), end)))
+                        || (end.formedNanos() < earliest && !history.breaks().hasEnded(kept.lease(), end)))
                 .map(end -> "is not kept any more in " + end);
     }
 

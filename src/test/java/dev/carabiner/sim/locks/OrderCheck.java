@@ -4,6 +4,7 @@ import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.LockReply;
+import dev.carabiner.internal.lock.rules.Push;
 import dev.carabiner.internal.lock.rules.Ticket;
 import dev.carabiner.internal.values.LeaseKey;
 import dev.carabiner.internal.values.LeaseRequest;
@@ -29,16 +30,15 @@ public final class OrderCheck implements LockCheck {
 
     @Override
     public Optional<String> violation(LockHistory history) {
-        if (history.wasLost()) {
-            return Optional.empty(); // Tickets from another life of the registers look the same.
-        }
+
         QueueEntries entries = QueueEntries.of(history);
         for (List<Stand> stands : history.stands()) {
             Reign reign = new Reign(stands.get(0), Optional.empty());
-            for (int i = 1; i < stands.size(); i++) {
+            // Tickets from another life of the registers look the same.
+            for (int i = 1; i < stands.size() && stands.get(i).life() == 0; i++) {
                 Stand before = stands.get(i - 1);
                 Stand stand = stands.get(i);
-                if (stand.epoch() != before.epoch() || stand.life() != before.life()) {
+                if (stand.epoch() != before.epoch()) {
                     boolean orderly = history.isOrderly(before, stand);
                     reign = new Reign(
                             stand,
@@ -158,7 +158,7 @@ public final class OrderCheck implements LockCheck {
                         .or(() -> reign.former().flatMap(former -> unknownToBoth(here, stand, claim, former)))
                         .filter(entry -> ticket == null || entry.ticket().compareTo(ticket) < 0)
                         .filter(entry -> !cameBehind(entry, granted.key(), stand, claim))
-                        .filter(entry -> isCertain(entry, stand) && !wasOusted(entry, stand));
+                        .filter(entry -> isCertain(entry, stand) && !wasOusted(entry, granted, stand));
                 if (passed.isPresent()) {
                     return Optional.of(granted.key() + " (" + ticket + ") is granted in " + stand + ", formed at "
                             + LockHistory.seconds(stand.formedNanos()) + ", past " + passed.get() + "; claimed at "
@@ -296,15 +296,18 @@ public final class OrderCheck implements LockCheck {
                             .noneMatch(earlier -> earlier.find(entry.key()).isPresent());
         }
 
-        /** Whether the owner ended the wait, because an older one arrived, and neither allows the other's limit. */
-        private boolean wasOusted(Entry entry, Stand stand) {
+        /**
+         * Whether the owner had ended the wait by the step of this grant, because an older one
+         * arrived, and neither allows the other's limit.
+         */
+        private boolean wasOusted(Entry entry, HeldLease granted, Stand stand) {
             List<LeaseRequest> own = commands.getOrDefault(entry.key(), List.of()).stream()
                     .flatMap(asked -> asked.command instanceof LockCommand.Acquire acquire
                             ? Stream.of(acquire.request())
                             : Stream.empty())
                     .filter(request -> !request.otherLimits())
                     .toList();
-            return history.endPushedNanos(entry.key()) < Long.MAX_VALUE
+            return history.pushes().hasEndOfWait(entry.key(), entry.heardNanos(), announcedNanos(granted, stand))
                     && reclaims.stream()
                             .filter(asked -> asked.reached(entry.owner(), stand.formedNanos()))
                             .flatMap(asked -> ((LockCommand.Reclaim) asked.command).waits().stream())
@@ -313,6 +316,24 @@ public final class OrderCheck implements LockCheck {
                             .filter(older ->
                                     older.key().lock().equals(entry.key().lock()) && !older.otherLimits())
                             .anyMatch(older -> own.stream().anyMatch(request -> request.limit() != older.limit()));
+        }
+
+        /**
+         * When the writer of this value first told of the grant, together with all else that its step
+         * had done. An owner that loses its shard before that tells nothing.
+         */
+        private long announcedNanos(HeldLease granted, Stand stand) {
+            Stream<Long> pushed = history.pushes()
+                    .of(granted.key())
+                    .filter(sent -> sent.owner().equals(stand.writer())
+                            && sent.push() instanceof Push.GrantedFromQueue grant
+                            && grant.token().equals(granted.token()))
+                    .map(SentPushes.Sent::atNanos);
+            Stream<Long> answered = history.answers().of(granted).stream()
+                    .map(GrantAnswers.Told::said)
+                    .filter(said -> said.owner().equals(stand.writer()))
+                    .map(LockHistory.Said::atNanos);
+            return Stream.concat(pushed, answered).reduce(Long.MAX_VALUE, Math::min);
         }
 
         private boolean isClosed(Entry entry) {

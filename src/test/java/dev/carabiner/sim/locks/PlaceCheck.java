@@ -14,10 +14,11 @@ import java.util.Optional;
  */
 public final class PlaceCheck implements LockCheck {
     private static Optional<String> givenALaterOne(LockHistory history) {
-        if (history.wasLost()) {
-            return Optional.empty(); // Two waits may bring the same ticket, from two lives of the register.
-        }
+
         for (LockHistory.Said said : history.said()) {
+            if (said.atNanos() >= history.firstLossNanos()) {
+                break; // Two waits may bring the same ticket, from two lives of the register.
+            }
             Asked asked = history.asked().get(said.to());
             if (asked != null
                     && asked.command instanceof LockCommand.Acquire acquire

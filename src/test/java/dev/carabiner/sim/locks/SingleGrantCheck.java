@@ -27,8 +27,7 @@ public final class SingleGrantCheck implements LockCheck {
                 }
             }
         }
-        ExclusionCheck.endTheBroken(history, history.holds());
-        return heldWithTwoTokens(history.holds());
+        return heldWithTwoTokens(history.breaks().cutFrom(history.holds()));
     }
 
     static Optional<String> heldWithTwoTokens(List<Hold> holds) {

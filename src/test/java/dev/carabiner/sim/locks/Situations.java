@@ -115,7 +115,7 @@ public final class Situations {
                 Situation.KEPT_FOR_SEVERAL_TERMS,
                 kept.millisIn(kept.last()) < kept.lease().minimumHoldMillis());
         kept.end().ifPresent(end -> {
-            count(Situation.KEPT_UNTIL_A_BREAK, history.isBroken(kept.lease(), end));
+            count(Situation.KEPT_UNTIL_A_BREAK, history.breaks().hasEnded(kept.lease(), end));
             count(
                     Situation.KEPT_OVER_A_RETRY,
                     history.calls().stream()

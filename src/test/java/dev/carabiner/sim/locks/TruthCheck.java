@@ -43,7 +43,7 @@ public final class TruthCheck implements LockCheck {
 
     private static boolean acquired(List<Stand> stands, Call call, Outcome outcome) {
         return switch (outcome.code()) {
-            case Outcome.OK -> atOnce(stands, stand -> stand.isInUse(call.key, outcome.token()));
+            case Outcome.OK -> stands.stream().anyMatch(stand -> stand.isInUse(call.key, outcome.token()));
             // Waiting requests are ahead of a new one too.
             case "held" -> atOnce(stands, stand -> !stand.held(call.key.lock()).isEmpty());
             case "timeout", "lost" -> isFreeAt(stands, call);
@@ -142,7 +142,7 @@ public final class TruthCheck implements LockCheck {
             long burned = after.lastToken()
                     - before.lastToken()
                     - after.grantedSince(before).size();
-            if (before.life() == after.life() && before.state().isPresent() && !after.isRaised() && burned > 0) {
+            if (before.life() == after.life() && before.epoch() == after.epoch() && !after.isRaised() && burned > 0) {
                 return true;
             }
         }

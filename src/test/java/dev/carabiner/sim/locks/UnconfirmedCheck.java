@@ -2,13 +2,10 @@ package dev.carabiner.sim.locks;
 
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LockLimits;
-import dev.carabiner.internal.lock.rules.LockReply;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * A grant that no client takes up delays the requests behind it for three seconds at most, as long
@@ -19,14 +16,6 @@ public final class UnconfirmedCheck implements LockCheck {
 
     @Override
     public Optional<String> violation(LockHistory history) {
-        Set<Long> answered = new HashSet<>();
-        for (LockHistory.Said said : history.said()) {
-            if (said.reply() instanceof LockReply.Granted granted) {
-                answered.add(granted.token().value());
-            } else if (said.reply() instanceof LockReply.Renewed renewed) {
-                answered.add(renewed.token().value());
-            }
-        }
         long bound = (long) (LockLimits.CONFIRMATION_TIMEOUT.toNanos() * (1 + history.drift())) + CONFIRMATION_NANOS;
         for (List<Stand> stands : history.stands()) {
             Map<Long, Stand> grants = new HashMap<>();
@@ -39,7 +28,7 @@ public final class UnconfirmedCheck implements LockCheck {
                     if (grant != null
                             && grant.epoch() == stand.epoch()
                             && grant.life() == stand.life()
-                            && !answered.contains(lease.token().value())
+                            && history.answers().of(lease).isEmpty()
                             && stand.atNanos() - grant.atNanos() > bound) {
                         return Optional.of(lease.key() + " token " + lease.token() + " was not taken up from " + grant
                                 + " to " + stand);

@@ -41,8 +41,7 @@ public final class WorkCheck implements LockCheck {
                 holds.addAll(work.holds(span.fromNanos(), span.untilNanos()));
             }
         }
-        ExclusionCheck.endTheBroken(history, holds);
-        return ExclusionCheck.among(holds).or(() -> history.works().stream()
+        return ExclusionCheck.among(history.breaks().cutFrom(holds)).or(() -> history.works().stream()
                 .filter(work -> work.demand.kind != Demand.Kind.GET_LOCK && isToldLate(history, work))
                 .map(work -> work + " was told too late")
                 .findFirst());

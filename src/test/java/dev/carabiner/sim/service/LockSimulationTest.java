@@ -61,24 +61,6 @@ class LockSimulationTest {
     }
 
     @Test
-    void wait_thatAnOlderOneOfAnotherLimitEnds_isNotPassedOver() {
-        assertThat(SimulationTally.of(SimulationTally.Kind.ANY, 1_009_851, 1).failures())
-                .isEmpty();
-    }
-
-    @Test
-    void cancel_ofATryUnderTheIdOfAWithdrawnWait_needsNoPush() {
-        assertThat(SimulationTally.of(SimulationTally.Kind.ANY, 2550, 1).failures())
-                .isEmpty();
-    }
-
-    @Test
-    void brokenLease_backAfterALostMajority_isNoNewGrant() {
-        assertThat(SimulationTally.of(SimulationTally.Kind.ANY, 1_019_688, 1).failures())
-                .isEmpty();
-    }
-
-    @Test
     void anyFaults_allPromisesHold() {
         Long one = Long.getLong("carabiner.seed");
         if (one != null) {

@@ -1,0 +1,137 @@
+package dev.carabiner.sim.locks;
+
+import static dev.carabiner.sim.locks.ScriptedHistory.COORDINATOR;
+import static dev.carabiner.sim.locks.ScriptedHistory.key;
+import static dev.carabiner.sim.locks.ScriptedHistory.lease;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.internal.lock.rules.AttemptId;
+import dev.carabiner.internal.lock.rules.HeldLease;
+import dev.carabiner.internal.lock.rules.InvocationId;
+import dev.carabiner.internal.lock.rules.LockCommand;
+import dev.carabiner.internal.lock.rules.LockReply;
+import dev.carabiner.internal.lock.rules.MessagePart;
+import dev.carabiner.internal.lock.rules.Principal;
+import dev.carabiner.internal.lock.rules.Push;
+import dev.carabiner.internal.lock.rules.Refusal;
+import dev.carabiner.internal.lock.rules.Ticket;
+import dev.carabiner.internal.values.LeaseRequest;
+import dev.carabiner.internal.values.LockMode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Tests that the checks of waits excuse an event only by its own cause. */
+class WaitChecksTest {
+    private static final InvocationId INVOCATION = new InvocationId(COORDINATOR, 1);
+    private static final Ticket OLDEST = new Ticket(1, 1);
+    private static final Ticket MIDDLE = new Ticket(1, 2);
+    private static final Ticket NEWEST = new Ticket(1, 3);
+
+    private static final LeaseRequest OLDER = permit("older", 3);
+    private static final LeaseRequest PASSED = permit("passed", 2);
+    private static final HeldLease PASSING = lease(permit("passing", 3), 3);
+    private static final Push END = new Push.WaitEnded(INVOCATION, PASSED.key(), Refusal.CONFLICT, "another limit");
+    private static final Push GRANT = new Push.GrantedFromQueue(INVOCATION, PASSING.key(), PASSING.token(), NEWEST);
+
+    private final ScriptedHistory script = new ScriptedHistory();
+    private final LockHistory history = script.history();
+
+    @Test
+    void wait_oustedBeforeTheGrant_isNotPassedOver() {
+        queueAndReclaimAnOlderWait();
+        script.push(END);
+        script.commit(lease(OLDER, 2), PASSING);
+        script.push(GRANT);
+
+        assertThat(new OrderCheck().violation(history)).isEmpty();
+    }
+
+    @Test
+    void wait_oustedInTheStepOfTheGrant_isNotPassedOver() {
+        queueAndReclaimAnOlderWait();
+        script.commit(lease(OLDER, 2), PASSING);
+        script.push(GRANT, END);
+
+        assertThat(new OrderCheck().violation(history)).isEmpty();
+    }
+
+    @Test
+    void wait_oustedAfterTheGrant_isPassedOver() {
+        queueAndReclaimAnOlderWait();
+        script.commit(lease(OLDER, 2), PASSING);
+        script.push(GRANT);
+        script.push(END);
+
+        assertThat(new OrderCheck().violation(history)).get().asString().contains("past");
+    }
+
+    @Test
+    void wait_underTheIdOfAnOustedOne_isPassedOver() {
+        script.push(END);
+        queueAndReclaimAnOlderWait();
+        script.commit(lease(OLDER, 2), PASSING);
+        script.push(GRANT);
+
+        assertThat(new OrderCheck().violation(history)).get().asString().contains("past");
+    }
+
+    @Test
+    void passedWait_isNotExcusedByALaterLossOfTheRegisters() {
+        queue(PASSED, Optional.empty(), MIDDLE);
+        script.commit(PASSING);
+        script.restore();
+
+        assertThat(new OrderCheck().violation(history)).get().asString().contains("past");
+    }
+
+    @Test
+    void lostPlace_isNotExcusedByALaterLossOfTheRegisters() {
+        queue(PASSED, Optional.of(MIDDLE), NEWEST);
+        script.restore();
+
+        assertThat(new PlaceCheck().violation(history)).get().asString().contains("was given");
+    }
+
+    @Test
+    void cancel_ofAWait_needsAPush() {
+        queue(PASSED, Optional.empty(), MIDDLE);
+        cancel();
+
+        assertThat(new CancelCheck().violation(history)).get().asString().contains("no coordinator is told");
+    }
+
+    @Test
+    void cancel_ofATryUnderTheIdOfAWithdrawnWait_needsNoPush() {
+        queue(PASSED, Optional.empty(), MIDDLE);
+        AttemptId unused = script.send(by -> new LockCommand.Withdraw(by, INVOCATION.number(), PASSED.key()));
+        cancel();
+
+        assertThat(new CancelCheck().violation(history)).isEmpty();
+    }
+
+    private static LeaseRequest permit(String id, int limit) {
+        return new LeaseRequest(key(id), LockMode.PERMIT, 1, limit, 10_000, id, "{}", "");
+    }
+
+    private void queueAndReclaimAnOlderWait() {
+        queue(PASSED, Optional.empty(), MIDDLE);
+        LockCommand.Wait wait = new LockCommand.Wait(INVOCATION.number(), OLDER, OLDEST, 0);
+        AttemptId unused = script.send(by -> new LockCommand.Reclaim(by, MessagePart.WHOLE, List.of(wait)));
+        script.pass(Duration.ofSeconds(1));
+        queue(PASSING.request(), Optional.empty(), NEWEST);
+    }
+
+    private void queue(LeaseRequest request, Optional<Ticket> brought, Ticket given) {
+        AttemptId acquire =
+                script.send(by -> new LockCommand.Acquire(by, INVOCATION.number(), request, true, brought, 0));
+        script.reply(acquire, new LockReply.Queued(given));
+    }
+
+    private void cancel() {
+        AttemptId cancel =
+                script.send(by -> new LockCommand.Cancel(by, PASSED.key(), Optional.empty(), Principal.ANYBODY));
+        script.reply(cancel, new LockReply.Cancelled(true, false, Optional.empty()));
+    }
+}
