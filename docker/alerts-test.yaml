@@ -212,6 +212,20 @@ tests:
         exp_samples:
           - {labels: '{alertname="CarabinerJournalSlow", severity="warning", job="a", instance="1"}', value: 1}
 
+  - name: two members name a slow voter
+    interval: 1m
+    input_series:
+      - {series: 'carabiner_build_info{job="a", instance="1"}', values: 1x60}
+      - {series: 'carabiner_raft_voter_slow{job="a", instance="1", voter="node-3"}', values: _x5 1x3 stale}
+      - {series: 'carabiner_raft_voter_slow{job="a", instance="2", voter="node-3"}', values: _x5 1x3 stale}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 5m, exp_samples: []}
+      - expr: *firing
+        eval_time: 7m
+        exp_samples:
+          - {labels: '{alertname="CarabinerVoterSlow", severity="warning", job="a", voter="node-3"}', value: 1}
+      - {expr: *firing, eval_time: 10m, exp_samples: []}
+
   - name: timers become late
     interval: 1m
     input_series:

@@ -60,6 +60,13 @@ groups:
         annotations:
           summary: 'Disk syncs of {{ $labels.instance }} take {{ $value | humanizeDuration }}'
           description: Each grant waits for a sync on a quorum. Move other writers off this disk, or use a faster one.
+      - alert: CarabinerVoterSlow
+        expr: max by (job, voter) (carabiner_raft_voter_slow) == 1
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The disk of the voter {{ $labels.voter }} is slow'
+          description: The cluster works around one slow disk, but every grant waits for it if another voter fails. Repair the disk, or move the member.
       - alert: CarabinerVoterWithoutDirectory
         # carabiner_journal_bytes is NaN without a data directory, so a cluster that has none stays quiet.
         expr: max by (job) ((carabiner_raft_members - carabiner_raft_members_durable) and carabiner_journal_bytes >= 0) > 0

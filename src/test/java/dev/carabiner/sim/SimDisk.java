@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ public final class SimDisk {
 
     private Duration quickest = QUICK.dividedBy(30);
     private Duration slowest = QUICK;
+    private Duration syncDelay = Duration.ZERO;
     private boolean full;
     private boolean failsNextSync;
 
@@ -63,6 +65,11 @@ public final class SimDisk {
         slowest = each;
     }
 
+    /** Adds this time to each sync, and to no other operation. */
+    public void delaySyncs(Duration delay) {
+        syncDelay = delay;
+    }
+
     /** While the disk is full, a write stores only a part of its bytes, and fails. */
     public void full(boolean isFull) {
         full = isFull;
@@ -75,6 +82,7 @@ public final class SimDisk {
     /** Ends all faults that last. */
     public void heal() {
         slow(QUICK);
+        syncDelay = Duration.ZERO;
         full = false;
         failsNextSync = false;
     }
@@ -148,6 +156,7 @@ public final class SimDisk {
     public Disk openFor(SimContext process) {
         return new Disk() {
             private File open = new File();
+            private OptionalLong beganNanos = OptionalLong.empty();
 
             @Override
             public Future<Void> create(String name) {
@@ -166,7 +175,7 @@ public final class SimDisk {
                     });
                 }
                 file.cached.appendBuffer(bytes);
-                return later(() -> sync(file));
+                return later(syncDelay, () -> sync(file));
             }
 
             @Override
@@ -177,7 +186,7 @@ public final class SimDisk {
 
             @Override
             public Future<Void> syncDirectory() {
-                return later(() -> {
+                return later(syncDelay, () -> {
                     failIfDue();
                     keepOnly(present());
                 });
@@ -189,9 +198,20 @@ public final class SimDisk {
                 return later(() -> {});
             }
 
+            @Override
+            public Duration busyFor() {
+                return Duration.ofNanos(scheduler.nowNanos() - beganNanos.orElse(scheduler.nowNanos()));
+            }
+
             private Future<Void> later(Effect effect) {
+                return later(Duration.ZERO, effect);
+            }
+
+            private Future<Void> later(Duration delay, Effect effect) {
                 Promise<Void> done = Promise.promise();
-                process.runAfter(scheduler.between(quickest, slowest), () -> {
+                beganNanos = OptionalLong.of(scheduler.nowNanos());
+                process.runAfter(scheduler.between(quickest, slowest).plus(delay), () -> {
+                    beganNanos = OptionalLong.empty();
                     try {
                         effect.happen();
                     } catch (IOException failure) {

@@ -71,6 +71,8 @@ public final class SimGroup {
     private final Set<String> leaving = new HashSet<>();
     private final Set<String> moved = new HashSet<>();
     private OptionalLong firstFloor = OptionalLong.empty();
+    private LogLimits logLimits = LOG_LIMITS;
+    private boolean movesTheLead = true;
     private boolean majorityLost;
     private boolean survivorLags;
     private long lastDeath = -1;
@@ -119,7 +121,7 @@ public final class SimGroup {
                     context,
                     context,
                     new Random(scheduler.random().nextLong()),
-                    LOG_LIMITS,
+                    logLimits,
                     new History(id, journal),
                     values,
                     () -> timeout);
@@ -303,6 +305,23 @@ public final class SimGroup {
         failing.clear();
     }
 
+    /**
+     * Stops the random seals, so that the lead moves only where the consensus moves it. Call this
+     * before the first member starts.
+     */
+    public void leaveTheLeadAlone(LogLimits limits) {
+        logLimits = limits;
+        movesTheLead = false;
+    }
+
+    /** Returns the names of the voters that a member reports as slow, in order. */
+    public List<String> slowVoters(String id) {
+        return consensus(id).status().slow().stream()
+                .map(SimGroup::host)
+                .sorted()
+                .toList();
+    }
+
     /** Returns the leader; empty unless exactly one member believes that it leads. */
     public Optional<String> leader() {
         List<String> leaders = members.values().stream()
@@ -477,7 +496,7 @@ public final class SimGroup {
     private void govern(Seat leader) {
         List<String> voters = leader.consensus.generation().orElseThrow().voters();
         List<String> living = voters.stream().filter(byVoter::containsKey).toList();
-        if (scheduler.random().nextInt(8) == 0) {
+        if (movesTheLead && scheduler.random().nextInt(8) == 0) {
             String first = living.get(scheduler.random().nextInt(living.size()));
             leader.context.run(() -> {
                 var unused = leader.consensus.seal(voters, first);

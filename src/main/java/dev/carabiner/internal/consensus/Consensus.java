@@ -277,6 +277,8 @@ public final class Consensus {
             restart.onRestarted(from, seat, generation());
         } else if (packet instanceof Packet.LogEnd end) {
             restart.onLogEnd(from, end, now());
+        } else if (packet instanceof Packet.DiskLag lag) {
+            others.slowVoters().onReport(from, lag, now());
         } else if (packet instanceof Packet.Ping ping) {
             send(from, new Packet.Pong(ping.number()));
         } else if (packet instanceof Packet.Pong pong) {
@@ -364,6 +366,9 @@ public final class Consensus {
         restart.onAnnouncement(from, announcement);
         boolean unused = generations.onAnnounced(announced, announcement.committed());
         boolean fromVoter = announced.voters().contains(from);
+        if (announcement.leader().isEmpty()) {
+            seat.ifPresent(ownSeat -> ownSeat.onLeaderGone(from));
+        }
         if (fromVoter && isLeader()) {
             duties.onAnnouncement(from, announcement, now);
         } else if (fromVoter && seat.isEmpty() && !announcement.leader().isEmpty()) {
@@ -408,7 +413,7 @@ public final class Consensus {
         joining.onDisconnected(peer);
         others.onDisconnected(peer, now());
         announcedLeader = announcedLeader.filter(id -> !id.equals(peer));
-        seat.ifPresent(ownSeat -> ownSeat.onDisconnected(peer));
+        seat.ifPresent(ownSeat -> ownSeat.onLeaderGone(peer));
         operations.onDisconnected(peer);
     }
 
@@ -440,6 +445,7 @@ public final class Consensus {
             policy.checkQuorum(now);
         }
         generation().ifPresent(floor::raiseIfDue);
+        others.slowVoters().tick(storage.lag(), now);
         duties.tick(seat, now);
         announce();
         departure.tick(isLeaderless(now));

@@ -34,6 +34,7 @@ record StatusReader(
                         ? seat.isPresent()
                         : others.liveness().isReachable(id) && !others.hasLeft(present, id) && !hasFailedDisk(id)),
                 voters((present, id) -> !hasLeader && others.isOut(present, id)),
+                voters((present, id) -> others.slowVoters().isSlow(id)),
                 others.partners().size() + 1,
                 plan.neededToForm(peers.founderCount()),
                 others.fresh().size() - others.partners().size(),

@@ -11,6 +11,7 @@ import dev.carabiner.internal.vertx.UnusableFiles;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -65,7 +66,15 @@ final class StatsReader {
                 .filter(cluster.memberId()::equals)
                 .isPresent();
         int durable = status.group().map(group -> group.durable().size()).orElse(0);
+        Map<String, Boolean> slow = new HashMap<>();
+        status.group().ifPresent(group -> group.names()
+                .forEach(name -> slow.put(name, group.slow().contains(name))));
         return new MemberStats.Raft(
-                status.members(), status.required(), durable, status.state().label(), leads ? 1 : 0);
+                status.members(),
+                status.required(),
+                durable,
+                slow,
+                status.state().label(),
+                leads ? 1 : 0);
     }
 }

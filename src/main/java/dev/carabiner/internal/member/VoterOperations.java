@@ -133,6 +133,7 @@ record VoterOperations(ClusterMember cluster, Supplier<Optional<RingView>> ring,
                         .map(name)
                         .toList(),
                 group.map(RaftStatus.Group::missing).orElse(List.of()),
+                group.map(RaftStatus.Group::slow).orElse(List.of()),
                 status.required(),
                 status.survives(),
                 status.state().label() + ": " + status.explanation(),

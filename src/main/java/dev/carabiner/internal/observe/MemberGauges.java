@@ -6,6 +6,8 @@ import dev.carabiner.internal.lock.service.LockStats;
 import dev.carabiner.internal.member.MemberStats;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MultiGauge;
+import io.micrometer.core.instrument.Tags;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.ToDoubleFunction;
@@ -27,6 +29,7 @@ final class MemberGauges {
             "cluster.tls.ca");
 
     private final MeterRegistry registry;
+    private final MultiGauge slowVoters;
     private volatile Seen seen = new Seen(MemberStats.UNKNOWN, new GatewayGauges(0, 0, 0));
 
     /** All values, as of one moment. */
@@ -34,6 +37,9 @@ final class MemberGauges {
 
     MemberGauges(MeterRegistry registry) {
         this.registry = registry;
+        this.slowVoters = MultiGauge.builder("carabiner.raft.voter.slow")
+                .description("1 if the disk of this voter is slow, as seen by this member")
+                .register(registry);
         locks("carabiner.leases", "Live leases in the shards that this member serves", LockStats::leases);
         locks("carabiner.waits", "Queued lock requests in the shards that this member serves", LockStats::queued);
         locks("carabiner.waiting.callers", "Callers on this member that are waiting for a lock", LockStats::callers);
@@ -105,6 +111,13 @@ final class MemberGauges {
 
     void set(MemberStats member, GatewayGauges gateways) {
         seen = new Seen(member, gateways);
+        slowVoters.register(
+                member.raft().stream()
+                        .flatMap(raft -> raft.slow().entrySet().stream())
+                        .<MultiGauge.Row<?>>map(
+                                voter -> MultiGauge.Row.of(Tags.of("voter", voter.getKey()), voter.getValue() ? 1 : 0))
+                        .toList(),
+                true);
     }
 
     private void locks(String name, String help, ToDoubleFunction<LockStats> level) {

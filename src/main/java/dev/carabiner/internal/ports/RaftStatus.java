@@ -60,6 +60,8 @@ public record RaftStatus(
      * @param durable the ids of the voters that have a data directory. A durable voter that is not
      *     connected has no id, so its name appears here, in {@code voters} and in {@code missing}
      * @param missing the addresses of the voters that do not respond
+     * @param names the names of the voters
+     * @param slow the names of the voters whose disks are slow
      * @param leader the id of the member that leads, if there is one
      */
     public record Group(
@@ -69,6 +71,8 @@ public record RaftStatus(
             List<String> voters,
             List<String> durable,
             List<String> missing,
+            List<String> names,
+            List<String> slow,
             Optional<String> leader) {}
 
     /**

@@ -48,6 +48,7 @@ public record ClusterDocument(
      * @param durable the names of those of them that have a data directory
      * @param missing the addresses of those that do not respond; the name of a durable one that is
      *     not connected
+     * @param slow the names of those whose disks are slow
      * @param required how many there are to be
      * @param survives how many of them may end at once without the loss of a lease
      * @param state one word and a sentence, for people
@@ -64,6 +65,7 @@ public record ClusterDocument(
             List<String> voters,
             List<String> durable,
             List<String> missing,
+            List<String> slow,
             int required,
             int survives,
             String state,
@@ -76,6 +78,7 @@ public record ClusterDocument(
             voters = List.copyOf(voters);
             durable = List.copyOf(durable);
             missing = List.copyOf(missing);
+            slow = List.copyOf(slow);
         }
 
         public JsonObject toJson() {
@@ -85,6 +88,7 @@ public record ClusterDocument(
                     .put("voters", new JsonArray(voters))
                     .put("durable", new JsonArray(durable))
                     .put("missing", new JsonArray(missing))
+                    .put("slow", new JsonArray(slow))
                     .put("required", required)
                     .put("survives", survives)
                     .put("state", state);

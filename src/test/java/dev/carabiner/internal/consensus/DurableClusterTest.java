@@ -9,6 +9,7 @@ import dev.carabiner.internal.consensus.PowerHosts.Incarnation;
 import dev.carabiner.internal.consensus.group.RestartCheck;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.seat.LogLimits;
+import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.storage.JournalContent;
 import dev.carabiner.internal.consensus.storage.JournalStorage;
@@ -156,6 +157,42 @@ class DurableClusterTest {
             servesWithin(hosts, hosts.all(), Duration.ofSeconds(1));
             scheduler.runFor(Duration.ofSeconds(1));
         }
+    }
+
+    @Test
+    void leader_whoseSyncsAreSlowButCauseNoTimeout_givesWayAtOnce() {
+        PowerHosts hosts = start(3, 3);
+        hosts.pace = Duration.ofMillis(50);
+        Incarnation slow = leader(hosts);
+        slow.host.disk.delaySyncs(Duration.ofMillis(200));
+
+        scheduler.runUntil("the leader steps down", Duration.ofSeconds(4), () -> !slow.consensus()
+                .isLeader());
+        scheduler.runFor(Duration.ofMillis(400));
+
+        assertThat(leader(hosts)).isNotSameAs(slow);
+        assertThat(hosts.running())
+                .allSatisfy(one -> assertThat(one.consensus().status().slow()).containsExactly(slow.voter));
+    }
+
+    @Test
+    void leader_whenAllDisksBecomeSlow_staysAlsoThroughASeal() {
+        PowerHosts hosts = start(3, 3);
+        Incarnation first = leader(hosts);
+        hosts.all().forEach(host -> host.disk.delaySyncs(Duration.ofMillis(700)));
+        for (int step = 0; step < 100; step++) {
+            scheduler.runFor(Duration.ofMillis(100));
+            assertThat(first.consensus().isLeader()).isTrue();
+        }
+
+        Generation sealed = first.consensus().generation().orElseThrow();
+        first.context.run(() -> {
+            var unused = first.consensus().seal(sealed.voters(), first.voter);
+        });
+        scheduler.runFor(Duration.ofSeconds(7));
+
+        assertThat(first.consensus().generation().orElseThrow().number()).isGreaterThan(sealed.number());
+        assertThat(first.consensus().isLeader()).isTrue();
     }
 
     @Test

@@ -34,14 +34,14 @@ import org.junit.jupiter.api.Test;
 final class ObservationTest {
     /** All labels that a page may have. Users cannot choose any of them. */
     private static final Set<String> LABELS = Set.of(
-            "op", "gateway", "outcome", "status", "cause", "loop", "state", "version", "le", "area", "id", "action",
-            "gc", "setting");
+            "voter", "op", "gateway", "outcome", "status", "cause", "loop", "state", "version", "le", "area", "id",
+            "action", "gc", "setting");
 
     private static final MemberStats STATS = new MemberStats(
             Optional.of(new LockStats(7, 3, 2, 31, 1, 900, 2_048, true, Duration.ZERO, 0)),
             42,
             Map.of(MemberState.ACTIVE, 3L),
-            Optional.of(new MemberStats.Raft(3, 3, 1, "whole", 2)),
+            Optional.of(new MemberStats.Raft(3, 3, 1, Map.of("node-1", false, "node-2", true), "whole", 2)),
             Optional.of(new JournalStats(
                     4_096, List.of(5L, 0L, 2L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 0L, 1L), 3_500_000_000L, 6, true)),
             List.of("auth.tokens"));
@@ -209,6 +209,8 @@ final class ObservationTest {
         assertThat(page.value("carabiner_members", "state", "active")).isEqualTo(3);
         assertThat(page.value("carabiner_raft_members")).isEqualTo(3);
         assertThat(page.value("carabiner_raft_members_durable")).isEqualTo(1);
+        assertThat(page.value("carabiner_raft_voter_slow", "voter", "node-1")).isZero();
+        assertThat(page.value("carabiner_raft_voter_slow", "voter", "node-2")).isEqualTo(1);
         assertThat(page.value("carabiner_raft_groups_led")).isEqualTo(2);
         assertThat(page.value("carabiner_raft_state", "state", "whole")).isEqualTo(1);
         assertThat(page.value("carabiner_raft_state")).isEqualTo(1);

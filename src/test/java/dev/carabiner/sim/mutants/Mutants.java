@@ -27,7 +27,8 @@ final class Mutants {
                         ConsensusMutants.ALL,
                         GroupMutants.ALL,
                         ProofMutants.ALL,
-                        JournalMutants.ALL)
+                        JournalMutants.ALL,
+                        SlowDiskMutants.ALL)
                 .flatMap(List::stream)
                 .toList();
     }

@@ -13,6 +13,8 @@ import dev.carabiner.internal.consensus.voters.LivenessCheck;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.consensus.voters.VoterSelection;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -22,10 +24,12 @@ import java.util.stream.Collectors;
 
 /**
  * The leader's periodic work. It seals the generation to replace voters, to hand over the
- * leadership, or to compact a quiet log. It also drops the counter sessions of members that are
- * gone.
+ * leadership, or to compact a quiet log. It steps down if its disk is slow, and drops the counter
+ * sessions of members that are gone.
  */
 public final class LeaderDuties {
+    private static final Logger LOG = System.getLogger(LeaderDuties.class.getName());
+
     /** How often the leader drops the counter sessions of members that are gone. */
     private static final Duration SESSION_CLEANUP_INTERVAL = Duration.ofMinutes(1);
 
@@ -63,6 +67,11 @@ public final class LeaderDuties {
 
     private void lead(Seat seat, long nowNanos) {
         Generation present = seat.generation();
+        if (others.slowVoters().shouldStepDown(present, nowNanos)) {
+            LOG.log(Level.WARNING, "registers: this member gives up the lead, because its disk is slow");
+            seat.stepDown();
+            return;
+        }
         livenessCheck.expire(nowNanos).forEach(id -> others.liveness().onPingMissed(id, nowNanos));
         List<VoterSelection.Candidate> members = others.candidates(nowNanos);
         boolean stops = others.liveness().votingStatusOf(self) == VotingStatus.STOPPING;

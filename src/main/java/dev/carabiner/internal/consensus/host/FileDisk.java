@@ -14,7 +14,9 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -39,6 +41,9 @@ final class FileDisk implements Disk {
         thread.setDaemon(true);
         return thread;
     });
+
+    /** When the writer began its present step. */
+    private volatile OptionalLong beganNanos = OptionalLong.empty();
 
     // Owned by the writer.
     private @Nullable FileChannel file;
@@ -141,6 +146,12 @@ final class FileDisk implements Disk {
         });
     }
 
+    @Override
+    public Duration busyFor() {
+        OptionalLong began = beganNanos;
+        return began.isEmpty() ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - began.getAsLong());
+    }
+
     /** Fails if the open file was deleted or replaced, or this member has lost the directory. */
     Future<Void> verify() {
         return run(() -> {
@@ -185,10 +196,13 @@ final class FileDisk implements Disk {
         try {
             writer.execute(() -> {
                 try {
+                    beganNanos = OptionalLong.of(System.nanoTime());
                     step.run();
                 } catch (IOException | RuntimeException | OutOfMemoryError failure) {
                     complete(() -> done.fail(failure));
                     return;
+                } finally {
+                    beganNanos = OptionalLong.empty();
                 }
                 complete(done::complete);
             });

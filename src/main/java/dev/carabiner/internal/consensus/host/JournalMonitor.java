@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 final class JournalMonitor implements JournalListener {
     private static final Logger LOG = System.getLogger(JournalMonitor.class.getName());
 
-    /** The shortest election timeout. Voters replace a leader whose syncs take this long. */
+    /** A single sync of this length is worth a warning. */
     private static final Duration SLOW_SYNC = Duration.ofMillis(500);
 
     private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);

@@ -23,12 +23,14 @@ final class RaftReport {
     private final List<RaftStatus.Survivor> survivors;
     private final Function<String, Incarnation> incarnations;
     private final List<String> durable;
+    private final UnaryOperator<String> names;
 
     private RaftReport(
             VoterPlan plan,
             Generation generation,
             ConsensusStatus status,
             List<RaftStatus.Survivor> survivors,
+            UnaryOperator<String> names,
             Function<String, Incarnation> incarnations) {
         this.plan = plan;
         this.incarnations = incarnations;
@@ -40,6 +42,7 @@ final class RaftReport {
         this.generation = generation;
         this.status = status;
         this.survivors = survivors;
+        this.names = names;
         this.missing =
                 addresses(generation.members().filter(voter -> !status.present().contains(voter)));
     }
@@ -62,7 +65,8 @@ final class RaftReport {
                 .map(voter -> new RaftStatus.Survivor(incarnations.apply(voter).id(), names.apply(voter)))
                 .toList();
         if (status.generation().isPresent()) {
-            return new RaftReport(plan, status.generation().get(), status, survivors, incarnations).status();
+
+            return new RaftReport(plan, status.generation().get(), status, survivors, names, incarnations).status();
         }
         Optional<String> loss = survivors.stream()
                 .findFirst()
@@ -127,6 +131,7 @@ final class RaftReport {
     }
 
     private RaftStatus status() {
+        List<String> slow = status.slow().stream().map(names).sorted().toList();
         State state = state();
         int present = status.present().size();
         int survives = state == State.WHOLE || state == State.DEGRADED ? survivable(present) : 0;
@@ -135,7 +140,7 @@ final class RaftReport {
                 present,
                 plan.strict() ? plan.seats() : (int) generation.members().count(),
                 survives,
-                explanation(state),
+                explanation(state) + (state == State.LOST ? "" : slowDisks(slow)),
                 Optional.of(new RaftStatus.Group(
                         generation.group(),
                         generation.age(),
@@ -143,6 +148,8 @@ final class RaftReport {
                         generation.members().map(this::id).toList(),
                         durable.stream().map(this::id).toList(),
                         missing,
+                        generation.members().map(names).toList(),
+                        slow,
                         status.leader().map(this::id))),
                 survivors);
     }
@@ -195,6 +202,14 @@ final class RaftReport {
             case LOST ->
                 survivors.isEmpty() ? "no quorum, " + here + ": " + withoutQuorum() : waiting(survivors.get(0));
         };
+    }
+
+    private static String slowDisks(List<String> slow) {
+        return slow.isEmpty()
+                ? ""
+                : slow.size() == 1
+                        ? ". The disk of " + slow.get(0) + " is slow"
+                        : ". The disks of " + String.join(", ", slow) + " are slow";
     }
 
     private String withoutQuorum() {

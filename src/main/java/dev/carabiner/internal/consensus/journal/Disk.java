@@ -2,6 +2,7 @@ package dev.carabiner.internal.consensus.journal;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
 
 /**
  * The data directory of a member. A port. No method blocks, and each completes on the coordination
@@ -25,4 +26,10 @@ public interface Disk {
 
     /** Deletes a file, if it exists. */
     Future<Void> delete(String file);
+
+    /**
+     * Returns for how long the disk has been working on its present operation; zero if there is none.
+     * The time that a completion waits for a busy coordination context does not count.
+     */
+    Duration busyFor();
 }

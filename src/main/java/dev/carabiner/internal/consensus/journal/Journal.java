@@ -45,6 +45,7 @@ public final class Journal {
     private final Ticker ticker;
     private final RandomGenerator random;
     private final JournalListener listener;
+    private final DiskLag lag;
 
     // Owned by the coordination context.
     private final Deque<Job> jobs = new ArrayDeque<>();
@@ -60,6 +61,7 @@ public final class Journal {
     private long appendedBytes;
     private boolean busy;
     private int stalledTicks;
+    private long averageSyncNanos;
 
     /** Whether there is a file to append to, or will be when the queued jobs are done. */
     private boolean open;
@@ -99,6 +101,7 @@ public final class Journal {
         this.ticker = ticker;
         this.random = random;
         this.listener = listener;
+        this.lag = new DiskLag(ticker.nanoTime());
         tick();
     }
 
@@ -148,6 +151,16 @@ public final class Journal {
     /** Returns how many bytes were appended to the newest file since its checkpoint. */
     public long appendedBytes() {
         return appendedBytes;
+    }
+
+    /** Returns a moving average of the duration of a sync, or the age of the present one if that is longer. */
+    public Duration syncTime() {
+        return Duration.ofNanos(Math.max(averageSyncNanos, disk.busyFor().toNanos()));
+    }
+
+    /** Returns for how long the disk has recently been late: see {@link DiskLag}. */
+    public Duration lag() {
+        return lag.get();
     }
 
     /** Runs a task when everything up to a position is synced; never, if the disk fails first. */
@@ -251,7 +264,9 @@ public final class Journal {
         return disk.append(bytes).onSuccess(done -> {
             stalledTicks = 0;
             fileBytes += bytes.length();
-            listener.synced(ticker.nanoTime() - beganNanos, fileBytes);
+            long nanos = ticker.nanoTime() - beganNanos;
+            averageSyncNanos += (nanos - averageSyncNanos) / 2;
+            listener.synced(nanos, fileBytes);
         });
     }
 
@@ -273,6 +288,7 @@ public final class Journal {
             return;
         }
         Timers.Timer unused = timers.within(TICK_INTERVAL, this::tick);
+        lag.sample(disk.busyFor(), ticker.nanoTime());
         if (open && busy && (++stalledTicks > STALL_TICKS_LIMIT || jobs.size() > JOB_LIMIT)) {
             stalledTicks = 0;
             fail(new IOException("the disk is too slow, or does not respond"));

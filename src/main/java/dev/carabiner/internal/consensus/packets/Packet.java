@@ -119,6 +119,9 @@ public sealed interface Packet {
     /** The sender has accepted the proposal for this group, and joins no other group. */
     record ProposalAccepted(String group) implements Packet {}
 
+    /** The sender's disk is late: see {@code SlowVoters}. Repeated at each tick. Since format 6. */
+    record DiskLag(long millis) implements Packet {}
+
     /** Checks that the receiver is alive: see {@code LivenessCheck} and {@code SameNameCheck}. */
     record Ping(long number) implements Packet {}
 

@@ -36,6 +36,7 @@ public final class PacketCodec {
     private static final int QUORUM_LOST = 20;
     private static final int RESTARTED = 21;
     private static final int LOG_END = 22;
+    private static final int DISK_LAG = 23;
 
     private static final int APPLIED = 1;
     private static final int UNKNOWN = 2;
@@ -71,6 +72,8 @@ public final class PacketCodec {
             out.tag(PING).number(ping.number());
         } else if (packet instanceof Packet.Pong pong) {
             out.tag(PONG).number(pong.number());
+        } else if (packet instanceof Packet.DiskLag lag) {
+            out.tag(DISK_LAG).number(lag.millis());
         } else {
             writeForming(out, packet);
         }
@@ -148,7 +151,8 @@ public final class PacketCodec {
                     case PROPOSAL_ACCEPTED -> new Packet.ProposalAccepted(in.text());
                     case PING -> new Packet.Ping(in.number());
                     case PONG -> new Packet.Pong(in.number());
-                    default -> throw new IllegalArgumentException("packet of kind " + kind + " (expected: 1 to 22)");
+                    case DISK_LAG -> new Packet.DiskLag(in.number());
+                    default -> throw new IllegalArgumentException("packet of kind " + kind + " (expected: 1 to 23)");
                 };
         in.end();
         return packet;

@@ -75,7 +75,8 @@ public final class Seat {
     /** A response may wait for two syncs of the follower, and then for two of the leader. */
     private static final int SYNCS_IN_A_TIMEOUT = 4;
 
-    private static final Duration DISK_TIMEOUT_LIMIT = Duration.ofSeconds(4);
+    /** The longest sync for which timeouts grow. */
+    private static final Duration SYNC_TIME_LIMIT = Duration.ofSeconds(1);
 
     private final Generation generation;
     private final Voter self;
@@ -92,10 +93,7 @@ public final class Seat {
     private final Replication replication;
     private final Map<String, Long> noLeaderReportNanos = new HashMap<>();
 
-    /**
-     * The timeout that this member's disk needs. A leader keeps the value from its election, so it
-     * steps down if its disk becomes slow. If all disks are slow, the next leader waits longer.
-     */
+    /** The timeout that this member's disk needs, so that slow syncs alone cause no election. */
     private Duration diskTimeout = Duration.ZERO;
 
     private long leaderContactNanos;
@@ -180,12 +178,15 @@ public final class Seat {
      * Starts the Raft node as a follower.
      *
      * @param preferredLeader the preferred leader; empty if there is none. It does not wait for pre-votes,
-     *     and the other voters delay their own pre-votes by two heartbeats
+     *     and the other voters delay their own pre-votes by two heartbeats and the time for its syncs
      */
     public void start(String preferredLeader) {
         recordLeaderContact();
+        updateDiskTimeout();
         preferred = preferredLeader.equals(self.id());
-        preVoteAfterNanos = preferredLeader.isEmpty() || preferred ? 0 : 2 * HEARTBEAT_INTERVAL.toNanos();
+        preVoteAfterNanos = preferredLeader.isEmpty() || preferred
+                ? 0
+                : HEARTBEAT_INTERVAL.multipliedBy(2).plus(diskTimeout).toNanos();
         var unused = node.start();
         if (preferred && generation.voters().size() > 1) {
             // Grant the pre-votes locally: the seal or the forming has already chosen this voter.
@@ -343,11 +344,21 @@ public final class Seat {
     }
 
     /**
-     * Handles a closed connection. If the peer was the leader, this seat skips the election
-     * timeout. The remaining voters start their elections one after the other, to avoid a split
-     * vote. If the leader still runs, the voters that are connected to it refuse the pre-vote.
+     * Gives up the lead, and lets the other voters stand first. A seal could name the successor, but
+     * would have to wait for this member's disk.
      */
-    public void onDisconnected(String peer) {
+    public void stepDown() {
+        forceTerm(node.getTerm().getTerm() + 1);
+        preVoteAfterNanos = clock.elapsedNanos() + LEADER_TIMEOUT.toNanos();
+    }
+
+    /**
+     * Handles a peer that has closed its connection, or announces that it knows no leader. If the peer
+     * was the leader, this seat skips the election timeout. The remaining voters start their elections
+     * one after the other, to avoid a split vote. If the leader still runs, the voters that are
+     * connected to it refuse the pre-vote.
+     */
+    public void onLeaderGone(String peer) {
         if (!ended && leader().filter(peer::equals).isPresent()) {
             List<String> rest =
                     generation.members().filter(id -> !id.equals(peer)).toList();
@@ -364,10 +375,7 @@ public final class Seat {
         }
         Timers.Timer unused = timers.within(HEARTBEAT_INTERVAL, this::tick);
         executor.execute(() -> {});
-        if (!isLeader()) {
-            diskTimeout =
-                    Collections.min(List.of(storage.syncTime().multipliedBy(SYNCS_IN_A_TIMEOUT), DISK_TIMEOUT_LIMIT));
-        }
+        updateDiskTimeout();
         long silent = clock.elapsedNanos() - leaderContactNanos;
         if (isLeader()) {
             recordLeaderContact();
@@ -377,6 +385,14 @@ public final class Seat {
                 forceTermIfLeaderless(node.getTerm().getTerm() + 1); // silence
             }
         }
+    }
+
+    private void updateDiskTimeout() {
+        // SlowVoters decides whether a leader with a late disk stays. A timeout must not forestall that.
+        boolean late = isLeader() && !storage.lag().isZero();
+        Duration sync = late ? SYNC_TIME_LIMIT : Collections.min(List.of(storage.syncTime(), SYNC_TIME_LIMIT));
+        // The first election of a generation also waits for the new file of each voter.
+        diskTimeout = sync.multipliedBy(log.lastIndex() == 0 ? 2 * SYNCS_IN_A_TIMEOUT : SYNCS_IN_A_TIMEOUT);
     }
 
     /** Forces a later term, if a majority that includes this seat reports no leader. */

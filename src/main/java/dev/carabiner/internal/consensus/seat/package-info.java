@@ -24,8 +24,8 @@
  * <h2>A change of leader</h2>
  *
  * <ol>
- *   <li>A follower receives no append for {@link Seat#ELECTION_TIMEOUT}, or its connection to the leader
- *       closes ({@link Seat#onDisconnected}). It requests pre-votes.
+ *   <li>A follower receives no append for {@link Seat#ELECTION_TIMEOUT}, or the leader disconnects
+ *       or steps down ({@link Seat#onLeaderGone}). It requests pre-votes.
  *   <li>With a majority of pre-votes, it increments its term and starts an election. Each voter
  *       syncs its vote before it responds.
  *   <li>The winner calls {@link SeatListener#onElected}, and appends a no-op entry. Its commit commits

@@ -63,7 +63,7 @@ public final class JournalStorage extends Storage {
     private Optional<List<Supplier<Buffer>>> superseded = Optional.empty();
 
     private Predicate<Generation> parks = generation -> false;
-    private long syncNanos;
+
     private boolean healthy = true;
     private boolean awaitsRetry;
     private boolean closing;
@@ -91,7 +91,7 @@ public final class JournalStorage extends Storage {
         this.journal = new Journal(disk, timers, environment.ticker(), environment.random(), new JournalListener() {
             @Override
             public void synced(long nanos, long fileBytes) {
-                syncNanos += (nanos - syncNanos) / 2;
+
                 listener.synced(nanos, fileBytes);
             }
 
@@ -252,7 +252,12 @@ public final class JournalStorage extends Storage {
 
     @Override
     public Duration syncTime() {
-        return Duration.ofNanos(syncNanos);
+        return journal.syncTime();
+    }
+
+    @Override
+    public Duration lag() {
+        return journal.lag();
     }
 
     private List<Supplier<Buffer>> frames() {

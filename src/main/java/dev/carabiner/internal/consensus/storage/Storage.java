@@ -90,8 +90,13 @@ public sealed class Storage permits JournalStorage {
     /** Saves the seat or the copy as {@code journal.superseded}, before the member forgets it. */
     public void setAside() {}
 
-    /** Returns a moving average of the duration of a sync. */
+    /** Returns how long a sync takes at present. */
     public Duration syncTime() {
+        return Duration.ZERO;
+    }
+
+    /** Returns for how long the disk has recently been late, up to 2 s. Zero if it keeps up. */
+    public Duration lag() {
         return Duration.ZERO;
     }
 }

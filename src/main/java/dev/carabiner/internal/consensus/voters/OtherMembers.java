@@ -36,6 +36,7 @@ public final class OtherMembers {
 
     private final SameNameCheck sameNames;
     private final Survivors survivors;
+    private final SlowVoters slowVoters;
     private OptionalLong voterSeenNanos = OptionalLong.empty();
 
     /** @param partner whether it may form a group with this member */
@@ -46,6 +47,7 @@ public final class OtherMembers {
         this.peers = peers;
         this.sameNames = new SameNameCheck(self, peers, sender);
         this.survivors = new Survivors(self, peers, sender);
+        this.slowVoters = new SlowVoters(self, peers, sender);
     }
 
     public SameNameCheck sameNames() {
@@ -54,6 +56,10 @@ public final class OtherMembers {
 
     public Survivors survivors() {
         return survivors;
+    }
+
+    public SlowVoters slowVoters() {
+        return slowVoters;
     }
 
     public MemberLiveness liveness() {
@@ -83,6 +89,7 @@ public final class OtherMembers {
         if (own.isPresent(announcement.generation())
                 && announcement.generation().voters().contains(id)) {
             voterSeenNanos = OptionalLong.of(nowNanos);
+            slowVoters.onAnnouncement(id, announcement, liveness.reachableCount(), nowNanos);
         }
         if (!announcement.leader().isEmpty()) {
             survivors.forget(id);
@@ -108,6 +115,7 @@ public final class OtherMembers {
     public void onDisconnected(String id, long nowNanos) {
         fresh.remove(id);
         survivors.forget(id);
+        slowVoters.onDisconnected(id);
         liveness.onDisconnected(id, nowNanos);
     }
 

@@ -917,6 +917,7 @@ paths:
                       voters: [node-1, node-2, node-3]
                       durable: [node-1, node-2, node-3]
                       missing: []
+                      slow: []
                       required: 3
                       survives: 1
                       state: 'whole: all 3 voters are present; each voter has a data directory, so leases survive a restart of all members'
@@ -1673,6 +1674,12 @@ components:
               description: |
                 The addresses of unreachable voters. A voter with a data directory may return at any address, so it is
                 listed by its name while it is not connected.
+            slow:
+              type: array
+              items: {$ref: '#/components/schemas/MemberName'}
+              description: |
+                The names of the voters whose disks are slow: for over a tenth of the recent time, a sync has been taking
+                more than 100 ms. Members of 0.2.0 and earlier omit the field.
             required: {type: integer, minimum: 1, description: The target number of voters.}
             survives:
               type: integer

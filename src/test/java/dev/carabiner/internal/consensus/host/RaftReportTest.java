@@ -41,6 +41,7 @@ class RaftReportTest {
                         known,
                         List.of(present),
                         List.of(),
+                        List.of(),
                         1,
                         3,
                         0,
@@ -58,6 +59,31 @@ class RaftReportTest {
         assertThat(status.state()).isEqualTo(State.WHOLE);
         assertThat(status.survives()).isEqualTo(1);
         assertThat(status.group().orElseThrow().voters()).containsExactly("a", "b", "c");
+    }
+
+    @Test
+    void slowVoter_isNamed_andTheGroupStaysWhole() {
+        List<String> voters = List.of(X, Y, Z);
+        RaftStatus status = report(
+                new ConsensusStatus(
+                        Optional.of(new Generation("1000/" + X, 1, voters)),
+                        Optional.of(X),
+                        voters,
+                        List.of(),
+                        List.of(Y),
+                        1,
+                        3,
+                        0,
+                        Optional.empty(),
+                        List.of()),
+                STRICT,
+                JoinList.SUFFICIENT,
+                RaftReportTest::name);
+
+        assertThat(status.state()).isEqualTo(State.WHOLE);
+        assertThat(status.explanation()).endsWith(". The disk of y is slow");
+        assertThat(status.group().orElseThrow().names()).containsExactly("x", "y", "z");
+        assertThat(status.group().orElseThrow().slow()).containsExactly("y");
     }
 
     @Test
@@ -91,6 +117,7 @@ class RaftReportTest {
                                 new ConsensusStatus(
                                         Optional.empty(),
                                         Optional.empty(),
+                                        List.of(),
                                         List.of(),
                                         List.of(),
                                         2,
@@ -153,6 +180,7 @@ class RaftReportTest {
                         Optional.empty(),
                         voters.isEmpty() ? List.of() : List.of(A),
                         out,
+                        List.of(),
                         1,
                         3,
                         0,

@@ -54,6 +54,7 @@ class PacketCodecTest {
             new Packet.ProposalAccepted("1/a"),
             new Packet.Ping(5),
             new Packet.Pong(5),
+            new Packet.DiskLag(1_200),
             new Packet.Call(9, "g", 3, new Operation.Forget("m")),
             new Packet.Call(9, "g", 3, new Operation.Count("c", OptionalLong.of(3), -1, "m", 7, 6)),
             new Packet.Call(9, "g", 3, new Operation.Count("c", OptionalLong.empty(), 1, "m", 7, 6)),

@@ -300,7 +300,7 @@ class SeatTest {
         seat.receive("b", append(1, 0, 0, 1, 0));
         assertThat(seat.leader()).hasValue("b");
 
-        seat.onDisconnected("b");
+        seat.onLeaderGone("b");
         assertThat(seat.leader()).isEmpty();
 
         seat.receive("b", append(1, 1, 1, 0, 0));
@@ -314,7 +314,7 @@ class SeatTest {
         seat.receive("b", append(1, 0, 0, 1, 0));
         sent.clear();
 
-        seat.onDisconnected("b");
+        seat.onLeaderGone("b");
         seat.onNoLeaderReport("c");
         time.pass(Duration.ofMillis(300));
 

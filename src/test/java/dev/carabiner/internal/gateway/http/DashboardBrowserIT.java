@@ -140,6 +140,17 @@ class DashboardBrowserIT {
         browser.awaitValue(title, "Healthy");
     }
 
+    @Test
+    void slowVoter_isAWarning_thatNamesIt() throws Exception {
+        open();
+        JsonObject cluster = ShopDocuments.cluster("whole: all are present", 1);
+        cluster.getJsonObject("raft").put("slow", JsonArray.of("b"));
+
+        member.answer("cluster.get", cluster);
+
+        browser.awaitText("health", "Slow disk: b");
+    }
+
     private static JsonObject withDirectories(String state, JsonArray missing, Object... durable) {
         JsonObject cluster = ShopDocuments.cluster(state, missing.isEmpty() ? 1 : 0);
         cluster.getJsonObject("raft")

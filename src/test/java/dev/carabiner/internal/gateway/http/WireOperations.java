@@ -169,6 +169,7 @@ public final class WireOperations implements Operations {
                                         List.of("node-1", "node-2", "node-3"),
                                         List.of("node-1", "node-2"),
                                         List.of("10.0.0.7:5901"),
+                                        List.of("node-1"),
                                         3,
                                         1,
                                         "whole: all 3 voters are present",

@@ -1,0 +1,130 @@
+package dev.carabiner.internal.consensus.voters;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.packets.VotingStatus;
+import dev.carabiner.internal.consensus.state.Generation;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class SlowVotersTest {
+    private static final Generation THREE = new Generation("1000/a", 1, List.of("a", "b", "c"));
+    private static final Generation FIVE = new Generation("1000/a", 1, List.of("a", "b", "c", "d", "e"));
+    private static final Duration SLOW = SlowVoters.SLOW_LIMIT;
+    private static final int REACHED = 5;
+
+    private final List<String> sentTo = new ArrayList<>();
+    private int format = SlowVoters.FIRST_FORMAT;
+    private long nowNanos;
+    private final SlowVoters voters = new SlowVoters(
+            "a",
+            new OpenContacts() {
+                @Override
+                public Collection<String> connected() {
+                    return List.of("b", "c");
+                }
+
+                @Override
+                public int format() {
+                    return format;
+                }
+            },
+            (to, packet) -> sentTo.add(to));
+
+    private void announce(String id, VotingStatus status, boolean unseated, int reached) {
+        voters.onAnnouncement(
+                id,
+                new Packet.Announcement(THREE, true, "a", status, unseated, true, reached, Map.of()),
+                REACHED,
+                nowNanos);
+    }
+
+    private void follow(String... ids) {
+        List.of(ids).forEach(id -> announce(id, VotingStatus.ELIGIBLE, false, REACHED));
+    }
+
+    private boolean stepsDown(Generation generation, Duration lag) {
+        voters.tick(lag, nowNanos);
+        return voters.shouldStepDown(generation, nowNanos);
+    }
+
+    @Test
+    void leader_besideAHealthyQuorum_stepsDownOnlyWhenItIsSlow() {
+        follow("b", "c");
+
+        assertThat(stepsDown(THREE, SLOW.minusMillis(1))).isFalse();
+        assertThat(stepsDown(THREE, SLOW)).isTrue();
+    }
+
+    @Test
+    void leader_thatEveryQuorumNeeds_stays() {
+        follow("b", "c");
+        assertThat(stepsDown(FIVE, SLOW)).isFalse();
+
+        follow("d");
+        assertThat(stepsDown(FIVE, SLOW)).isTrue();
+    }
+
+    @Test
+    void leader_besideAVoterThatIsNeitherHealthyNorSlow_stays() {
+        follow("b", "c");
+        voters.onReport("c", new Packet.DiskLag(SlowVoters.HEALTHY_LIMIT.toMillis()), nowNanos);
+
+        assertThat(stepsDown(THREE, SLOW)).isFalse();
+        assertThat(voters.isSlow("c")).isFalse();
+    }
+
+    @Test
+    void leader_besideAVoterThatCannotTakeOver_stays() {
+        List<Runnable> troubles = List.of(
+                () -> announce("c", VotingStatus.STOPPING, false, REACHED),
+                () -> announce("c", VotingStatus.ELIGIBLE, true, REACHED),
+                () -> announce("c", VotingStatus.ELIGIBLE, false, REACHED - 1),
+                () -> voters.onDisconnected("c"),
+                () -> nowNanos += MemberLiveness.SILENCE_TIMEOUT.toNanos());
+        for (Runnable trouble : troubles) {
+            follow("c");
+            trouble.run();
+            follow("b");
+
+            assertThat(stepsDown(THREE, SLOW)).isFalse();
+        }
+    }
+
+    @Test
+    void leader_thatIsElectedAgain_servesForAWhile() {
+        follow("b", "c");
+        assertThat(stepsDown(THREE, SLOW)).isTrue();
+        assertThat(stepsDown(THREE, SLOW)).isFalse();
+
+        nowNanos += LeaderPlacement.HANDOVER_INTERVAL.toNanos();
+        follow("b", "c");
+        assertThat(stepsDown(THREE, SLOW)).isTrue();
+    }
+
+    @Test
+    void report_thatIsNotRepeated_isForgotten() {
+        voters.onReport("b", new Packet.DiskLag(SLOW.toMillis()), nowNanos);
+        assertThat(voters.isSlow("b")).isTrue();
+
+        voters.tick(Duration.ZERO, nowNanos + MemberLiveness.SILENCE_TIMEOUT.toNanos());
+        assertThat(voters.isSlow("b")).isFalse();
+    }
+
+    @Test
+    void lag_isSentOnlyIfItIsUnhealthy_andAllMembersCanReadIt() {
+        voters.tick(SlowVoters.HEALTHY_LIMIT.minusMillis(1), nowNanos);
+        format = SlowVoters.FIRST_FORMAT - 1;
+        voters.tick(SLOW, nowNanos);
+        assertThat(sentTo).isEmpty();
+
+        format = SlowVoters.FIRST_FORMAT;
+        voters.tick(SlowVoters.HEALTHY_LIMIT, nowNanos);
+        assertThat(sentTo).containsExactly("b", "c");
+    }
+}
