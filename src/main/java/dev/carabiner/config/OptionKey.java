@@ -286,7 +286,7 @@ enum OptionKey {
             "ring.keys",
             "true",
             "true, false",
-            "false: from format 5 on, the member owns no keys. It may still vote, lead and own locks. Set it on spares and other members that run none of your code",
+            "false: the member owns no keys. It may still vote, lead and own locks. Set it on spares and other members that run none of your code",
             "if all members have false, keyed messages fail and shards run nowhere"),
     LIMITS_FRAME(
             "limits.frame", "64KiB", "1KiB to 16MiB", "largest WebSocket message", "up to this much memory per socket"),

@@ -21,6 +21,7 @@ final class Mutants {
                         MinimumHoldMutants.ALL,
                         DowngradeMutants.ALL,
                         LoadMutants.ALL,
+                        HistoryMutants.ALL,
                         RestartMutants.ALL,
                         MemberMutants.ALL,
                         SpreadMutants.ALL,

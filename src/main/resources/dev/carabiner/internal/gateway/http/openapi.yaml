@@ -232,7 +232,7 @@ paths:
       operationId: lock.history
       tags: [locks]
       summary: Shows who held a lock, and how each lease ended
-      description: Asks all members, which keep past leases in memory. `unavailable` until the cluster writes format 5.
+      description: Asks all members, which keep past leases in memory.
       security: [{}, {token: ['lock:read']}]
       parameters:
         - name: count
@@ -272,7 +272,7 @@ paths:
       operationId: lock.deadlocks
       tags: [locks]
       summary: Shows the callers that have waited for each other for 5 s
-      description: Sees only waits with `holding`, and breaks nothing. `unavailable` until the cluster writes format 5.
+      description: Sees only waits with `holding`, and breaks nothing.
       security: [{}, {token: ['admin']}]
       responses:
         '200':
@@ -494,8 +494,7 @@ paths:
                   maximum: 2592000000
                   x-member-bounds: true
                   description: |
-                    How many milliseconds longer the lock stays taken, at most `locks.ttl.max`. Until all members are
-                    upgraded to format 4, more than 0 fails with `unavailable`.
+                    How many milliseconds longer the lock stays taken, at most `locks.ttl.max`.
             examples:
               lease: {value: {leaseId: billing-7/0193}}
               keep: {value: {leaseId: billing-7/0193, after: 30000}}
@@ -536,7 +535,7 @@ paths:
       description: |
         The lease keeps its token and its remaining time, and the readers at the head of the queue join it. A retry gets
         the same response. Permits of a semaphore fail with `conflict`. There is no way back: release the lease, and
-        acquire another one. Until all members are upgraded to format 4, this fails with `unavailable`.
+        acquire another one.
       security: [{}, {token: ['lock:write']}]
       requestBody: {$ref: '#/components/requestBodies/Lease'}
       responses:
@@ -1300,7 +1299,7 @@ components:
           title: true or false
           description: |
             With mode `permit`: whether the semaphore may be in use with other limits. The smallest one among the holders
-            and this request counts. `unavailable` until the cluster writes format 5.
+            and this request counts.
         holding:
           type: array
           title: a list of at most 100 objects, each with lock and token
