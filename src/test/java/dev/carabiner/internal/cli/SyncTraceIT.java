@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.carabiner.HttpMember;
+import dev.carabiner.SlowDisk;
 import dev.carabiner.StandingLease;
 import dev.carabiner.cluster.TestCluster;
 import java.io.IOException;
@@ -82,7 +83,7 @@ final class SyncTraceIT {
 
     @Test
     void leader_whoseSyncsTakeSeconds_givesWay_andGrantsGoOn() throws Exception {
-        SingleNode.assumeWorks(List.of("strace", "-o", "/dev/null"), NEED);
+        assumeTrue(SlowDisk.isPossible(), SlowDisk.NEED);
         try (DurableNodes nodes = new DurableNodes(folder)) {
             nodes.start(0, 1, 2);
             nodes.awaitWhole();
@@ -90,7 +91,7 @@ final class SyncTraceIT {
             HttpMember other = nodes.at((slow + 1) % DurableNodes.COUNT);
             StandingLease lease = StandingLease.acquire(other, "orders");
 
-            Process strace = slowSyncsOf(nodes.process(slow));
+            SlowDisk disk = SlowDisk.of(nodes.process(slow).pid(), SLOW_SYNC);
             try {
                 assertThat(other.acquire("first", "meanwhile")).isPositive();
                 TestCluster.awaitUntil("another leader", () -> {
@@ -111,31 +112,12 @@ final class SyncTraceIT {
                 lease.assertHeldAt(other);
                 nodes.process(slow).awaitError("a leader on so slow a disk gives way", TestCluster.TIMEOUT);
             } finally {
-                strace.destroy();
+                disk.close();
             }
 
             nodes.awaitWhole();
             lease.assertHeldAt(nodes.at(slow));
         }
-    }
-
-    /** Delays each sync of a member until the returned process ends. */
-    private Process slowSyncsOf(ChildProcess member) throws IOException {
-        String thread = threadNames(member).entrySet().stream()
-                .filter(named -> named.getValue().equals(JOURNAL_THREAD))
-                .findAny()
-                .orElseThrow()
-                .getKey();
-        Path said = folder.resolve("strace.err");
-        String inject = "inject=fdatasync:delay_enter=" + SLOW_SYNC.toMillis() * 1000;
-        Process strace = new ProcessBuilder("strace", "-p", thread, "-e", "trace=fdatasync", "-e", inject)
-                .redirectError(said.toFile())
-                .start();
-        TestCluster.awaitUntil(
-                "strace to attach",
-                () -> !strace.isAlive() || lines(said).stream().anyMatch(line -> line.endsWith(" attached")));
-        assumeTrue(strace.isAlive(), "needs " + NEED + " that runs");
-        return strace;
     }
 
     private static Predicate<String> answerTo(String lease) {
