@@ -980,7 +980,7 @@
         <quick.excluded>simulate</quick.excluded>
       </properties>
     </profile>
-    <!-- The slow tests of the build and of the benchmark, and no others. .ci/run runs them after verify. -->
+    <!-- The slow tests of the build, the benchmark and proxies, and no others. .ci/run runs them after verify. -->
     <profile>
       <id>slow</id>
       <properties>

@@ -29,7 +29,7 @@ jobs:
           java-version: 17
           cache: maven
 
-      # .ci/install fetches actionlint and further versions of Java, Node and Python with it.
+      # .ci/install fetches actionlint, Caddy and further versions of Java, Node and Python with it.
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none

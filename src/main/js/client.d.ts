@@ -36,6 +36,8 @@ export interface ClientOptions {
   credential?: string | undefined | ((why: { refused: CarabinerError | null }) => Credential | Promise<Credential>);
   /** Shown to people as the holder of this client's locks; at most 256 characters. Default in Node: `HOST:PID`. */
   holder?: string;
+  /** The default of `onClose` for this client's locks. */
+  onClose?: LockOptions['onClose'];
   /** Whether to use further members that a member names. Default: true. */
   discover?: boolean;
   /** The class to use where the runtime has no `WebSocket`, such as that of the package `ws`. */
@@ -60,7 +62,11 @@ export interface LockOptions {
   holder?: string;
   /** Further data to show, at most 1 KiB. */
   metadata?: Record<string, any>;
-  /** Whether closing the page keeps the lease until its `ttl` is over, or releases it at once. Default: `release`, but `keep` with `atLeast`. */
+  /**
+   * By default, the lease outlasts its connection, and the client releases it when the page is left. With `keep`, which
+   * `atLeast` implies, it outlasts the page too. With `release`, a member frees the lock when the connection closes:
+   * also if a proxy closes it, and then another client can get the lock before `signal` aborts.
+   */
   onClose?: 'keep' | 'release';
   /** Whether the client renews the lease. Default: true. */
   renew?: boolean;

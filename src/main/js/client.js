@@ -16,7 +16,8 @@
 import { Alarms, Clock, defaultHolder, DISPOSE, newLeaseId, tell, unavailable } from './base.js';
 import { Ending } from './lease.js';
 import { Link, MOVED } from './link.js';
-import { Locks } from './locks.js';
+import { Locks, optionsOf } from './locks.js';
+import { leavePage } from './page.js';
 import { RenewalSchedule } from './renewals.js';
 import { RetryQueue } from './retries.js';
 import { Election, ELECTIONS, Watches } from './watch.js';
@@ -50,6 +51,7 @@ export class Client {
       works: new Map(),
       watchesForSleep: false,
       acquisitions: new Set(),
+      acquiresFrom: -Infinity,
       lastSerial: 0,
       retries: new RetryQueue(this.#alarms),
       endings: new Set(),
@@ -58,7 +60,10 @@ export class Client {
       hasAbandonedWork: false,
       longestWait: 3_600_000,
       longestHold: Infinity,
-      defaults: { holder: options.holder === undefined ? defaultHolder() : options.holder },
+      defaults: {
+        holder: options.holder === undefined ? defaultHolder() : options.holder,
+        ...optionsOf({ onClose: options.onClose }),
+      },
       closing: false,
       closed: false,
     };
@@ -166,7 +171,8 @@ export class Client {
       await this.#alarms.limit(CLOSE_TIMEOUT, Promise.allSettled([...waits, ...endings]));
     }
     this.#listenToPage('removeEventListener');
-    // After any other code, the member would release the leases under the work that still runs.
+    this.#link.flushEndings();
+    // After any other code, the member would release leases with `onClose: release` under the work that still runs.
     this.#link.close(works.size > 0 || this.#context.hasAbandonedWork ? MOVED : 1000);
     this.#alarms.finish();
   }
@@ -223,16 +229,16 @@ export class Client {
 
   #woken = () => this.#link.hurry();
 
-  /** The browser may keep the page, and show it again when another client has its locks. */
-  #pageLeft = () => this.#context.leases.forEach(lease => lease.leavePage());
+  #pageLeft = () => leavePage(this.#context);
 }
 
 /**
  * Connects to a cluster. Returns at once; requests wait for the first connection.
  *
  * @param urls the URL of a member or of several; in a page, the page's own member if left out
- * @param options `credential` (text, or a function that returns it), `holder` (shown to people), `discover`
- *     (whether to use further members that a member names), `WebSocket` (for runtimes without one)
+ * @param options `credential` (text, or a function that returns it), `holder` (shown to people), `onClose` (the
+ *     default of its leases), `discover` (whether to use further members that a member names), `WebSocket` (for
+ *     runtimes without one)
  */
 export function connect(urls = '.', options = {}) {
   if (!(options.WebSocket ?? globalThis.WebSocket)) {

@@ -87,7 +87,7 @@ export class Lease {
   #until;
   #state = 'held';
   #renews = true;
-  #endsWithSocket;
+  #endsWithPage;
   /** For how long the lock stays taken although the lease is released, and from when. */
   #hold = { atLeast: 0, from: 0 };
   #abort = new AbortController();
@@ -103,7 +103,7 @@ export class Lease {
     this.#context = context;
     this.#ttl = granted.ttl;
     this.#until = untilOf(from, granted.ttl);
-    this.#endsWithSocket = onClose === 'release';
+    this.#endsWithPage = onClose !== 'keep';
     this.lock = granted.lock;
     this.leaseId = granted.leaseId;
     this.token = granted.token;
@@ -201,6 +201,8 @@ export class Lease {
   /**
    * Releases the lease, once. Resolves when a member has confirmed that. Rejects with `lost` if the lease had
    * ended before.
+   *
+   * @returns {Promise<void>}
    */
   release() {
     this.#released ??= this.#release();
@@ -322,11 +324,9 @@ export class Lease {
     this.#abort.abort(new CarabinerError('lost', `the lease of ${this.lock} was lost: ${reason}`, { reason }));
   }
 
-  /** Not for applications: the browser closes the socket, which may release the lease. */
-  leavePage() {
-    if (this.#endsWithSocket) {
-      this.lose('the page was left');
-    }
+  /** @returns {boolean} not for applications: whether the client releases the lease when its page is left */
+  get endsWithPage() {
+    return this.#endsWithPage;
   }
 
   #stop(state) {
@@ -407,6 +407,10 @@ export class Acquisition {
   #ask() {
     this.#cancelTimer();
     const now = this.#context.clock.now();
+    if (now < this.#context.acquiresFrom) {
+      this.#askAfter(this.#context.acquiresFrom - now);
+      return;
+    }
     const left = Math.max(this.#options.wait > 0 ? 1 : 0, this.#deadline - now); // Never less than 1 [L3].
     const wait = Math.min(left, this.#context.longestWait);
     if (left > wait) {
@@ -501,6 +505,15 @@ export class Acquisition {
     this.#again(unavailable('the lease ended before its grant arrived'));
   }
 
+  /** Cancels the wait, and with it a grant that is on its way. Then asks again, with a new lease id [L1]. */
+  restart() {
+    this.#cancel();
+    this.#attempt++;
+    this.#leaseId = newLeaseId();
+    this.#unknown = false;
+    this.#ask();
+  }
+
   heardLost(leaseId) {
     if (leaseId === this.#leaseId) {
       this.#attempt++;
@@ -576,12 +589,16 @@ export class Acquisition {
     }
     this.#end();
     if (cancels) {
-      const args = { lock: this.#lock, leaseId: this.#leaseId };
-      const cancel = () => this.#context.link.call('lock.cancel', args);
-      const { tried } = new Ending(this.#context, this.#options.ttl ?? 30_000, cancel);
+      const { tried } = this.#cancel();
       await this.#context.alarms.limit(Math.min(RELEASE_TIMEOUT, this.#context.link.outageLeft(this.#deadline)), tried);
     }
     this.reject(why);
+  }
+
+  /** @returns {Ending} */
+  #cancel() {
+    const args = { lock: this.#lock, leaseId: this.#leaseId };
+    return new Ending(this.#context, this.#options.ttl ?? 30_000, () => this.#context.link.call('lock.cancel', args));
   }
 
   #end() {

@@ -606,12 +606,27 @@ export class Link {
     }
   }
 
+  /**
+   * Sends the releases and cancels that wait for room in the window, because the socket is about to end. By the
+   * ordering rule, the earlier requests for their leases go first. Unsent acquires fail instead.
+   */
+  flushEndings() {
+    for (const [id, call] of [...this.#calls].filter(([each]) => this.#window?.holdsBack(each))) {
+      if (call.op === 'lock.acquire') {
+        this.#forget(id);
+        call.reject(unavailable('the connection is ending'));
+      } else if ('leaseId' in call.args) {
+        this.#window.sendNow(id);
+      }
+    }
+  }
+
   /** @param {number} code the close code of the socket */
   close(code) {
     this.#finish(unavailable('this client is closed'), code);
   }
 
-  /** @param code 1000 lets the member release the leases at once. Otherwise their holders still count on them */
+  /** @param code 1000 lets the member release leases with `onClose: release`. Otherwise their holders still count on them */
   #finish(failure, code = MOVED) {
     if (this.#ended) {
       return;

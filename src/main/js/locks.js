@@ -91,7 +91,7 @@ function pick(options, known) {
  * @param {unknown} options
  * @returns {import('./client.js').LockOptions}
  */
-function optionsOf(options) {
+export function optionsOf(options) {
   const { steal, ...given } = pick(options, [...OPTIONS, 'steal']);
   if (steal) {
     throw new DOMException(`steal: ${steal} (expected: false; an administrator can call lock.break)`, 'NotSupportedError');
@@ -276,17 +276,17 @@ export class Locks {
    * @returns {Record<string, any>} the options with their defaults
    */
   #settings(options) {
-    const onClose = options.atLeast > 0 ? 'keep' : 'release'; // A member that releases by itself knows of no hold.
     const tooLong = refusalOfHold(this.#context, options);
     if (tooLong) {
       throw tooLong;
     }
     options.signal?.throwIfAborted();
     if (this.#context.closing) {
-      throw unavailable('this client is closed'); // The end of the socket would release the lease unnoticed.
+      throw unavailable('this client is closed'); // Closing would not release the lease.
     }
     const wait = options.ifAvailable ? 0 : options.wait ?? Infinity;
-    return { onClose, ...this.#context.defaults, ...options, wait };
+    const settings = { ...this.#context.defaults, ...options, wait };
+    return options.atLeast > 0 ? { ...settings, onClose: 'keep' } : settings; // A hold outlasts its socket and page.
   }
 
   /** A lock that as many clients can hold at once as it has permits. */

@@ -100,7 +100,7 @@ export class SendWindow {
       this.flush();
     } else {
       for (const key of Array.isArray(args.leases) ? args.leases.map(leaseKeyOf) : [lease]) {
-        [this.#urgent, this.#backlog].forEach(queue => queue.byLease.get(key)?.forEach(each => this.#sendNow(each)));
+        [this.#urgent, this.#backlog].forEach(queue => queue.byLease.get(key)?.forEach(each => this.sendNow(each)));
       }
       this.#send(id);
     }
@@ -130,19 +130,19 @@ export class SendWindow {
       if (this.#sentEndings.size >= ENDING_LIMIT) {
         return;
       }
-      this.#sendNow(id);
+      this.sendNow(id);
     }
     for (const id of this.#backlog.leases.keys()) {
       if (this.#unread.size >= UNREAD_LIMIT) {
         this.#openPing ??= { confirms: [...this.#unread], id: this.#ping() };
         return;
       }
-      this.#sendNow(id);
+      this.sendNow(id);
     }
   }
 
-  /** @param {number} id */
-  #sendNow(id) {
+  /** @param {number} id of a request that is held back, and goes whether there is room or not */
+  sendNow(id) {
     const sent = this.#unsentEndings.has(id) ? this.#sentEndings : this.#unread;
     this.remove(id);
     sent.add(id);

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { hostname } from 'node:os';
 import { afterEach, beforeEach, test } from 'node:test';
 import { connect } from '../../main/js/client.js';
-import { Members, settle, time, watched } from './member.js';
+import { Members, page, settle, time, watched } from './member.js';
 
 let members;
 let client;
@@ -42,7 +42,7 @@ test('request runs the function under the lock, and releases it', async () => {
 
   assert.equal(result, 101);
   const [{ args }] = members.asked('lock.acquire');
-  assert.deepEqual([args.lock, args.wait, args.onClose, args.holder], ['orders/42', 3_600_000, 'release', 'me']);
+  assert.deepEqual([args.lock, args.wait, args.onClose, args.holder], ['orders/42', 3_600_000, undefined, 'me']);
   assert.deepEqual(members.asked('lock.release')[0].args, { lock: 'orders/42', leaseId: args.leaseId, token: 101 });
 });
 
@@ -596,7 +596,7 @@ test('a wait ends soon after its signal, also if no member can be told', async (
 });
 
 test('options that are undefined have their defaults', async () => {
-  await connected({ holder: 'me' });
+  await connected({ holder: 'me', onClose: 'release' });
   await client.locks.acquire('a', { renew: undefined, onClose: undefined, holder: undefined });
   const [{ args }] = members.asked('lock.acquire');
   await time.pass(11_000);
@@ -671,18 +671,6 @@ test('close closes the socket that was left last, too', async () => {
   assert.equal(members.socket.readyState, 3);
 });
 
-/** Plays a page: returns a function that sends it an event. */
-function page(context) {
-  const listeners = new Map();
-  globalThis.addEventListener = (name, listener) => listeners.set(name, listener);
-  globalThis.removeEventListener = name => listeners.delete(name);
-  context.after(() => {
-    delete globalThis.addEventListener;
-    delete globalThis.removeEventListener;
-  });
-  return name => listeners.get(name)();
-}
-
 test('a page whose network is back connects at once', async context => {
   const send = page(context);
   members.accepts = false;
@@ -695,16 +683,6 @@ test('a page whose network is back connects at once', async context => {
   assert.equal(client.state, 'connected');
   await time.pass(10_000);
   assert.equal(members.sockets.filter(({ readyState }) => readyState === 1).length, 1);
-});
-
-test('a page that is left loses the leases that end with its socket', async context => {
-  const send = page(context);
-  await connected();
-  const lease = await client.locks.acquire('a');
-  const kept = await client.locks.acquire('b', { onClose: 'keep' });
-  send('pagehide');
-
-  assert.deepEqual([lease.held(), kept.held()], [false, true]);
 });
 
 test('addresses that fail with an error and no close are skipped at once, and a short lease survives', async () => {

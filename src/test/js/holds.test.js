@@ -39,7 +39,7 @@ test('a lease with a hold does not end with its socket, and close asks for the r
   await time.pass(1_000);
   await client.close();
 
-  assert.deepEqual(members.asked('lock.acquire').map(({ args }) => args.onClose), ['keep', 'release']);
+  assert.deepEqual(members.asked('lock.acquire').map(({ args }) => args.onClose), ['keep', undefined]);
   assert.deepEqual(afters(), [29_000, undefined]);
 });
 
@@ -149,10 +149,4 @@ test('a number that JSON cannot hold is refused, and does not become the default
   await assert.rejects(client.locks.acquire('a', { ttl: NaN }), { code: 'bad_request', message: /ttl: NaN/ });
 
   assert.deepEqual(members.asked('lock.acquire'), []);
-});
-
-test('an option that is null has the default of the client', async () => {
-  await client.locks.acquire('a', { onClose: null });
-
-  assert.equal(members.asked('lock.acquire')[0].args.onClose, 'release');
 });

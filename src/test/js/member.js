@@ -47,6 +47,18 @@ export function watched(promise) {
   return seen;
 }
 
+/** Plays a page: returns a function that sends it an event. */
+export function page(context) {
+  const listeners = new Map();
+  globalThis.addEventListener = (name, listener) => listeners.set(name, listener);
+  globalThis.removeEventListener = name => listeners.delete(name);
+  context.after(() => {
+    delete globalThis.addEventListener;
+    delete globalThis.removeEventListener;
+  });
+  return name => listeners.get(name)();
+}
+
 before(() => {
   globalThis.setTimeout = (action, millis = 0) => {
     time.timers.set(time.nextId, { at: time.millis + Math.max(0, millis), action });

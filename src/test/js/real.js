@@ -69,7 +69,7 @@ const began = performance.now();
 await one.locks.request('short', { atLeast: 500 }, () => {});
 assert.ok((await other.locks.request('short', { wait: 20_000 }, () => performance.now())) - began >= 500);
 
-// A socket that closes as that of a tab does frees a plain lock, and not one with a hold.
+// A socket that closes frees only the locks that have asked for that, and never one with a hold.
 let socket;
 const tab = connect(url, {
   WebSocket: class extends WebSocket {
@@ -84,8 +84,10 @@ const tab = connect(url, {
 });
 await tab.locks.acquire('tab/hold', { atLeast: 600_000, ttl: 600_000 });
 await tab.locks.acquire('tab/plain', { ttl: 600_000 });
+await tab.locks.acquire('tab/release', { ttl: 600_000, onClose: 'release' });
 socket.close(1000);
-await until('tab/plain', ({ state }) => state === 'free');
+await until('tab/release', ({ state }) => state === 'free');
+assert.equal((await other.locks.get('tab/plain')).state, 'held');
 assert.equal((await other.locks.get('tab/hold')).state, 'held');
 
 // A waiting reader joins a writer that downgrades.

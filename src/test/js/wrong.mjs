@@ -50,10 +50,6 @@ function swallow({ id, args }, socket) {
   return null;
 }
 
-/** The same request, but its lease does not end with the socket, so that no member tidies up after the client. */
-const kept = message =>
-  message.op === 'lock.acquire' ? { ...message, args: { ...message.args, onClose: 'keep' } } : message;
-
 const pause = millis => new Promise(resolve => setTimeout(resolve, millis));
 
 /** Reports each loss a second late. */
@@ -142,7 +138,7 @@ const WRONG = {
     });
   },
   L4: () =>
-    changing({ out: (message, socket) => (message.op === 'lock.cancel' ? swallow(message, socket) : kept(message)) }),
+    changing({ out: (message, socket) => (message.op === 'lock.cancel' ? swallow(message, socket) : message) }),
   L5: () => {
     const released = new Set();
     return changing({
@@ -151,7 +147,7 @@ const WRONG = {
         if (message.op === 'lock.release') {
           released.add(message.args.leaseId);
         }
-        return isRepeat ? swallow(message, socket) : kept(message);
+        return isRepeat ? swallow(message, socket) : message;
       },
     });
   },

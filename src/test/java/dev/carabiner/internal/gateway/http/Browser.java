@@ -233,6 +233,14 @@ public final class Browser {
         awaitValue("window.beforeReload", "undefined");
     }
 
+    /** Closes the tab of the page, and leaves the browser running. Only {@link #end} may follow. */
+    public void closeTab() throws Exception {
+        call("Target.createTarget", new JsonObject().put("url", "about:blank"));
+        // The tab may be gone before it has responded.
+        JsonObject request = new JsonObject().put("id", ids.incrementAndGet()).put("method", "Page.close");
+        Await.result(socket.writeTextMessage(request.encode()));
+    }
+
     public List<String> faults() {
         return List.copyOf(faults);
     }

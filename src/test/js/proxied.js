@@ -1,0 +1,27 @@
+/**
+ * Holds a lock through a proxy, while a rival waits for it at the member. The arguments are the URLs of the proxy and
+ * the member, and the holder's options as JSON. Prints `holds`. Its input ends when the test has troubled the proxy.
+ * Then it prints what has become of the lease.
+ */
+
+import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
+import { setTimeout as pause } from 'node:timers/promises';
+import { connect } from '../../main/js/client.js';
+
+const TTL = 6_000;
+const [proxy, member, options] = process.argv.slice(2);
+const name = randomUUID();
+const rival = connect(member);
+const lease = await connect(proxy, { discover: false }).locks.acquire(name, { ttl: TTL, ...JSON.parse(options) });
+// On a busy machine, the timer that aborts the signal may be late. `held` reads the clock, and aborts it too.
+const granted = rival.locks.acquire(name).then(() => (lease.held() ? 'two holders' : 'told in time'));
+while ((await rival.locks.get(name)).waiting === 0) {
+  await pause(20);
+}
+console.log('holds');
+await once(process.stdin.resume(), 'end');
+
+// A lease that is held a whole `ttl` later has been renewed since.
+console.log(await Promise.race([granted, pause(TTL).then(() => (lease.held() ? 'kept' : granted))]));
+process.exit(0);
