@@ -47,6 +47,8 @@ final class SocketOutput {
 
     private long fullSinceNanos;
     private boolean broken;
+    /** Set between the fragments of a message, where no other message may be written. */
+    private boolean splitting;
 
     /**
      * @param channel the channel of the socket
@@ -81,7 +83,10 @@ final class SocketOutput {
         if (size <= pieceLimit) {
             count(socket.writeTextMessage(message), size);
         } else {
+            splitting = true;
             TextPieces.split(message, pieceLimit, (piece, bytes) -> count(socket.writeFrame(piece), bytes));
+            splitting = false;
+            resumeIfDrained();
         }
         if (!full && queued > PAUSE_LIMIT) {
             full = true;
@@ -100,7 +105,11 @@ final class SocketOutput {
     private void onWritten(int size) {
         queued -= size;
         unsent.written(size);
-        if (full && queued <= PAUSE_LIMIT / 2) {
+        resumeIfDrained();
+    }
+
+    private void resumeIfDrained() {
+        if (full && !splitting && queued <= PAUSE_LIMIT / 2) {
             full = false;
             backpressure.release(ReadBackpressure.Reason.RESPONSES_UNREAD);
             onRoom.run();
