@@ -30,7 +30,7 @@ final class SimulationOutages {
     /** How long an outage waits for the moment at which it is aimed. */
     private static final Duration AIM_TIMEOUT = Duration.ofSeconds(2);
 
-    /** After so long with all voters sound, no seal is under way that drops one of them. */
+    /** How long all voters are sound, and have to commit, before one of them loses its directory. */
     private static final Duration SETTLING = Duration.ofSeconds(1);
 
     private final SimulationCluster cluster;
@@ -176,8 +176,11 @@ final class SimulationOutages {
         if (!isSound() || random.nextBoolean()) {
             return;
         }
+        Duration since = scheduler.elapsed();
         scheduler.runFor(SETTLING);
-        if (!isSound()) {
+        // On a bad network, the seal of a shutdown that was cut short can stay in the log for long.
+        // It may park the group on the very voter that is struck here. No write commits past it.
+        if (!isSound() || !hasCommittedWriteAskedSince(since)) {
             return;
         }
         String name = some().get(0);
@@ -190,6 +193,12 @@ final class SimulationOutages {
             directories.flipBit(name);
         }
         startSoon(name);
+    }
+
+    private boolean hasCommittedWriteAskedSince(Duration since) {
+        return cluster.registers().stream()
+                .flatMap(register -> register.writes().stream())
+                .anyMatch(write -> write.asked().compareTo(since) >= 0);
     }
 
     private boolean isSound() {
