@@ -16,6 +16,38 @@ final class RestartMutants {
     static final List<Mutant> ALL = List.of(
             STALE_CHECKPOINT,
             Mutant.of(
+                    "a shorter renewal leaves the checkpoint",
+                    "A renewal for less than the longest ttl moves the checkpoint too.",
+                    edit(
+                            "Batch",
+                            "termMillis < lease.ttlMillis() ? termMillis : 0",
+                            "termMillis < lease.ttlMillis() ? lease.checkpointMillis() : 0")),
+            Mutant.of(
+                    "a checkpoint is a second short",
+                    "A checkpoint is never less than the remaining time.",
+                    edit(
+                            "Checkpoints",
+                            "withCheckpointMillis(leftMillis)",
+                            "withCheckpointMillis(Math.max(1, leftMillis - 1_000))")),
+            Mutant.of(
+                    "half a checkpoint after a claim",
+                    "A new owner gives a lease all the time of its checkpoint.",
+                    edit(
+                            "Ownership",
+                            "lease.termAfterClaimMillis()",
+                            "lease.checkpointMillis() > 0 ? lease.checkpointMillis() / 2 : lease.termMillis()")),
+            Mutant.of(
+                    "a handover ends a term at its next checkpoint",
+                    "A handover passes on the time until the deadline.",
+                    edit("Ownership", "timer.deadlineNanos - now.nanos()", "timer.dueNanos - now.nanos()")),
+            Mutant.of(
+                    "a claim ignores a handover's remaining times",
+                    "An orderly change of owner prolongs no lease.",
+                    edit(
+                            "Ownership",
+                            "remaining.getOrDefault(lease.key(), lease.termAfterClaimMillis())",
+                            "lease.termAfterClaimMillis()")),
+            Mutant.of(
                     "a claim ignores checkpoints",
                     "A new owner goes on from the checkpoint.",
                     failing("CheckpointsTest#owners_thatEachLastTenSeconds_letALeaseEnd"),
