@@ -30,6 +30,7 @@ import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +65,7 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
     private final List<List<Stand>> stands = new ArrayList<>();
     private @Nullable Breaks breaks;
     private @Nullable GrantAnswers answers;
+    private @Nullable Map<LeaseKey, List<Asked>> commandsByKey;
 
     /** An answer as an owner sent it. */
     public record Said(String owner, AttemptId to, LockReply reply, long atNanos) {}
@@ -491,13 +493,13 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
         return breaks;
     }
 
-    /** Commands by the lease that they are about. */
+    /** Commands by the lease that they are about. Call this only when the run is over. */
     Map<LeaseKey, List<Asked>> commandsByKey() {
-        Map<LeaseKey, List<Asked>> byKey = new HashMap<>();
-        for (Asked command : asked.values()) {
-            command.key().ifPresent(key -> byKey.computeIfAbsent(key, one -> new ArrayList<>())
-                    .add(command));
+        if (commandsByKey == null) {
+            commandsByKey = asked.values().stream()
+                    .filter(command -> command.key().isPresent())
+                    .collect(Collectors.groupingBy(command -> command.key().orElseThrow()));
         }
-        return byKey;
+        return commandsByKey;
     }
 }

@@ -6,6 +6,7 @@ import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.LeaseKey;
 import dev.carabiner.internal.values.LockName;
 import dev.carabiner.sim.SimRegister;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -23,14 +24,17 @@ public record Stand(int shard, int life, long atNanos, long formedNanos, String 
     }
 
     public Optional<HeldLease> find(LeaseKey key) {
-        return held(key.lock()).stream()
-                .filter(lease -> lease.key().equals(key))
-                .findFirst();
+        // The checks call this for each lease of each value, which is too often for a stream.
+        for (HeldLease lease : held(key.lock())) {
+            if (lease.key().equals(key)) {
+                return Optional.of(lease);
+            }
+        }
+        return Optional.empty();
     }
 
     public boolean holds(LeaseKey key, long token) {
-        return held(key.lock()).stream()
-                .anyMatch(lease -> lease.key().equals(key) && lease.token().value() == token);
+        return find(key).filter(lease -> lease.token().value() == token).isPresent();
     }
 
     /** The leases of this lock that their holders have not released. */
@@ -61,9 +65,9 @@ public record Stand(int shard, int life, long atNanos, long formedNanos, String 
     }
 
     public List<HeldLease> all() {
-        return state.map(now ->
-                        now.leases().values().stream().flatMap(List::stream).toList())
-                .orElse(List.of());
+        List<HeldLease> all = new ArrayList<>();
+        state.ifPresent(now -> now.leases().values().forEach(all::addAll));
+        return all;
     }
 
     public long epoch() {
