@@ -9,15 +9,15 @@ import java.util.List;
 final class HistoryMutants {
     static final List<Mutant> ALL = List.of(
             Mutant.of(
-                    "a member without a history is an heir",
-                    "An heir stays, and keeps a history.",
-                    failing("HistoryHandoverTest#member_withoutAHistory_isNoHeir"),
+                    "a member without a history is a successor",
+                    "A successor stays, and keeps a history.",
+                    failing("HistoryHandoverTest#member_withoutAHistory_isNoSuccessor"),
                     edit("HistoryHandover", "history.isRecording() && take(", "take(")),
             Mutant.of(
                     "a late receipt confirms the piece in flight",
                     "A piece is sent until its own receipt comes.",
                     failing("HistoryHandoverTest#piece_thatIsLost_isSentAgain_andALateReceiptSkipsNone"),
-                    edit("HistoryHandover", "!isInFlight(receipt.number())", "heirs.isEmpty()")),
+                    edit("HistoryHandover", "!isInFlight(receipt.number())", "successors.isEmpty()")),
             Mutant.of(
                     "a history is handed over in format 5",
                     "Members of the release before get no message that they cannot read.",
@@ -32,7 +32,7 @@ final class HistoryMutants {
                     "inherited leases evict newer ones",
                     "The oldest leases make room first.",
                     failing("PastLeasesTest#floodOfOlderNames_leavesANewerLockItsLease"),
-                    edit("PastLeases", "lock.leases.get(0).endedMillis()", "-lock.leases.get(0).endedMillis()")),
+                    edit("PastLeases", "lock.leases().get(0).endedMillis()", "-lock.leases().get(0).endedMillis()")),
             Mutant.of(
                     "a burst of queries is answered in one iteration",
                     "Renewals pass queries about history and deadlocks.",

@@ -21,9 +21,9 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
- * Hands the history of a member that leaves to one that stays, its <b>heir</b>.
+ * Hands the history of a member that leaves to one that stays, its <b>successor</b>.
  *
- * <p>Only one piece is in flight, and the heir's receipt calls for the next. So each piece queues
+ * <p>Only one piece is in flight, and the successor's receipt calls for the next. So each piece queues
  * behind the lock messages that wait, and both event loops serve those between two pieces.
  *
  * <p>A member refuses pieces if it keeps no history, or has begun its own handover. If it refuses
@@ -45,20 +45,20 @@ public final class HistoryHandover {
     private final Surveys surveys;
     private final LeaseHistory history;
 
-    /** The members of the ring whose whole history is with an heir. */
+    /** The members of the ring whose whole history is with a successor. */
     private final Set<String> complete = new HashSet<>();
     /** The members that may take this member's history. The first has the piece in flight. */
-    private final Deque<Heir> heirs = new ArrayDeque<>();
+    private final Deque<Successor> successors = new ArrayDeque<>();
 
     private final Promise<Boolean> taken = Promise.promise();
     private long lastNumber;
 
-    private final class Heir {
+    private final class Successor {
         final String id;
         final Iterator<PastLeases.Entry> unsent = history.entries();
         Optional<Buffer> unconfirmed = Optional.empty();
 
-        Heir(Member member) {
+        Successor(Member member) {
             this.id = member.id();
         }
     }
@@ -80,7 +80,7 @@ public final class HistoryHandover {
     /**
      * Stops recording, and hands the history over. Call it once. This member still answers queries.
      *
-     * @return whether an heir has confirmed all of it; completes within 2 s, and never fails
+     * @return whether a successor has confirmed all of it; completes within 2 s, and never fails
      */
     public Future<Boolean> run() {
         if (!history.isRecording() || ring.view().format() < FIRST_FORMAT) {
@@ -92,17 +92,17 @@ public final class HistoryHandover {
                 .filter(member ->
                         member.state() == MemberState.ACTIVE && !member.id().equals(ports.memberId()))
                 .sorted(Comparator.comparingLong(Member::incarnation).reversed())
-                .forEach(member -> heirs.add(new Heir(member)));
+                .forEach(member -> successors.add(new Successor(member)));
         ports.bus().onClosed(this::passOver);
         Timers.Timer timeout = ports.timers().after(TIMEOUT, () -> taken.tryComplete(false));
         sendPiece();
         return taken.future().onComplete(ended -> {
             timeout.cancel();
-            heirs.clear();
+            successors.clear();
         });
     }
 
-    /** Tells all members that an heir has every lease that this member will ever have recorded. */
+    /** Tells all members that a successor has every lease that this member will ever have recorded. */
     public void announceComplete() {
         surveys.tellAll(COMPLETE, JsonObject.of("member", ports.memberId()));
     }
@@ -124,11 +124,11 @@ public final class HistoryHandover {
         if (!isInFlight(receipt.number())) {
             return;
         }
-        Heir heir = heirs.getFirst();
+        Successor successor = successors.getFirst();
         if (!receipt.taken()) {
-            passOver(heir.id);
-        } else if (heir.unsent.hasNext()) {
-            heir.unconfirmed = Optional.empty();
+            passOver(successor.id);
+        } else if (successor.unsent.hasNext()) {
+            successor.unconfirmed = Optional.empty();
             sendPiece();
         } else {
             taken.complete(true);
@@ -136,30 +136,31 @@ public final class HistoryHandover {
     }
 
     private void sendPiece() {
-        Heir heir = heirs.peekFirst();
-        if (heir == null) {
+        Successor successor = successors.peekFirst();
+        if (successor == null) {
             taken.complete(false);
             return;
         }
-        Buffer piece = heir.unconfirmed.orElseGet(() -> HistoryPiece.encodeNext(heir.unsent, history.gaps()));
-        heir.unconfirmed = Optional.of(piece);
+        Buffer piece = successor.unconfirmed.orElseGet(() -> HistoryPiece.encodeNext(successor.unsent, history.gaps()));
+        successor.unconfirmed = Optional.of(piece);
         long number = ++lastNumber;
         var unused = ports.timers().after(RECEIPT_TIMEOUT, () -> {
             if (isInFlight(number)) {
-                heirs.addLast(heirs.removeFirst());
+                successors.addLast(successors.removeFirst());
                 sendPiece();
             }
         });
-        send.accept(heir.id, new MemberMessage.HandedHistory(ring.view().version(), ports.memberId(), number, piece));
+        send.accept(
+                successor.id, new MemberMessage.HandedHistory(ring.view().version(), ports.memberId(), number, piece));
     }
 
     private boolean isInFlight(long number) {
-        return number == lastNumber && !heirs.isEmpty();
+        return number == lastNumber && !successors.isEmpty();
     }
 
     private void passOver(String id) {
-        boolean hadPiece = !heirs.isEmpty() && heirs.getFirst().id.equals(id);
-        heirs.removeIf(heir -> heir.id.equals(id));
+        boolean hadPiece = !successors.isEmpty() && successors.getFirst().id.equals(id);
+        successors.removeIf(successor -> successor.id.equals(id));
         if (hadPiece) {
             sendPiece();
         }

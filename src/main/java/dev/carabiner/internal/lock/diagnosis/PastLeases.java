@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
@@ -44,20 +45,26 @@ final class PastLeases {
 
     private static final class LockEntry {
         final LockName name;
-        /** In the order of {@link PastLease#BY_END}. */
-        final ArrayList<PastLease> leases = new ArrayList<>(1);
+        /** In the order of {@link PastLease#BY_END}, from {@link #first} on. */
+        final ArrayList<PastLease> slots = new ArrayList<>(1);
+        /** The number of empty slots. Removing each at once would copy the whole list at every release. */
+        int first;
         /** The end of its oldest lease when it took its place in {@code bySize}. */
         long placeMillis;
 
         long droppedMillis;
-        int peak;
 
         LockEntry(LockName name, long droppedMillis) {
             this.name = name;
             this.droppedMillis = droppedMillis;
         }
 
+        List<PastLease> leases() {
+            return slots.subList(first, slots.size());
+        }
+
         Stream<PastLease> newestFirst() {
+            List<PastLease> leases = leases();
             return IntStream.rangeClosed(1, leases.size()).mapToObj(back -> leases.get(leases.size() - back));
         }
 
@@ -78,12 +85,12 @@ final class PastLeases {
             byLock.put(name, lock);
             bytes += lock.bytes();
         }
-        int before = lock.leases.size();
-        int found = Collections.binarySearch(lock.leases, lease, PastLease.BY_END);
+        int before = lock.leases().size();
+        int found = Collections.binarySearch(lock.leases(), lease, PastLease.BY_END);
         if (found >= 0) {
             return;
         }
-        lock.leases.add(-found - 1, lease);
+        lock.leases().add(-found - 1, lease);
         bytes += lease.bytes();
         boolean evictsOwn =
                 bytes > limitBytes && before + 1 >= largest && (before >= FLOOR || (before > 0 && !isFlooded()));
@@ -97,7 +104,7 @@ final class PastLeases {
                     .iterator()
                     .next();
             dropOldest(victim);
-            resized(victim, victim.leases.size() + 1);
+            resized(victim, victim.leases().size() + 1);
         }
     }
 
@@ -143,27 +150,27 @@ final class PastLeases {
     }
 
     private void dropOldest(LockEntry lock) {
-        PastLease dropped = lock.leases.remove(0);
+        PastLease dropped = lock.slots.set(lock.first++, null);
+        if (lock.first > lock.slots.size() / 4) {
+            lock.slots.subList(0, lock.first).clear();
+            lock.slots.trimToSize();
+            lock.first = 0;
+        }
         bytes -= dropped.bytes();
         lock.droppedMillis = Math.max(lock.droppedMillis, dropped.endedMillis());
     }
 
     private void resized(LockEntry lock, int before) {
-        int size = lock.leases.size();
+        int size = lock.leases().size();
         bySize.computeIfPresent(before, (same, locks) -> locks.remove(lock) && locks.isEmpty() ? null : locks);
         if (size == 0) {
             byLock.remove(lock.name);
             bytes -= lock.bytes();
             forgottenMillis = Math.max(forgottenMillis, lock.droppedMillis);
         } else {
-            lock.placeMillis = lock.leases.get(0).endedMillis();
+            lock.placeMillis = lock.leases().get(0).endedMillis();
             bySize.computeIfAbsent(size, first -> new TreeSet<>(OLDEST_FIRST)).add(lock);
         }
         largest = bySize.isEmpty() ? 0 : bySize.lastKey();
-        lock.peak = Math.max(lock.peak, size);
-        if (size < lock.peak / 2) { // A list never shrinks by itself.
-            lock.leases.trimToSize();
-            lock.peak = size;
-        }
     }
 }

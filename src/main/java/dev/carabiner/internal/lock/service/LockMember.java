@@ -187,7 +187,7 @@ public final class LockMember {
 
     /** Hands the history to a member that stays. Completes within 2 s, and never fails. */
     public Future<Boolean> handOverHistory() {
-        boolean isFinal = isIdle(); // Otherwise more leases may end here, which the heir will lack.
+        boolean isFinal = isIdle(); // Otherwise more leases may end here, which the successor will lack.
         return diagnosis.handover().run().onSuccess(taken -> {
             if (taken && isFinal) {
                 diagnosis.handover().announceComplete();

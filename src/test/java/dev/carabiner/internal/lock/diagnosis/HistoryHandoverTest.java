@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Tests members that leave with a history. {@code m2} is the first choice as heir, then {@code m3}. */
+/** Tests members that leave with a history. {@code m2} is the first choice as successor, then {@code m3}. */
 final class HistoryHandoverTest {
     private static final int AMPLE = 4 << 20;
     private static final List<String> LOCKS = List.of("a", "b", "c", "d");
@@ -157,7 +157,7 @@ final class HistoryHandoverTest {
     }
 
     @Test
-    void heir_withLittleRoom_keepsTheNewestLeases_andSaysSo() {
+    void successor_withLittleRoom_keepsTheNewestLeases_andSaysSo() {
         start(40_000);
         end("m2", "a", 1, LockChange.Cause.RELEASED);
 
@@ -185,7 +185,7 @@ final class HistoryHandoverTest {
     }
 
     @Test
-    void member_withoutAHistory_isNoHeir() {
+    void member_withoutAHistory_isNoSuccessor() {
         start(0);
         List<JsonObject> before = shown("m3");
 
@@ -196,7 +196,7 @@ final class HistoryHandoverTest {
     }
 
     @Test
-    void heir_thatLeavesTooInTheMiddle_isReplaced() {
+    void successor_thatLeavesTooInTheMiddle_isReplaced() {
         start(AMPLE);
         end("m2", "b", 500, LockChange.Cause.RELEASED);
         List<JsonObject> before = leases("m3");
@@ -212,7 +212,7 @@ final class HistoryHandoverTest {
     }
 
     @Test
-    void heir_thatDiesInTheMiddle_isReplacedAtOnce() {
+    void successor_thatDiesInTheMiddle_isReplacedAtOnce() {
         start(AMPLE);
         List<JsonObject> before = leases("m3");
 
@@ -227,7 +227,7 @@ final class HistoryHandoverTest {
     }
 
     @Test
-    void heir_thatIsSilent_isReplaced() {
+    void successor_thatIsSilent_isReplaced() {
         start(AMPLE);
         List<JsonObject> before = shown("m3");
         silence("m2");

@@ -13,7 +13,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Gives an heir a message with a piece of history, mangled outside or inside the piece. */
+/** Gives a successor a message with a piece of history, mangled outside or inside the piece. */
 public final class HistoryNoise {
     private static final int STORE_BYTES = 1_000;
 
