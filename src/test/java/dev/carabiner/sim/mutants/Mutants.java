@@ -21,6 +21,7 @@ final class Mutants {
                         MinimumHoldMutants.ALL,
                         DowngradeMutants.ALL,
                         LoadMutants.ALL,
+                        BudgetMutants.ALL,
                         HistoryMutants.ALL,
                         RestartMutants.ALL,
                         MemberMutants.ALL,
