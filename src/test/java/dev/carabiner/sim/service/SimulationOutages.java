@@ -165,7 +165,10 @@ final class SimulationOutages {
             switch (kind) {
                 case 0 -> disk.full(true);
                 case 1 -> disk.failNextSync();
-                default -> disk.slow(Duration.ofMillis(kind == 2 ? 800 : 40));
+                case 2 -> disk.slow(Duration.ofMillis(800));
+                case 3 ->
+                    disk.delaySyncs(Duration.ofMillis(List.of(300, 900, 3_000).get(random.nextInt(3))));
+                default -> disk.slow(Duration.ofMillis(40));
             }
             scheduler.world().runAfter(scheduler.between(Duration.ZERO, Duration.ofSeconds(6)), disk::heal);
         }
