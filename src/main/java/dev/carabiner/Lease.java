@@ -63,8 +63,9 @@ public interface Lease extends AutoCloseable {
      * {@link LockOptions#heldAtLeast}.
      *
      * @return completes when the cluster has confirmed the release. Fails with {@code lost} if the
-     *     lease had ended before. Fails with {@code unavailable} if the cluster did not respond
-     *     within the time to live, after which the lease has ended in any case.
+     *     lease had ended before; one that expires while its release is on the way is not lost.
+     *     Fails with {@code unavailable} if the cluster did not respond within the time to live,
+     *     after which the lease has ended in any case.
      */
     Future<Void> release();
 

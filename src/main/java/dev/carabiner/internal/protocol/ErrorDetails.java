@@ -35,6 +35,11 @@ public record ErrorDetails(JsonObject json) {
         return inUse.find() ? JsonObject.of(LIMIT, Long.valueOf(inUse.group(1))) : new JsonObject();
     }
 
+    /** Whether a {@code lost} says that the lease has expired, and was not ended by anybody. */
+    public static boolean isExpiry(Throwable lost) {
+        return String.valueOf(lost.getMessage()).endsWith(" has ended: expired");
+    }
+
     private static JsonObject inMessage(String message) {
         Matcher bad = BAD_FIELD.matcher(message);
         if (!bad.matches()) {

@@ -316,6 +316,28 @@ final class LinkedLocksTest {
     }
 
     @Test
+    void release_soSlowThatTheLeaseExpires_isDone() {
+        assertThat(releaseRefusedAfter(TEN_SECONDS, 10_000, "expired").succeeded())
+                .isTrue();
+    }
+
+    @Test
+    void release_ofALeaseThatEndedTooSoon_isLostHoweverSlow() {
+        assertThat(code(releaseRefusedAfter(TEN_SECONDS, 10_000, "broken"))).isEqualTo("lost");
+        assertThat(code(releaseRefusedAfter(TEN_SECONDS, 5_000, "expired"))).isEqualTo("lost");
+        LockOptions longHold = TEN_SECONDS.heldAtLeast(Duration.ofMinutes(1));
+        assertThat(code(releaseRefusedAfter(longHold, 10_000, "expired"))).isEqualTo("lost");
+    }
+
+    private Future<Void> releaseRefusedAfter(LockOptions options, long millis, String end) {
+        Future<Void> releasing = acquired(options).release();
+        ScriptedLink.Asked release = link.take("lock.release");
+        time.passMillis(millis);
+        link.fail(release, ErrorCode.LOST, "leaseId: " + release.leaseId() + " has ended: " + end);
+        return releasing;
+    }
+
+    @Test
     void release_thatAlwaysFails_isUnavailableAfterTheTimeToLive() {
         Lease lease = acquired(TEN_SECONDS);
         Future<Void> releasing = lease.release();

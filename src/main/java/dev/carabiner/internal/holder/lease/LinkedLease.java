@@ -357,7 +357,7 @@ public final class LinkedLease implements Lease, Holding {
     /** Reports a loss, and releases the lease when its listeners have run. */
     public void revoke() {
         if (stage == Stage.HELD) {
-            notifyGone().transform(listenersRan -> sendRelease()).onComplete(completed -> settled.complete());
+            notifyGone().transform(listenersRan -> sendRelease().outcome()).onComplete(completed -> settled.complete());
         }
     }
 
@@ -385,8 +385,9 @@ public final class LinkedLease implements Lease, Holding {
         }
         if (stage == Stage.HELD) {
             stop(Stage.RELEASED);
-            sendRelease().onComplete(response -> {
-                if (response.succeeded() && response.result()) {
+            RetriedRelease release = sendRelease();
+            release.outcome().onComplete(response -> {
+                if (response.succeeded() && (response.result() || expiredAfterUse(release))) {
                     released.complete();
                 } else {
                     released.fail(
@@ -397,16 +398,22 @@ public final class LinkedLease implements Lease, Holding {
         } else if (stage == Stage.LOST
                 && released.tryFail(ServiceErrors.lost(this + " was lost before it was released"))
                 && lingers) {
-            Future<Boolean> unused = sendRelease(); // Other clients may be waiting.
+            RetriedRelease unused = sendRelease(); // Other clients may be waiting.
         }
         return released.future();
     }
 
-    private Future<Boolean> sendRelease() {
-        RetriedRelease release = minimumHold()
+    /** Whether the lease lasted its time and its minimum hold, and only its release was late. */
+    private boolean expiredAfterUse(RetriedRelease release) {
+        return release.foundExpired()
+                && context.nanoTime() - untilNanos >= 0
+                && untilNanos - atLeastUntilNanos.orElse(untilNanos) >= 0;
+    }
+
+    private RetriedRelease sendRelease() {
+        return minimumHold()
                 .map(RetriedRelease::release)
                 .orElseGet(() -> RetriedRelease.release(context, link, key, granted.token(), latestTtlMillis));
-        return release.outcome();
     }
 
     private Optional<MinimumHold> minimumHold() {

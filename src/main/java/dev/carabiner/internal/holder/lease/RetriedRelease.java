@@ -3,6 +3,7 @@ package dev.carabiner.internal.holder.lease;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.internal.base.timing.Backoff;
 import dev.carabiner.internal.ports.Timers;
+import dev.carabiner.internal.protocol.ErrorDetails;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.LeaseKey;
 import dev.carabiner.internal.values.LeaseRequest;
@@ -22,6 +23,7 @@ public final class RetriedRelease {
     private final Promise<Boolean> outcome = Promise.promise();
     private final Backoff backoff = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(5));
     private boolean retried; // An earlier request may have been carried out.
+    private boolean expired;
 
     private RetriedRelease(HolderContext context, long ttlMillis, Supplier<Future<Void>> request) {
         this.context = context;
@@ -59,6 +61,11 @@ public final class RetriedRelease {
         return outcome.future();
     }
 
+    /** Whether the service has responded that the lease expired before this request arrived. */
+    boolean foundExpired() {
+        return expired;
+    }
+
     private void send() {
         request.get()
                 .onComplete(response -> context.run(() -> {
@@ -74,6 +81,7 @@ public final class RetriedRelease {
     private void failed(Throwable failure) {
         ErrorCode code = ServiceErrors.code(failure);
         if (code == ErrorCode.LOST) {
+            expired = ErrorDetails.isExpiry(failure);
             // A retry may get "lost" because an earlier attempt ended the lease.
             outcome.complete(retried || ServiceErrors.isRetried(failure));
         } else if (code != ErrorCode.UNAVAILABLE && code != ErrorCode.TOO_MANY) {
