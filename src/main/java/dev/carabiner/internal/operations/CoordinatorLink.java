@@ -8,6 +8,7 @@ import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.base.trace.RequestIds;
 import dev.carabiner.internal.holder.lease.LockLink;
 import dev.carabiner.internal.lock.coordinator.Watches;
+import dev.carabiner.internal.lock.rules.LockView;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.rules.Push;
 import dev.carabiner.internal.lock.service.LockMember;
@@ -57,7 +58,7 @@ public final class CoordinatorLink implements LockLink {
         <T> Future<T> observe(RequestId request, String op, Supplier<Future<T>> work);
     }
 
-    private record Joined(LockMember member, LockOperations operations, SessionLeases leases) {}
+    private record Joined(LockMember member, LockOperations operations, LockListing listing, SessionLeases leases) {}
 
     /**
      * @param progress describes, for error messages, what the joining member waits for
@@ -74,7 +75,11 @@ public final class CoordinatorLink implements LockLink {
     /** Begins to serve calls, because the member has joined. May be called from any context. */
     public void joined(LockMember member, SharedRing ring) {
         LockOperations operations = new LockOperations(member, ring);
-        joined = Optional.of(new Joined(member, operations, new SessionLeases(member, operations, this::onLost)));
+        joined = Optional.of(new Joined(
+                member,
+                operations,
+                new LockListing(member, operations),
+                new SessionLeases(member, operations, this::onLost)));
     }
 
     @Override
@@ -171,11 +176,7 @@ public final class CoordinatorLink implements LockLink {
     @Override
     public Future<NamesPage> names(String prefix, String after) {
         ListArgs args = new ListArgs(prefix, "", Optional.of(after), ListArgs.MAX_COUNT);
-        return call(Op.LOCK_NAMES, services -> new LockListing(
-                        services.operations(),
-                        services.member().shards(),
-                        services.member().ticker())
-                .names(args));
+        return call(Op.LOCK_NAMES, services -> services.listing().names(args, this));
     }
 
     @Override
@@ -192,9 +193,10 @@ public final class CoordinatorLink implements LockLink {
     }
 
     private Future<List<Leader>> holders(Joined services, String lock) {
-        return services.operations().get(AcquireArgs.lock(lock), principal).map(document -> document.holders().stream()
-                .filter(holder -> !holder.kept())
-                .map(holder -> new Leader(holder.holder(), holder.token()))
+        return services.operations().snapshot(AcquireArgs.lock(lock)).map(snapshot -> snapshot.view().holders().stream()
+                .map(LockView.Holder::lease)
+                .filter(lease -> !lease.isInMinimumHold())
+                .map(lease -> new Leader(lease.request().holder(), lease.token().value()))
                 .toList());
     }
 

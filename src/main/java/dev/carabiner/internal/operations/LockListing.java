@@ -1,22 +1,21 @@
 package dev.carabiner.internal.operations;
 
-import dev.carabiner.internal.lock.Shards;
 import dev.carabiner.internal.lock.coordinator.LockCoordinator;
+import dev.carabiner.internal.lock.documents.LockSnapshot;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.Principal;
-import dev.carabiner.internal.ports.Ticker;
+import dev.carabiner.internal.lock.service.LockMember;
+import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.ListArgs;
-import dev.carabiner.internal.protocol.LockDocument;
 import dev.carabiner.internal.protocol.LockPage;
 import dev.carabiner.internal.protocol.NamesPage;
 import dev.carabiner.internal.values.LockName;
 import io.vertx.core.Future;
-import java.time.Duration;
+import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
 
 /**
  * Lists the locks of all shards by name, page by page. It first queries every shard for names, and
@@ -33,103 +32,117 @@ final class LockListing {
     /** How many documents are read in parallel. Those that do not fit the page are discarded. */
     private static final int PARALLEL_READ_LIMIT = 100;
 
+    /** A listing asks every shard for up to a thousand names, so only a few run at once. */
+    static final Turns.Bounds LISTINGS = new Turns.Bounds("listings", 16, LockMember.CALL_LIMIT);
+
+    private final LockMember locks;
     private final LockOperations operations;
-    private final Shards shards;
-    private final Ticker ticker;
 
-    LockListing(LockOperations operations, Shards shards, Ticker ticker) {
+    // Owned by the coordination context.
+    private final Turns turns;
+    private final SharedReads<PageQuery, Page> pages;
+    private final SharedReads<ListArgs, NamesPage> namePages;
+
+    /** @param next the last name that the page covers; empty if no page follows */
+    record Page(List<LockSnapshot> locks, Optional<LockName> next) {
+        Page {
+            locks = List.copyOf(locks);
+        }
+
+        LockPage document(Principal reader) {
+            return new LockPage(
+                    locks.stream().map(lock -> lock.document(reader)).toList(), next.map(LockName::value));
+        }
+    }
+
+    private record PageQuery(ListArgs args, int entryLimit) {}
+
+    LockListing(LockMember locks, LockOperations operations) {
+        this.locks = locks;
         this.operations = operations;
-        this.shards = shards;
-        this.ticker = ticker;
+        this.turns = new Turns(locks.timers(), LISTINGS, locks.coordinator().capacity()::refuse);
+        this.pages = new SharedReads<>(locks);
+        this.namePages = new SharedReads<>(locks);
     }
 
-    Future<LockPage> page(ListArgs args, Principal reader) {
-        return page(args, ENTRY_LIMIT, reader);
+    /** Reads a page of at most {@code entryLimit} holders and waiters, or one larger document. */
+    Future<Page> page(ListArgs args, int entryLimit, Object connection) {
+        return pages.read(
+                new PageQuery(args, entryLimit),
+                () -> turns.take(connection, 1, () -> new PageReader(entryLimit).read(args)));
     }
 
-    /** Reads a page of at most {@code entries} holders and waiters, or one larger document. */
-    Future<LockPage> page(ListArgs args, int entryLimit, Principal reader) {
-        long deadlineNanos = ticker.nanoTime() + LockCoordinator.REPLY_TIMEOUT.toNanos();
-        return select(args).compose(names -> new PageReader(names, entryLimit, deadlineNanos, reader).readFrom(0));
-    }
-
-    Future<NamesPage> names(ListArgs args) {
-        return select(args)
+    Future<NamesPage> names(ListArgs args, Object connection) {
+        return namePages.read(args, () -> turns.take(connection, 1, () -> select(args))
                 .map(page -> new NamesPage(
                         page.names().stream().map(LockName::value).toList(),
-                        page.next().map(LockName::value)));
+                        page.next().map(LockName::value))));
     }
 
     private Future<NameSelection> select(ListArgs args) {
-        int count = NameSelection.countPerShard(args, shards.count());
+        int count = NameSelection.countPerShard(args, locks.shards().count());
         List<Future<LockReply.Names>> replies = new ArrayList<>();
-        for (int shard = 0; shard < shards.count(); shard++) {
-            replies.add(operations.send(
+        for (int shard = 0; shard < locks.shards().count(); shard++) {
+            replies.add(operations.read(
                     shard,
-                    LockCoordinator.REPLY_TIMEOUT,
                     origin -> new LockCommand.Names(
                             origin, args.prefix(), args.after().orElse(""), count),
-                    LockReply.Names.class,
-                    Function.identity()));
+                    LockReply.Names.class));
         }
         return Future.all(replies).map(all -> NameSelection.of(args, all.list()));
     }
 
     /** One page while it is being read. */
     private final class PageReader {
-        private final List<LockName> names;
-        private final Optional<LockName> next;
         private final int entryLimit;
-        private final long deadlineNanos;
-        private final Principal reader;
-        private final List<LockDocument> documents = new ArrayList<>();
+        private final Promise<Page> page = Promise.promise();
+        private final List<LockSnapshot> snapshots = new ArrayList<>();
         private int entries;
 
-        PageReader(NameSelection selection, int entryLimit, long deadlineNanos, Principal reader) {
-            this.names = selection.names();
-            this.next = selection.next();
+        PageReader(int entryLimit) {
             this.entryLimit = entryLimit;
-            this.deadlineNanos = deadlineNanos;
-            this.reader = reader;
         }
 
-        Future<LockPage> readFrom(int first) {
-            if (first == names.size()) {
-                return pageUpTo(next);
+        Future<Page> read(ListArgs args) {
+            Timers.Timer deadline =
+                    locks.timers().after(LockCoordinator.REPLY_TIMEOUT, () -> page.tryFail(LockOperations.noReply()));
+            select(args).onSuccess(selection -> readFrom(selection, 0)).onFailure(page::tryFail);
+            return page.future().onComplete(outcome -> deadline.cancel());
+        }
+
+        private void readFrom(NameSelection selection, int first) {
+            List<LockName> names = selection.names();
+            if (first == names.size() || page.future().isComplete()) {
+                page.tryComplete(new Page(snapshots, selection.next()));
+                return;
             }
             int last = Math.min(first + PARALLEL_READ_LIMIT, names.size());
-            Duration remaining = Duration.ofNanos(Math.max(0, deadlineNanos - ticker.nanoTime()));
-            List<Future<LockDocument>> reads = names.subList(first, last).stream()
-                    .map(name -> operations.get(name, remaining, reader))
+            List<Future<LockSnapshot>> reads = names.subList(first, last).stream()
+                    .map(operations::snapshot)
                     .toList();
-            return Future.all(reads).compose(all -> {
-                List<LockDocument> read = all.list();
-                for (int i = 0; i < read.size(); i++) {
-                    if (!tryAdd(read.get(i))) {
-                        return pageUpTo(Optional.of(names.get(first + i - 1)));
+            Future.all(reads).onFailure(page::tryFail).onSuccess(all -> {
+                for (int i = 0; i < reads.size(); i++) {
+                    if (!tryAdd(reads.get(i).result())) {
+                        page.tryComplete(new Page(snapshots, Optional.of(names.get(first + i - 1))));
+                        return;
                     }
                 }
-                return readFrom(last);
+                readFrom(selection, last);
             });
         }
 
-        /** Adds a document unless its lock is free. Returns false if it does not fit. */
-        private boolean tryAdd(LockDocument document) {
-            int size = document.holders().size() + document.waiters().size();
+        /** Adds a lock unless it is free. Returns false if it does not fit. */
+        private boolean tryAdd(LockSnapshot lock) {
+            int size = lock.view().holders().size() + lock.view().waiters().size();
             if (size == 0) {
                 return true;
             }
-            if (!documents.isEmpty() && entries + size > entryLimit) {
+            if (!snapshots.isEmpty() && entries + size > entryLimit) {
                 return false;
             }
-            documents.add(document);
+            snapshots.add(lock);
             entries += size;
             return true;
-        }
-
-        /** Returns the page. {@code last} is the last name that it covers; empty if no page follows. */
-        private Future<LockPage> pageUpTo(Optional<LockName> last) {
-            return Future.succeededFuture(new LockPage(documents, last.map(LockName::value)));
         }
     }
 }

@@ -9,12 +9,14 @@ import dev.carabiner.internal.lock.coordinator.Call;
 import dev.carabiner.internal.lock.coordinator.CallTarget;
 import dev.carabiner.internal.lock.coordinator.LockCoordinator;
 import dev.carabiner.internal.lock.documents.LockDocuments;
+import dev.carabiner.internal.lock.documents.LockSnapshot;
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.LockView;
 import dev.carabiner.internal.lock.rules.Principal;
+import dev.carabiner.internal.lock.rules.Refusal;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.protocol.BreakArgs;
@@ -55,10 +57,12 @@ public final class LockOperations {
 
     private final LockMember locks;
     private final SharedRing ring;
+    private final SharedReads<LockName, LockSnapshot> snapshots;
 
     public LockOperations(LockMember locks, SharedRing ring) {
         this.locks = locks;
         this.ring = ring;
+        this.snapshots = new SharedReads<>(locks);
     }
 
     /**
@@ -193,19 +197,34 @@ public final class LockOperations {
                 });
     }
 
+    /** Returns the document of a lock. Gateways use {@link LockReads}, which is paced. */
     public Future<LockDocument> get(LockName lock, Principal reader) {
-        return get(lock, LockCoordinator.REPLY_TIMEOUT, reader);
+        return snapshot(lock).map(snapshot -> snapshot.document(reader));
     }
 
-    Future<LockDocument> get(LockName lock, Duration timeout, Principal reader) {
+    /** Returns a state that the lock has at some moment after this call. */
+    Future<LockSnapshot> snapshot(LockName lock) {
         int shard = locks.shards().of(lock);
-        return send(
-                shard,
-                timeout,
-                origin -> new LockCommand.Get(origin, lock),
-                LockReply.Document.class,
-                reply -> LockDocuments.of(
-                        reply.view(), Shards.owner(ring.view(), shard).map(Member::name), shard, reader));
+        return snapshots.read(
+                lock, () -> read(shard, origin -> new LockCommand.Get(origin, lock), LockReply.Document.class)
+                        .map(reply -> new LockSnapshot(
+                                reply.view(),
+                                Shards.owner(ring.view(), shard).map(Member::name),
+                                shard,
+                                reply.view().bytes())));
+    }
+
+    /** Sends a read whose reply may be large. An owner refuses it if too many of those wait. */
+    <T extends LockReply> Future<T> read(int shard, Function<AttemptId, LockCommand> command, Class<T> expected) {
+        Future<Call.Result> call = call(CallTarget.of(shard), LockCoordinator.REPLY_TIMEOUT, command, () -> true);
+        return send(call.map(this::failIfSaturated), expected, Function.identity());
+    }
+
+    private Call.Result failIfSaturated(Call.Result replied) {
+        if (replied.reply() instanceof LockReply.Refused refused && refused.reason() == Refusal.TOO_MANY) {
+            throw locks.coordinator().capacity().refuse(refused.message());
+        }
+        return replied;
     }
 
     public Future<Checked> check(CheckArgs args) {
@@ -282,7 +301,7 @@ public final class LockOperations {
      * Sends one command to the owner of a shard, and converts the reply. Fails with
      * {@code unavailable} if the owner has not replied within the timeout.
      */
-    <T extends LockReply, R> Future<R> send(
+    private <T extends LockReply, R> Future<R> send(
             int shard,
             Duration timeout,
             Function<AttemptId, LockCommand> command,
@@ -343,7 +362,10 @@ public final class LockOperations {
         }
         return locks.call(target, timeout, command, isWanted)
                 .future()
-                .recover(noReply -> Future.failedFuture(
-                        LockFailures.unavailable("the owner of the lock did not respond; the outcome is unknown")));
+                .recover(silence -> Future.failedFuture(noReply()));
+    }
+
+    static OperationFailure noReply() {
+        return LockFailures.unavailable("the owner of the lock did not respond; the outcome is unknown");
     }
 }

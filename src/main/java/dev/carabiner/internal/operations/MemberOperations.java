@@ -31,10 +31,7 @@ import dev.carabiner.internal.protocol.LeaseArgs;
 import dev.carabiner.internal.protocol.ListArgs;
 import dev.carabiner.internal.protocol.LockArgs;
 import dev.carabiner.internal.protocol.LockBounds;
-import dev.carabiner.internal.protocol.LockDocument;
-import dev.carabiner.internal.protocol.LockPage;
 import dev.carabiner.internal.protocol.MemberDocuments;
-import dev.carabiner.internal.protocol.NamesPage;
 import dev.carabiner.internal.protocol.NoArgs;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.OwnerArgs;
@@ -78,8 +75,7 @@ public final class MemberOperations implements Operations {
     private final Context coordination;
     private final LockMember locks;
     private final LockOperations lockOperations;
-    private final LockListing listing;
-    private final TopicStates states;
+    private final LockReads reads;
     private final SharedRing ring;
     private final LockBounds bounds;
     private final ClusterOperations cluster;
@@ -101,8 +97,7 @@ public final class MemberOperations implements Operations {
         this.coordination = coordination;
         this.locks = locks;
         this.lockOperations = new LockOperations(locks, ring);
-        this.listing = new LockListing(lockOperations, locks.shards(), locks.ticker());
-        this.states = new TopicStates(locks.watches()::view, lockOperations, listing);
+        this.reads = new LockReads(locks, lockOperations);
         this.ring = ring;
         this.bounds = bounds;
         this.cluster = cluster;
@@ -132,7 +127,7 @@ public final class MemberOperations implements Operations {
 
     /** Creates the watch of one session. */
     SessionWatch newWatch(Supplier<Principal> reader, BiConsumer<String, JsonObject> events) {
-        return new SessionWatch(locks.watches(), states, locks.timers(), reader, events);
+        return new SessionWatch(locks.watches(), reads, locks.timers(), reader, events);
     }
 
     /** Runs a task on the coordination context, after the requests that have arrived so far. */
@@ -142,6 +137,7 @@ public final class MemberOperations implements Operations {
 
     Future<JsonObject> call(MemberSession session, RequestId request, String op, JsonObject args) {
         CallerPromise<JsonObject> response = CallerPromise.here(vertx);
+        LockReads.Builder builder = json -> buildOn(response.context(), json);
         return response.completedBy(
                 coordination,
                 () -> intake.submit(
@@ -151,8 +147,13 @@ public final class MemberOperations implements Operations {
                                 session,
                                 request,
                                 op,
-                                () -> authorizeAndDispatch(session, Op.parse(op), args),
+                                () -> authorizeAndDispatch(session, Op.parse(op), args, builder),
                                 response)));
+    }
+
+    private Future<JsonObject> buildOn(Context caller, Supplier<JsonObject> json) {
+        CallerPromise<JsonObject> built = new CallerPromise<>(coordination);
+        return built.completedBy(caller, () -> built.succeed(json.get()));
     }
 
     private <T> void serve(
@@ -212,15 +213,17 @@ public final class MemberOperations implements Operations {
         }));
     }
 
-    private Future<JsonObject> authorizeAndDispatch(MemberSession session, Op op, JsonObject args) {
+    private Future<JsonObject> authorizeAndDispatch(
+            MemberSession session, Op op, JsonObject args, LockReads.Builder builder) {
         return AuditLog.audit(session.caller(), op, args, () -> {
             Access.check(session.caller(), op, args);
-            return dispatch(session, op, args);
+            return dispatch(session, op, args, builder);
         });
     }
 
-    private Future<JsonObject> dispatch(MemberSession session, Op op, JsonObject args) {
+    private Future<JsonObject> dispatch(MemberSession session, Op op, JsonObject args, LockReads.Builder builder) {
         Principal principal = session.caller().principal();
+        LockReads.Reader reader = new LockReads.Reader(session, principal, builder);
         return switch (op) {
             case LOCK_ACQUIRE ->
                 session.acquire(AcquireArgs.parse(args, bounds)).map(Granted::toJson);
@@ -235,12 +238,11 @@ public final class MemberOperations implements Operations {
                 lockOperations.downgrade(LeaseArgs.parse(args), principal).map(Downgraded::toJson);
             case LOCK_CANCEL ->
                 session.leases().cancel(LeaseArgs.parse(args), principal).map(Cancelled::toJson);
-            case LOCK_LIST -> listing.page(ListArgs.parse(args), principal).map(LockPage::toJson);
-            case LOCK_NAMES -> listing.names(ListArgs.parse(args)).map(NamesPage::toJson);
+            case LOCK_LIST -> reads.list(ListArgs.parse(args), reader);
+            case LOCK_NAMES -> reads.names(ListArgs.parse(args), reader);
             case LOCK_HISTORY -> locks.diagnosis().history().of(HistoryArgs.parse(args));
             case LOCK_DEADLOCKS -> withoutArgs(args, locks.diagnosis().deadlocks()::all);
-            case LOCK_GET ->
-                lockOperations.get(LockArgs.parse(args).lock(), principal).map(LockDocument::toJson);
+            case LOCK_GET -> session.watch().get(LockArgs.parse(args).lock(), reader);
             case LOCK_CHECK -> lockOperations.check(CheckArgs.parse(args)).map(Checked::toJson);
             case LOCK_BREAK -> lockOperations.breakLeases(BreakArgs.parse(args)).map(Broken::toJson);
             case RING_GET -> withoutArgs(args, () -> ringGet(session));
@@ -250,7 +252,7 @@ public final class MemberOperations implements Operations {
             case CLUSTER_GET -> withoutArgs(args, this::clusterGet);
             case CLUSTER_BEGIN_ANEW ->
                 cluster.beginAnew(BeginAnewArgs.parse(args)).map(group -> JsonObject.of("group", group));
-            case WATCH_START -> session.watch().start(WatchArgs.parse(args));
+            case WATCH_START -> session.watch().start(WatchArgs.parse(args), reader);
             case WATCH_STOP -> Future.succeededFuture(session.watch().stop(WatchArgs.parse(args)));
             case MEMBERS_DRAIN -> drain.drain(DrainArgs.parse(args));
         };

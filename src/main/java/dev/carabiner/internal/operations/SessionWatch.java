@@ -8,6 +8,7 @@ import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Topic;
 import dev.carabiner.internal.protocol.WatchArgs;
+import dev.carabiner.internal.values.LockName;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -17,6 +18,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -31,7 +33,7 @@ final class SessionWatch implements Watches.Watcher {
     static final int BUFFER_LIMIT = 10_000;
 
     private final Watches watches;
-    private final TopicStates states;
+    private final LockReads reads;
     private final Timers timers;
     private final Supplier<Principal> reader;
     private final BiConsumer<String, JsonObject> events;
@@ -43,27 +45,30 @@ final class SessionWatch implements Watches.Watcher {
      */
     private final Map<Topic, Long> topics = new LinkedHashMap<>();
 
-    private final ArrayDeque<Runnable> buffered = new ArrayDeque<>();
-    private long lastStart;
-    private int readsInFlight;
+    private final ArrayDeque<Buffered> buffered = new ArrayDeque<>();
+    private final TreeSet<Long> readsInFlight = new TreeSet<>();
+    private long lastRead;
     private boolean ended;
+
+    /** An event that waits for the reads up to the number {@code lastRead}. */
+    private record Buffered(long lastRead, String event, JsonObject data) {}
 
     /** @param reader supplies the current principal of the session */
     SessionWatch(
             Watches watches,
-            TopicStates states,
+            LockReads reads,
             Timers timers,
             Supplier<Principal> reader,
             BiConsumer<String, JsonObject> events) {
         this.watches = watches;
-        this.states = states;
+        this.reads = reads;
         this.timers = timers;
         this.reader = reader;
         this.events = events;
     }
 
     /** Carries out {@code watch.start}. Fails, and adds no topic, if a state cannot be read. */
-    Future<JsonObject> start(WatchArgs args) {
+    Future<JsonObject> start(WatchArgs args, LockReads.Reader caller) {
         if (ended) {
             return Future.failedFuture(sessionClosed());
         }
@@ -76,24 +81,37 @@ final class SessionWatch implements Watches.Watcher {
                     "topics: " + (topics.size() + added.size()) + " watched (expected: at most " + WatchArgs.MAX_TOPICS
                             + " in one session)"));
         }
-        long startNumber = ++lastStart;
-        readsInFlight++;
+        long startNumber = beginRead();
         for (Topic topic : args.topics()) {
             topics.put(topic, startNumber);
             watches.start(this, topic);
         }
         return Future.succeededFuture(args.topics())
-                .compose(topics -> states.read(topics, reader.get()))
+                .compose(topics -> reads.states(topics, caller))
                 .andThen(read -> {
                     if (read.failed()) {
                         added.stream()
                                 .filter(topic -> wasLastStartedBy(topic, startNumber))
                                 .forEach(this::drop);
                     }
-                    // Deferred, so that the response is sent before the buffered events.
-                    Timers.Timer unused = timers.after(Duration.ZERO, this::onReadEnded);
+                    endReadSoon(startNumber);
                 })
                 .map(state -> watchedTopics().put("state", state));
+    }
+
+    /** Carries out {@code lock.get}. No newer event of a watched lock passes the response. */
+    Future<JsonObject> get(LockName lock, LockReads.Reader caller) {
+        if (topics.keySet().stream().noneMatch(topic -> includes(topic, lock))) {
+            return reads.get(lock, caller);
+        }
+        long number = beginRead();
+        return reads.get(lock, caller).andThen(read -> endReadSoon(number));
+    }
+
+    private static boolean includes(Topic topic, LockName lock) {
+        return topic instanceof Topic.Locks locks
+                ? lock.value().startsWith(locks.prefix())
+                : topic.equals(new Topic.Lock(lock));
     }
 
     private boolean wasLastStartedBy(Topic topic, long startNumber) {
@@ -143,18 +161,27 @@ final class SessionWatch implements Watches.Watcher {
         if (ended) {
             return;
         }
-        if (readsInFlight == 0) {
+        if (readsInFlight.isEmpty()) {
             events.accept(event, data);
         } else if (buffered.size() < BUFFER_LIMIT) {
-            buffered.add(() -> events.accept(event, data));
+            buffered.add(new Buffered(lastRead, event, data));
         }
         // Events beyond the limit are dropped. That is allowed, because events are only hints.
     }
 
-    private void onReadEnded() {
-        readsInFlight--;
-        while (readsInFlight == 0 && !buffered.isEmpty()) {
-            buffered.remove().run();
-        }
+    private long beginRead() {
+        readsInFlight.add(++lastRead);
+        return lastRead;
+    }
+
+    /** Deferred, so that the response is sent before the buffered events. */
+    private void endReadSoon(long number) {
+        Timers.Timer unused = timers.after(Duration.ZERO, () -> {
+            readsInFlight.remove(number);
+            while (!buffered.isEmpty() && readsInFlight.floor(buffered.element().lastRead()) == null) {
+                Buffered next = buffered.remove();
+                events.accept(next.event(), next.data());
+            }
+        });
     }
 }

@@ -1,10 +1,7 @@
 package dev.carabiner.internal.operations;
 
-import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.protocol.ListArgs;
-import dev.carabiner.internal.protocol.LockDocument;
-import dev.carabiner.internal.protocol.LockPage;
 import dev.carabiner.internal.protocol.MemberDocuments;
 import dev.carabiner.internal.protocol.RingDocuments;
 import dev.carabiner.internal.protocol.Topic;
@@ -29,54 +26,59 @@ final class TopicStates {
 
     /**
      * Reads the state of each topic, by its label: {@code members.list} with a version,
-     * {@code ring.get}, the lock, or the first page of locks, as the reader may see it. Fails if
-     * one of them cannot be read.
+     * {@code ring.get}, the lock, or the first page of locks. Fails if one of them cannot be
+     * read.
      */
-    Future<JsonObject> read(List<Topic> topics, Principal reader) {
+    Future<Draft> read(List<Topic> topics, Object connection) {
         long lists =
                 topics.stream().filter(topic -> topic instanceof Topic.Locks).count();
         // All pages of one response together may be as long as a single page.
-        TopicReader topicReader = new TopicReader(LockListing.ENTRY_LIMIT / (int) Math.max(1, lists), reader);
-        Map<String, Future<JsonObject>> read = new LinkedHashMap<>();
+        TopicReader topicReader = new TopicReader(LockListing.ENTRY_LIMIT / (int) Math.max(1, lists), connection);
+        Map<String, Future<Draft>> read = new LinkedHashMap<>();
         topics.forEach(topic -> read.put(topic.label(), topic.match(topicReader)));
         return Future.all(List.copyOf(read.values())).map(all -> {
-            JsonObject state = new JsonObject();
-            read.forEach((label, document) -> state.put(label, document.result()));
-            return state;
+            long bytes = all.<Draft>list().stream().mapToLong(Draft::bytes).sum();
+            return new Draft(bytes, reader -> {
+                JsonObject state = new JsonObject();
+                read.forEach(
+                        (label, draft) -> state.put(label, draft.result().json().apply(reader)));
+                return state;
+            });
         });
     }
 
     /** Reads one topic. */
-    private final class TopicReader implements Topic.Cases<Future<JsonObject>> {
+    private final class TopicReader implements Topic.Cases<Future<Draft>> {
         private final int entries;
+        private final Object connection;
 
-        private final Principal reader;
-
-        private TopicReader(int entries, Principal reader) {
+        private TopicReader(int entries, Object connection) {
             this.entries = entries;
-            this.reader = reader;
+            this.connection = connection;
         }
 
         @Override
-        public Future<JsonObject> members(Topic.Members topic) {
+        public Future<Draft> members(Topic.Members topic) {
+            RingView view = ring.get();
             return Future.succeededFuture(
-                    MemberDocuments.listAt(ring.get().version(), ring.get().members()));
+                    new Draft(0, anybody -> MemberDocuments.listAt(view.version(), view.members())));
         }
 
         @Override
-        public Future<JsonObject> ring(Topic.Ring topic) {
-            return Future.succeededFuture(
-                    RingDocuments.ring(ring.get().version(), ring.get().ring()));
+        public Future<Draft> ring(Topic.Ring topic) {
+            RingView view = ring.get();
+            return Future.succeededFuture(new Draft(0, anybody -> RingDocuments.ring(view.version(), view.ring())));
         }
 
         @Override
-        public Future<JsonObject> lock(Topic.Lock topic) {
-            return operations.get(topic.name(), reader).map(LockDocument::toJson);
+        public Future<Draft> lock(Topic.Lock topic) {
+            return operations.snapshot(topic.name()).map(Draft::of);
         }
 
         @Override
-        public Future<JsonObject> locks(Topic.Locks topic) {
-            return listing.page(ListArgs.first(topic.prefix()), entries, reader).map(LockPage::toJson);
+        public Future<Draft> locks(Topic.Locks topic) {
+            return listing.page(ListArgs.first(topic.prefix()), entries, connection)
+                    .map(Draft::of);
         }
     }
 }

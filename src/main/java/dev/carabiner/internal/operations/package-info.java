@@ -11,7 +11,7 @@
  * authorizes it and dispatches it. From {@link SessionLeases}, an acquire goes straight to the
  * coordinator, and a renewal or release goes through {@link LockOperations}. Holders in the
  * member's own process need no session: a {@link CoordinatorLink} takes them to
- * {@link SessionLeases}.
+ * {@link SessionLeases}. A read goes through {@link LockReads}, which paces it by its size.
  *
  * <p>Invariants:
  *

@@ -68,6 +68,11 @@ public final class CallerPromise<T> implements Completable<T> {
         return promise.future();
     }
 
+    /** Returns the context of the caller. */
+    public Context context() {
+        return caller;
+    }
+
     public Future<T> future() {
         return promise.future();
     }

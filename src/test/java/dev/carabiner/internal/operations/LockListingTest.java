@@ -51,8 +51,7 @@ final class LockListingTest {
     private Consumer<MemberMessage> spy = message -> {};
     private final ManualRing ring = new ManualRing();
     private final LockMember member = member();
-    private final LockListing listing =
-            new LockListing(new LockOperations(member, new ManualRing()), member.shards(), time);
+    private final LockListing listing = new LockListing(member, new LockOperations(member, new ManualRing()));
 
     private LockMember member() {
         for (int shard = 0; shard < SHARDS; shard++) {
@@ -98,7 +97,7 @@ final class LockListingTest {
     }
 
     private LockPage page(ListArgs args, int entries) {
-        Future<LockPage> page = listing.page(args, entries, Principal.ANYBODY);
+        Future<LockPage> page = listing.page(args, entries, "connection").map(read -> read.document(Principal.ANYBODY));
         time.passMillis(200);
         assertThat(page.succeeded()).as("%s", page).isTrue();
         return page.result();
@@ -228,7 +227,7 @@ final class LockListingTest {
         hold(List.of("a", "b", "c"));
         ScriptedRegister silent = registers.get(2);
         silent.reading(Mishap.SILENT, Mishap.SILENT, Mishap.SILENT);
-        Future<LockPage> page = listing.page(ListArgs.first(""), Principal.ANYBODY);
+        Future<?> page = listing.page(ListArgs.first(""), LockListing.ENTRY_LIMIT, "connection");
         time.passMillis(1_801);
         assertThat(code(page)).isEqualTo(ErrorCode.UNAVAILABLE);
     }

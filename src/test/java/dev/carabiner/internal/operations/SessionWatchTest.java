@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Test;
  */
 final class SessionWatchTest {
     private static final Topic LOCK = new Topic.Lock(LockTestCluster.LOCK);
+    private static final LockReads.Reader READER =
+            new LockReads.Reader("connection", Principal.ANYBODY, json -> Future.succeededFuture(json.get()));
 
     private final LockTestCluster cluster = LockTestCluster.served("m2");
     private final Client client = new Client(cluster);
@@ -39,19 +41,17 @@ final class SessionWatchTest {
 
         private Client(LockTestCluster cluster) {
             LockMember here = cluster.member("m2");
-            LockOperations operations = new LockOperations(here, new ManualRing());
-            LockListing listing = new LockListing(operations, here.shards(), here.ticker());
-            TopicStates states = new TopicStates(here.watches()::view, operations, listing);
+
             this.session = new SessionWatch(
                     here.watches(),
-                    states,
+                    new LockReads(here, new LockOperations(here, new ManualRing())),
                     here.timers(),
                     () -> Principal.ANYBODY,
                     (event, data) -> story.add(data.getString("cause") + " " + data.getString("leaseId")));
         }
 
         private Future<JsonObject> start(Topic... topics) {
-            return session.start(of(topics)).onSuccess(result -> story.add("watching"));
+            return session.start(of(topics), READER).onSuccess(result -> story.add("watching"));
         }
     }
 
@@ -142,11 +142,11 @@ final class SessionWatchTest {
     void start_thatFails_leavesWhatAnotherCallHasAskedForSince() {
         int[] lost = {0};
         cluster.lose((to, message) -> message instanceof MemberMessage.Replies && lost[0]++ < 2);
-        Future<JsonObject> failed = session.start(of(LOCK));
+        Future<JsonObject> failed = session.start(of(LOCK), READER);
         cluster.time.passMillis(1_750);
         assertThat(failed.isComplete()).isFalse();
         cluster.lose((to, message) -> true);
-        Future<JsonObject> second = session.start(of(LOCK));
+        Future<JsonObject> second = session.start(of(LOCK), READER);
         cluster.time.passMillis(60);
         assertThat(failed.failed()).isTrue();
         assertThat(cluster.member("m2").watches().topics()).isEqualTo(1);
@@ -203,5 +203,23 @@ final class SessionWatchTest {
         assertThat(reading.failed()).isTrue();
         assertThat(story).hasSize(SessionWatch.BUFFER_LIMIT);
         assertThat(story.get(0)).isEqualTo("granted 0");
+    }
+
+    @Test
+    void change_whileAWatchedLockIsRead_isToldAfterTheResponse_andWaitsForNoLaterRead() {
+        cluster.hold("m1", "a");
+        cluster.now(start(LOCK));
+        cluster.lose((to, message) -> to.equals("m2") && message instanceof MemberMessage.Replies);
+        session.get(LockTestCluster.LOCK, READER).onSuccess(lock -> story.add(lock.getString("state")));
+        cluster.time.passMillis(10);
+        MemberMessage olderState = cluster.sent.get(cluster.sent.size() - 1);
+        cluster.now(cluster.release("m1", "a"));
+        Future<JsonObject> later = session.get(LockTestCluster.LOCK, READER);
+
+        cluster.replay("m2", olderState);
+        cluster.time.passMillis(10);
+
+        assertThat(later.isComplete()).isFalse();
+        assertThat(story).containsExactly("watching", "held", "released a");
     }
 }

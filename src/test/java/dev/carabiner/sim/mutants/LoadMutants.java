@@ -52,7 +52,76 @@ final class LoadMutants {
                     "registers never shrink",
                     "Shards are gathered after a large table was emptied.",
                     failing("ManyLeasesTest#register_afterManyLeasesHaveEnded_isSmallAgain"),
-                    edit("StoredShard", "value.length() > 3 * liveBytes + 2 * MIN_CHANGE_BYTES", "false")));
+                    edit("StoredShard", "value.length() > 3 * liveBytes + 2 * MIN_CHANGE_BYTES", "false")),
+            Mutant.of(
+                    "a request joins a read in flight",
+                    "A response shows a state from after its request.",
+                    failing("LockReadsTest#get_whileAnOlderStateIsOnItsWay_showsTheNewOne"),
+                    edit("SharedReads", "inFlight.next(work)", "inFlight.outcome.future()")),
+            Mutant.of(
+                    "a read waits for any slow one before it",
+                    "Sharing makes no read time out.",
+                    failing("LockReadsTest#get_behindASlowRead_stillHasItsOwnTime"),
+                    edit("SharedReads", "Duration.ofMillis(100)", "Duration.ofSeconds(2)")),
+            Mutant.of(
+                    "all large documents are built at once",
+                    "Only a few large reads are in progress.",
+                    failing("LockReadsTest#get_ofALargeLock_isBuiltAFewAtATime_andWhole"),
+                    edit("Turns", "running += weight;", "")),
+            Mutant.of(
+                    "a large lock is read before its turn",
+                    "Reads that wait cost the owner nothing.",
+                    failing("LockReadsTest#get_ofALockThatIsKnownToBeLarge_sendsNothingBeforeItsTurn"),
+                    edit("LockReads", "if (largeQueries.containsKey(query))", "if (false)")),
+            Mutant.of(
+                    "readers take no turns",
+                    "A crowd of readers holds up no other connection.",
+                    failing("LockReadsTest#get_besideACrowd_takesTurnsWithIt"),
+                    edit("Turns", "byConnection.remove(next.connection);", "")),
+            Mutant.of(
+                    "small reads wait behind large ones",
+                    "A small read does not starve.",
+                    failing("LockReadsTest#get_ofASmallLock_passesLargeReadsOfItsOwnConnection"),
+                    edit("LockReads", "&& !small.isFull()", "&& false")),
+            Mutant.of(
+                    "each read of a batch has its own view",
+                    "A step visits the holders of a lock once.",
+                    failing("LockRulesCrowdTest#get_manyInOneBatch_shareOneView_ofTheStateAfterIt"),
+                    edit(
+                            "LockRules",
+                            "batch.finalView(command.lock())",
+                            "batch.view(command.lock(), Integer.MAX_VALUE)")),
+            Mutant.of(
+                    "large replies leave at once",
+                    "Other replies pass large ones.",
+                    failing("LargeRepliesTest#offer_ofManyLargeReplies_sendsThemAtTheRate_andSmallOnesAtOnce"),
+                    edit("LargeReplies", "bytes <= SMALL_LIMIT", "true")),
+            Mutant.of(
+                    "a retried read gets a second large reply",
+                    "A retry adds no load to a slow owner.",
+                    failing("LargeRepliesTest#offer_whenTheFirstAttemptMayStillWait_addsNoLoad"),
+                    edit("LargeReplies", "!mayBeForRetry()", "true")),
+            Mutant.of(
+                    "all watchers get their events at once",
+                    "The events of a crowd of watchers are paced.",
+                    failing("WatchesTest#changes_forACrowdOfWatchers_arePacedInOrder_andRenewalsAreDroppedFirst"),
+                    edit("Watches", "deliveries.run(events,", "deliveries.run(0,")),
+            Mutant.of(
+                    "an event passes an older document",
+                    "A watcher never takes an older state for the newer.",
+                    failing(
+                            "SessionWatchTest#change_whileAWatchedLockIsRead_isToldAfterTheResponse_andWaitsForNoLaterRead"),
+                    edit("SessionWatch", "topic -> includes(topic, lock)", "topic -> false")),
+            Mutant.of(
+                    "a slow release reports a loss",
+                    "A lease that expires after its use was not lost.",
+                    failing("LinkedLocksTest#release_soSlowThatTheLeaseExpires_isDone"),
+                    edit("LinkedLease", "|| expiredAfterUse(release)", "")),
+            Mutant.of(
+                    "a slow release hides a break",
+                    "A lease that was broken is reported lost.",
+                    failing("LinkedLocksTest#release_ofALeaseThatEndedTooSoon_isLostHoweverSlow"),
+                    edit("RetriedRelease", "ErrorDetails.isExpiry(failure)", "true")));
 
     private LoadMutants() {}
 }

@@ -36,7 +36,8 @@ final class LoadSimulation {
         READERS,
         DRAIN,
         KILL,
-        OUTAGE
+        OUTAGE,
+        POLLING
     }
 
     /** The worst that a run has seen, and how often its shards were spread or gathered. */
@@ -54,6 +55,7 @@ final class LoadSimulation {
     private boolean bystanderWorks;
     private long mostQueuedBytes;
     private int mostQueuedWaits;
+    private int reads;
 
     LoadSimulation(long seed) {
         this.load = Load.values()[Math.floorMod(seed, Load.values().length)];
@@ -81,6 +83,7 @@ final class LoadSimulation {
             case READERS -> readers();
             case DRAIN, KILL -> holdWhileTheOwnerEnds();
             case OUTAGE -> outage();
+            case POLLING -> polling();
         }
         crowd.releaseAll();
         await("the end of the crowd", crowd::isServed);
@@ -153,6 +156,27 @@ final class LoadSimulation {
         cluster.registersDown(false);
     }
 
+    /** A crowd reads a large lock. Beside it, one client reads it too, and one a small lock. */
+    private void polling() {
+        startBystander();
+        int holders = between(600, 700);
+        for (int i = 0; i < holders; i++) {
+            crowd.hold("catalog", DILIGENT.shared());
+        }
+        await("the holders", crowd::isServed);
+        LoadReaders readers = new LoadReaders(cluster, cluster.running().get(between(0, 2)), this::violated);
+        int connections = between(1, 10);
+        for (int i = 0; i < connections; i++) {
+            readers.start(new LoadReaders.Client("crowd " + i, "catalog", holders, 500 / connections));
+        }
+        readers.start(new LoadReaders.Client("modest", "catalog", holders, 1));
+        readers.start(new LoadReaders.Client("crowd 0", "kept/0", 1, 1));
+        pass(DILIGENT.ttl().plusSeconds(2));
+        readers.stop();
+        await("the reads", readers::isServed);
+        reads = readers.requests();
+    }
+
     private void startBystander() {
         for (int i = 0; i < 8; i++) {
             bystander.hold("kept/" + i, DILIGENT);
@@ -200,7 +224,7 @@ final class LoadSimulation {
     }
 
     private Summary judge() {
-        double commands = (double) cluster.traffic.commands() / (crowd.requests() + bystander.requests());
+        double commands = (double) cluster.traffic.commands() / (crowd.requests() + bystander.requests() + reads);
         check("QueuedBytes", mostQueuedBytes, WINDOW_BYTES_LIMIT + mostQueuedWaits * WAIT_BYTES_LIMIT);
         check("CommandsARequest", commands, COMMANDS_A_REQUEST_LIMIT);
         check("BystanderWait", bystander.longestWait(), BYSTANDER_TIMEOUT);

@@ -3,6 +3,7 @@ package dev.carabiner.sim.service;
 import dev.carabiner.internal.lock.messages.MemberMessage;
 import dev.carabiner.internal.lock.messages.MemberMessageCodec;
 import dev.carabiner.internal.lock.rules.LockCommand;
+import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.ports.Register;
 import dev.carabiner.sim.SimBus;
 import dev.carabiner.sim.SimContext;
@@ -73,6 +74,11 @@ final class LoadTraffic implements SimBus.Tap {
                 || command instanceof LockCommand.Reclaim;
     }
 
+    /** What so many leases or waits cost, in a message or a document. */
+    long nanosOfEntries(int entries) {
+        return entries * commandNanos / 10;
+    }
+
     private long nanosOfBytes(long bytes) {
         return bytes * commandNanos / 2_000;
     }
@@ -80,11 +86,13 @@ final class LoadTraffic implements SimBus.Tap {
     private long nanosOf(MemberMessage message) {
         if (message instanceof MemberMessage.Commands ask) {
             return ask.items().stream()
-                    .mapToLong(item -> commandNanos + entriesOf(item.command()) * commandNanos / 10)
+                    .mapToLong(item -> commandNanos + nanosOfEntries(entriesOf(item.command())))
                     .sum();
         }
         if (message instanceof MemberMessage.Replies answer) {
-            return answer.items().size() * commandNanos;
+            return answer.items().stream()
+                    .mapToLong(item -> commandNanos + nanosOfEntries(entriesOf(item.reply())))
+                    .sum();
         }
         return message instanceof MemberMessage.Pushed pushed ? pushed.pushes().size() * commandNanos : commandNanos;
     }
@@ -94,6 +102,12 @@ final class LoadTraffic implements SimBus.Tap {
             return reclaim.waits().size();
         }
         return command instanceof LockCommand.RenewAll all ? all.grants().size() : 0;
+    }
+
+    private static int entriesOf(LockReply reply) {
+        return reply instanceof LockReply.Document document
+                ? document.view().holders().size() + document.view().waiters().size()
+                : 0;
     }
 
     /** Returns a register whose user pays for the bytes that it writes. */

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.coordinator;
 
+import dev.carabiner.internal.base.timing.Throttle;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.documents.LockDocuments;
 import dev.carabiner.internal.lock.messages.Interest;
@@ -17,8 +18,10 @@ import io.vertx.core.json.JsonObject;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -31,8 +34,9 @@ import java.util.function.BiConsumer;
  * are dropped here. Without watchers there is no message and no timer.
  *
  * <p>Events are hints. Those of one lock come in order, and none comes before the lock's register
- * holds the change. Some are lost when the owner dies or changes, or when a message is lost. A
- * watcher that must be certain reads the lock itself.
+ * holds the change. Some are lost when the owner dies or changes, when a message is lost, or
+ * when a crowd of watchers needs more events than this member sends. A watcher that must be certain
+ * reads the lock itself.
  */
 public final class Watches {
     /**
@@ -40,6 +44,12 @@ public final class Watches {
      * do no harm.
      */
     static final Duration REFRESH_INTERVAL = Duration.ofSeconds(2);
+
+    /** How many events of locks all watchers together get in one second. */
+    private static final int RATE_LIMIT = 100_000;
+
+    /** How many events may wait for that rate. */
+    static final int BACKLOG_LIMIT = 2 * RATE_LIMIT;
 
     private static final Logger LOG = System.getLogger(Watches.class.getName());
 
@@ -52,6 +62,7 @@ public final class Watches {
     // An index of the topics, because there may be far too many of them to search.
     private final Set<LockName> names = new LinkedHashSet<>();
     private final Set<String> prefixes = new LinkedHashSet<>();
+    private final Throttle deliveries;
     private Interest sentInterest = Interest.NONE;
     private Optional<Timers.Timer> next = Optional.empty();
     private RingView view;
@@ -61,6 +72,7 @@ public final class Watches {
         this.memberId = ports.memberId();
         this.timers = ports.timers();
         this.send = send;
+        this.deliveries = new Throttle(timers, RATE_LIMIT);
         this.view = ring.view();
     }
 
@@ -123,23 +135,39 @@ public final class Watches {
         watchers.clear();
     }
 
-    /** Notifies each watcher of the lock of the change, once. */
+    /** Notifies each watcher of the lock of the change, once. Drops it if too many events wait. */
     public void changed(LockChange change) {
         if (names.isEmpty() && prefixes.isEmpty()) {
             return;
         }
-        String name = change.key().lock().value();
-        Set<Watcher> receivers =
-                new LinkedHashSet<>(of(new Topic.Lock(change.key().lock())));
-        for (int length = 0; length <= name.length() && !prefixes.isEmpty(); length++) {
-            String prefix = name.substring(0, length);
-            if (prefixes.contains(prefix)) {
-                receivers.addAll(of(new Topic.Locks(prefix)));
-            }
+        int events =
+                watchersOf(change.key().lock()).stream().mapToInt(Set::size).sum();
+        // Renewals are the most frequent changes, and tell the least, so they are dropped first.
+        int limit = change.cause() == LockChange.Cause.RENEWED ? BACKLOG_LIMIT / 4 : BACKLOG_LIMIT;
+        if (events > 0 && deliveries.backlog() < limit) {
+            deliveries.run(events, () -> notifyWatchers(change));
         }
+    }
+
+    private void notifyWatchers(LockChange change) {
+        Set<Watcher> receivers = new LinkedHashSet<>();
+        watchersOf(change.key().lock()).forEach(receivers::addAll);
         // Each watcher gets its own copy of the event, since it may change it.
         receivers.forEach(
                 watcher -> deliver(watcher, LockEvents.CHANGED, LockDocuments.changedEvent(change, watcher.reader())));
+    }
+
+    /** Returns the watchers of each topic that includes the lock. */
+    private List<Set<Watcher>> watchersOf(LockName lock) {
+        List<Set<Watcher>> byTopic = new ArrayList<>();
+        byTopic.add(of(new Topic.Lock(lock)));
+        for (int length = 0; length <= lock.value().length() && !prefixes.isEmpty(); length++) {
+            String prefix = lock.value().substring(0, length);
+            if (prefixes.contains(prefix)) {
+                byTopic.add(of(new Topic.Locks(prefix)));
+            }
+        }
+        return byTopic;
     }
 
     /** Notifies watchers of a new ring, and sends the interest to the members of that ring. */

@@ -4,7 +4,8 @@
  *
  * <p>May use {@code dev.carabiner}, {@code values}, {@code ring}, {@code lock},
  * {@code lock.documents}, {@code lock.messages}, {@code lock.rules}, {@code protocol},
- * {@code base.trace}, {@code ports} and {@code membership}; never {@code lock.owner}.
+ * {@code base.timing}, {@code base.trace}, {@code ports} and {@code membership}; never
+ * {@code lock.owner}.
  *
  * <p>An acquire enters at {@link LockCoordinator}, which keeps a {@link PendingAcquire} for it and
  * may hold it in the {@link AcquireBacklog}. Every other request enters at {@link LockRouter}, where

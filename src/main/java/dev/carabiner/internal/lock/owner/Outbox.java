@@ -21,7 +21,7 @@ import java.util.function.BiConsumer;
 
 /**
  * Sends the messages of a member's lanes. All replies to one member in one iteration of the event
- * loop travel in one message, and so do pushes and changes.
+ * loop travel in one message, and so do pushes and changes. Only {@link LargeReplies} travel alone.
  */
 public final class Outbox implements LaneOutput {
     private final LockPorts ports;
@@ -35,6 +35,7 @@ public final class Outbox implements LaneOutput {
     private final Map<String, List<MemberMessage.Replies.AttemptReply>> replies = new LinkedHashMap<>();
     private final Map<String, List<Push>> pushes = new LinkedHashMap<>();
     private final Map<String, List<LockChange>> changes = new LinkedHashMap<>();
+    private final LargeReplies large;
     private boolean flushing;
     private EndedLeases ended = leases -> {};
 
@@ -51,11 +52,21 @@ public final class Outbox implements LaneOutput {
         this.logContext = logContext;
         this.send = send;
         this.bulk = bulk;
+        this.large = new LargeReplies(ports.timers(), ports.ticker());
     }
 
     @Override
     public void reply(AttemptId to, LockReply reply) {
         logContext.replied(to, reply);
+        large.offer(reply, small -> sendBatched(to, small), alone -> sendAlone(to, alone));
+    }
+
+    private void sendAlone(AttemptId to, LockReply reply) {
+        var item = new MemberMessage.Replies.AttemptReply(to.number(), reply);
+        send.accept(to.coordinator(), new MemberMessage.Replies(ring.view().version(), List.of(item)));
+    }
+
+    private void sendBatched(AttemptId to, LockReply reply) {
         replies.computeIfAbsent(to.coordinator(), member -> new ArrayList<>())
                 .add(new MemberMessage.Replies.AttemptReply(to.number(), reply));
         flushSoon();

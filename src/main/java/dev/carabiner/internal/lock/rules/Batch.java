@@ -45,6 +45,7 @@ final class Batch {
 
     private final List<LockChange> changes = new ArrayList<>();
     private final List<LockStep.Ended> endedLeases = new ArrayList<>();
+    private final Map<LockName, LockView> finalViews = new HashMap<>();
 
     Batch(ShardState before, SoftState soft, LockLimits limits, ClockReading now) {
         this.before = before;
@@ -250,8 +251,9 @@ final class Batch {
         return NamePage.of(query, leases.navigableKeySet(), soft.waits.lockNames());
     }
 
-    LockView view(LockName lock) {
-        return view(lock, Integer.MAX_VALUE);
+    /** Returns the view that all reads of this lock share. Call it only after the last change. */
+    LockView finalView(LockName lock) {
+        return finalViews.computeIfAbsent(lock, first -> view(lock, Integer.MAX_VALUE));
     }
 
     /** @param holders how many holders are shown at most */

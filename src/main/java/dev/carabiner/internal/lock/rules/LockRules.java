@@ -181,7 +181,7 @@ public final class LockRules {
 
         @Override
         public Optional<LockReply> get(LockCommand.Get command) {
-            return Optional.of(new LockReply.Document(batch.view(command.lock())));
+            return Optional.of(new LockReply.Document(batch.finalView(command.lock())));
         }
 
         @Override

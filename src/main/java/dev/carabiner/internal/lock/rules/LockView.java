@@ -29,9 +29,32 @@ public record LockView(
     /** How many holders the reply to a refused try shows at most. */
     static final int MAX_REFUSING_HOLDERS = 100;
 
+    /** The size of a holder or waiter, without the texts whose length varies most. */
+    private static final int ENTRY_BYTES = 150;
+
     public LockView {
         holders = List.copyOf(holders);
         waiters = List.copyOf(waiters);
+    }
+
+    /** Returns about how large the view is in a message or a document. Visits every entry. */
+    public long bytes() {
+        long bytes = 0;
+        for (Holder holder : holders) {
+            bytes += bytesOf(holder.lease().request());
+        }
+        for (Waiter waiter : waiters) {
+            bytes += bytesOf(waiter.request());
+        }
+        return bytes;
+    }
+
+    /** Counts characters, which is close enough, and cheaper than {@link LeaseRequest#bytes}. */
+    private static int bytesOf(LeaseRequest request) {
+        return ENTRY_BYTES
+                + request.key().lock().value().length()
+                + request.holder().length()
+                + request.metadata().length();
     }
 
     /**

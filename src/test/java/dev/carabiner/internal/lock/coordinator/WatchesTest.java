@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.lock.messages.Interest;
 import dev.carabiner.internal.lock.messages.MemberMessage;
+import dev.carabiner.internal.lock.rules.LockChange;
 import dev.carabiner.internal.lock.rules.LockCommand;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.ports.ScriptedRegister.Mishap;
 import dev.carabiner.internal.protocol.Topic;
+import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.Grant;
 import dev.carabiner.internal.values.LockName;
 import io.vertx.core.Future;
@@ -236,5 +238,30 @@ final class WatchesTest {
         return members.stream()
                 .map(member -> ((JsonObject) member).getString("name"))
                 .toList();
+    }
+
+    @Test
+    void changes_forACrowdOfWatchers_arePacedInOrder_andRenewalsAreDroppedFirst() {
+        int watchers = 1_000;
+        List<Long> tokens = new ArrayList<>();
+        watches("m2").start((event, data) -> tokens.add(data.getLong("token")), LOCK);
+        for (int i = 1; i < watchers; i++) {
+            int[] count = {0}; // A lambda that captures nothing would be the same watcher each time.
+            watches("m2").start((event, data) -> count[0]++, ALL);
+        }
+
+        for (int token = 1; token <= 600; token++) {
+            LockChange.Cause cause = token <= 300 ? LockChange.Cause.RENEWED : LockChange.Cause.GRANTED;
+            watches("m2")
+                    .changed(new LockChange(LockTestCluster.key("a"), "", "", new FencingToken(token), cause, true));
+        }
+
+        assertThat(tokens).hasSize(1);
+        cluster.time.passMillis(3_000);
+        assertThat(tokens)
+                .hasSize(1 + Watches.BACKLOG_LIMIT / watchers)
+                .isSorted()
+                .contains(301L)
+                .doesNotContain(100L);
     }
 }

@@ -113,4 +113,16 @@ final class LockRulesCrowdTest {
         assertThat(replies.subList(1, 3)).extracting(ShardBench::refusal).containsOnly(Refusal.LOST);
         assertThat(bench.run(Duration.ofMillis(9_999)).holders()).containsExactly("a");
     }
+
+    @Test
+    void get_manyInOneBatch_shareOneView_ofTheStateAfterIt() {
+        List<LockView> views = bench.step(Commands.get(), tryFor(shared("a")), Commands.get()).replies().stream()
+                .map(LockStep.AddressedReply::reply)
+                .filter(LockReply.Document.class::isInstance)
+                .map(reply -> ((LockReply.Document) reply).view())
+                .toList();
+
+        assertThat(views.get(0)).isSameAs(views.get(1));
+        assertThat(views.get(0).holders()).hasSize(1);
+    }
 }

@@ -1,0 +1,126 @@
+package dev.carabiner.internal.operations;
+
+import dev.carabiner.internal.lock.coordinator.Capacity;
+import dev.carabiner.internal.lock.rules.Principal;
+import dev.carabiner.internal.lock.service.LockMember;
+import dev.carabiner.internal.protocol.ListArgs;
+import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.protocol.Topic;
+import dev.carabiner.internal.values.LockName;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Serves the reads whose results grow with the locks. Their JSON is built on the context of the
+ * caller, and only a few documents at a time, because that context carries renewals too.
+ *
+ * <p>The size of a result is known only after the read. Small and large results then wait in
+ * separate {@link Turns}. A small one waits as it is, while there is room. Any other would fill the
+ * heap, so it is dropped, and read again in its turn. Used on the coordination context.
+ */
+public final class LockReads {
+    /** A result up to this size costs no more than any other response, and is built at once. */
+    private static final int TINY_LIMIT = 1 << 10;
+
+    /** The size of some 400 holders, which take about a millisecond. */
+    private static final int SMALL_LIMIT = 64 << 10;
+
+    private static final Turns.Bounds SMALL = new Turns.Bounds("bytes of documents", 1 << 20, 16 << 20);
+    private static final Turns.Bounds LARGE = new Turns.Bounds("large reads", 4, LockMember.CALL_LIMIT);
+
+    private final LockOperations operations;
+    private final LockListing listing;
+    private final TopicStates states;
+
+    // Owned by the coordination context.
+    private final Turns small;
+    private final Turns large;
+    /** What was large when it was last read, for as long as reads of it wait or run. */
+    private final Map<Object, LargeQuery> largeQueries = new HashMap<>();
+
+    /** Runs work on the context of a caller. */
+    public interface Builder {
+        /** Returns what {@code json} has built. Completes on the coordination context. */
+        Future<JsonObject> build(Supplier<JsonObject> json);
+    }
+
+    /**
+     * The caller of a read.
+     *
+     * @param connection identifies the caller's connection, so that the turns are fair to each
+     */
+    public record Reader(Object connection, Principal principal, Builder builder) {}
+
+    private static final class LargeQuery {
+        int reads;
+    }
+
+    public LockReads(LockMember locks, LockOperations operations) {
+        Capacity capacity = locks.coordinator().capacity();
+        this.operations = operations;
+        this.listing = new LockListing(locks, operations);
+        this.states = new TopicStates(locks.watches()::view, operations, listing);
+        this.small = new Turns(locks.timers(), SMALL, capacity::refuse);
+        this.large = new Turns(locks.timers(), LARGE, capacity::refuse);
+    }
+
+    /** Returns the result of {@code lock.get}. */
+    public Future<JsonObject> get(LockName lock, Reader reader) {
+        return serve(lock, reader, () -> operations.snapshot(lock).map(Draft::of));
+    }
+
+    Future<JsonObject> list(ListArgs args, Reader reader) {
+        return serve(args, reader, () -> listing.page(args, LockListing.ENTRY_LIMIT, reader.connection())
+                .map(Draft::of));
+    }
+
+    Future<JsonObject> names(ListArgs args, Reader reader) {
+        return serve(List.of(Op.LOCK_NAMES, args), reader, () -> listing.names(args, reader.connection())
+                .map(Draft::of));
+    }
+
+    /** Returns the states for {@code watch.start}. */
+    Future<JsonObject> states(List<Topic> topics, Reader reader) {
+        return serve(topics, reader, () -> states.read(topics, reader.connection()));
+    }
+
+    /** @param query is equal for reads that have the same result */
+    private Future<JsonObject> serve(Object query, Reader reader, Supplier<Future<Draft>> read) {
+        if (largeQueries.containsKey(query)) {
+            return serveLarge(query, reader, read);
+        }
+        return read.get().compose(draft -> {
+            if (draft.bytes() <= TINY_LIMIT) {
+                return Future.succeededFuture(draft.json().apply(reader.principal()));
+            }
+            if (draft.bytes() <= SMALL_LIMIT && !small.isFull()) {
+                return small.take(reader.connection(), draft.bytes(), () -> build(draft, reader));
+            }
+            return serveLarge(query, reader, large.isFree() ? () -> Future.succeededFuture(draft) : read);
+        });
+    }
+
+    private Future<JsonObject> serveLarge(Object query, Reader reader, Supplier<Future<Draft>> read) {
+        LargeQuery known = largeQueries.computeIfAbsent(query, first -> new LargeQuery());
+        known.reads++;
+        return large.take(reader.connection(), 1, () -> read.get().compose(draft -> {
+                    if (draft.bytes() <= SMALL_LIMIT) {
+                        largeQueries.remove(query);
+                    }
+                    return build(draft, reader);
+                }))
+                .andThen(outcome -> {
+                    if (--known.reads == 0) {
+                        largeQueries.remove(query, known);
+                    }
+                });
+    }
+
+    private static Future<JsonObject> build(Draft draft, Reader reader) {
+        return reader.builder().build(() -> draft.json().apply(reader.principal()));
+    }
+}
