@@ -15,6 +15,8 @@ enum Case {
     /** Readers of an embedded member wait behind a writer, who leaves. */
     READERS(20_000),
     READERS_DEFAULT_MEMORY(20_000),
+    /** A crowd of readers: 500 {@code lock.get} at a time, of a lock with so many holders. */
+    POLLING(4_000),
     /** Clients hold leases, and the leader suffers a fault. */
     HELD_SIGTERM(100_000),
     HELD_KILL(100_000),
@@ -55,6 +57,7 @@ enum Case {
     String heapFlag() {
         return switch (this) {
             case READERS -> "-Xmx2g";
+            case POLLING -> "-Xmx512m";
             case NO_QUORUM -> "-Xmx600m";
             default -> "-Xmx1g";
         };
@@ -71,7 +74,7 @@ enum Case {
     /** Returns the codes with which calls of the crowd may fail. */
     Set<String> crowdRefusals() {
         return switch (this) {
-            case BURST_HUGE -> Set.of("too_many");
+            case BURST_HUGE, POLLING -> Set.of("too_many");
             case READERS_DEFAULT_MEMORY -> Set.of("too_many", "timeout");
             default -> Set.of();
         };

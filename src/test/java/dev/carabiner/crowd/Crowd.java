@@ -78,6 +78,10 @@ final class Crowd implements Application {
             case "hold" ->
                 paced(size, i -> locks(i).acquire("orders-" + i, OPTIONS).map(tally::hold))
                         .forEach(tally::count);
+            case "share" ->
+                paced(size, i -> locks(i).acquire("catalog", OPTIONS.shared()).map(tally::hold))
+                        .forEach(tally::count);
+            case "poll" -> new Pollers(tally, "catalog").poll(ports, TTL);
             case "read" -> read();
             case "renew" -> tally.awaitRenewals(TTL);
             default -> throw new IllegalArgumentException("unknown step: " + step);

@@ -70,6 +70,10 @@ final class CrowdRun {
         processes.take("probe", leader, "bystander");
         switch (setup.load()) {
             case READERS, READERS_DEFAULT_MEMORY -> take("read", "crowd");
+            case POLLING -> {
+                take("share", "crowd");
+                take("poll", "crowd");
+            }
             case HELD_SIGTERM, RATE_SIGTERM -> holdThrough("TERM");
             case HELD_KILL -> holdThrough("KILL");
             case HELD_PAUSE -> holdThrough("STOP");
