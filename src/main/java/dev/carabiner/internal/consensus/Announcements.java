@@ -1,6 +1,7 @@
 package dev.carabiner.internal.consensus;
 
 import dev.carabiner.internal.consensus.group.Departure;
+import dev.carabiner.internal.consensus.group.Resumption;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketCodec;
 import dev.carabiner.internal.consensus.seat.Seat;
@@ -20,7 +21,8 @@ record Announcements(
         PeerConnections peers,
         GenerationTracker generations,
         OtherMembers others,
-        Departure departure) {
+        Departure departure,
+        Resumption resumption) {
 
     /** Sends an announcement, if this member knows a generation. */
     void send(Optional<Seat> seat, Optional<String> leader) {
@@ -28,6 +30,7 @@ record Announcements(
             Packet.Announcement announcement = new Packet.Announcement(
                     present,
                     generations.hasCommitted()
+                            && !resumption.isInProgress()
                             && seat.filter(ownSeat -> ownSeat.isLeader() && !ownSeat.isConfirmedLeader())
                                     .isEmpty(),
                     leader.orElse(""),

@@ -7,12 +7,14 @@ import dev.carabiner.internal.consensus.calls.TokenFloor;
 import dev.carabiner.internal.consensus.calls.VersionedRegister;
 import dev.carabiner.internal.consensus.group.ConsensusStatus;
 import dev.carabiner.internal.consensus.group.Departure;
+import dev.carabiner.internal.consensus.group.ForkCheck;
 import dev.carabiner.internal.consensus.group.ForwardedCalls;
 import dev.carabiner.internal.consensus.group.GenerationPolicy;
 import dev.carabiner.internal.consensus.group.Joining;
 import dev.carabiner.internal.consensus.group.LeaderDuties;
 import dev.carabiner.internal.consensus.group.QuorumLossPolicy;
 import dev.carabiner.internal.consensus.group.RestartCheck;
+import dev.carabiner.internal.consensus.group.Resumption;
 import dev.carabiner.internal.consensus.group.RivalCheck;
 import dev.carabiner.internal.consensus.group.StateTransfer;
 import dev.carabiner.internal.consensus.packets.Packet;
@@ -29,6 +31,7 @@ import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
 import dev.carabiner.internal.consensus.storage.SeatState;
 import dev.carabiner.internal.consensus.storage.Storage;
+import dev.carabiner.internal.consensus.voters.AbsentVoters;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
 import dev.carabiner.internal.consensus.voters.PeerConnections;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
@@ -44,6 +47,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.IntSupplier;
 
 /**
  * One member's part in replicating the registers. It wires the other classes together, dispatches
@@ -75,11 +79,13 @@ public final class Consensus {
     private final Departure departure;
     private final Storage storage;
     private final RestartCheck restart;
+    private final Resumption resumption;
+    private final ForkCheck forks;
+    private final ForwardedCalls forwarded;
     private final Announcements announcements;
     private final StatusReader statusReader;
     private final Transitions transitions = new Transitions();
     private final RivalCheck rival = new RivalCheck(this::send);
-    private final ForwardedCalls forwarded = new ForwardedCalls(this::send);
 
     private Optional<Seat> seat = Optional.empty();
     /** The leader that the voters announce. Used only without a seat, which knows it from Raft. */
@@ -117,20 +123,25 @@ public final class Consensus {
         this.counters = new CounterSession(self, operations, storage.firstNumber());
         this.others = new OtherMembers(self, peers, this::send);
         others.sameNames().remember(storage.names(), now());
-        this.joining = new Joining(self, plan, peers, others, environment.ticker(), this::send, this::bootstrap);
+        this.joining = new Joining(self, plan, peers, others, environment.ticker(), this::send, this::startGeneration);
         QuorumLossPolicy quorum = new QuorumLossPolicy(self, plan, others);
         this.policy = new GenerationPolicy(
                 self, plan, peers, storage, generations, others, joining, quorum, rival, this::send, transitions);
-        this.duties = new LeaderDuties(self, plan, others, operations, this::send);
+        IntSupplier format = () -> Math.max(storage.format(), peers.writtenFormat());
+        this.duties =
+                new LeaderDuties(self, plan, others, new AbsentVoters(plan, others, format), operations, this::send);
         this.transfer = new StateTransfer(generations, environment, this::send);
         this.floor = new TokenFloor(operations, environment.tokens(), environment.ticker());
+        this.resumption = new Resumption(plan, environment, floor, format);
+        this.forwarded = new ForwardedCalls(duties, rival, resumption, this::send);
         VotingStatus votingStatus = votes ? VotingStatus.ELIGIBLE : VotingStatus.NON_VOTING;
         this.departure = new Departure(self, votingStatus, generations, operations, counters, others, storage);
         if (!plan.strict()) {
             departure.giveUpSeat();
         }
         this.restart = new RestartCheck(self, others, this::send, generation().isPresent(), now());
-        this.announcements = new Announcements(self, bus, peers, generations, others, departure);
+        this.forks = new ForkCheck(self, environment, generations, floor, restart, resumption);
+        this.announcements = new Announcements(self, bus, peers, generations, others, departure, resumption);
         this.statusReader = new StatusReader(self, plan, peers, generations, others, joining);
         generation().ifPresent(this::enterGeneration);
         bus.onClosed(this::onDisconnected);
@@ -241,7 +252,7 @@ public final class Consensus {
         } else if (packet instanceof Packet.NoLeader silence) {
             seatIn(silence.group(), silence.generation()).ifPresent(ownSeat -> ownSeat.onNoLeaderReport(from));
         } else if (packet instanceof Packet.Call call) {
-            onForwardedCall(from, call);
+            forwarded.serve(from, call, seatIn(call.group(), call.generation()), now());
         } else if (packet instanceof Packet.Reply reply) {
             operations.onReply(from, reply.id(), reply.result());
             policy.onReply(from, reply, now());
@@ -263,6 +274,7 @@ public final class Consensus {
         } else if (packet instanceof Packet.Start start) {
             if (generation().isPresent()
                     || joining.accepts(from, start.generation().group())) {
+                forks.onDownloaded(start, knownRegisters());
                 startGeneration(start);
             }
         } else if (packet instanceof Packet.BeginAnew anew) {
@@ -275,6 +287,7 @@ public final class Consensus {
             others.survivors().onQuorumLost(from, lost, now());
         } else if (packet instanceof Packet.Restarted) {
             restart.onRestarted(from, seat, generation());
+            resumption.onRestarted(from);
         } else if (packet instanceof Packet.LogEnd end) {
             restart.onLogEnd(from, end, now());
         } else if (packet instanceof Packet.DiskLag lag) {
@@ -293,6 +306,12 @@ public final class Consensus {
         return environment.ticker().nanoTime();
     }
 
+    private Registers knownRegisters() {
+        return seat.map(Seat::registers)
+                .or(() -> generations.start().map(Packet.Start::registers))
+                .orElseGet(Registers::new);
+    }
+
     private Optional<Seat> seatIn(String group, long generation) {
         return seat.filter(ownSeat -> ownSeat.generation().group().equals(group)
                 && ownSeat.generation().number() == generation);
@@ -302,14 +321,6 @@ public final class Consensus {
         bus.send(to, PacketCodec.encode(packet, peers.format()));
     }
 
-    /** Starts the first generation of a new group, with empty registers, at all its voters. */
-    private void bootstrap(Generation first) {
-        LOG.log(Level.DEBUG, "registers: {0} starts with the voters {1}", first, first.voters());
-        Packet.Start start = new Packet.Start(first, self, new Registers());
-        first.members().filter(id -> !id.equals(self)).forEach(id -> send(id, start));
-        startGeneration(start);
-    }
-
     /** Moves to a generation whose registers this member has, and takes a seat if it votes. */
     private void startGeneration(Packet.Start start) {
         if (closed || !generations.begin(start)) {
@@ -317,6 +328,7 @@ public final class Consensus {
         }
         Generation generation = start.generation();
         environment.listener().onGeneration(self, generation, start.registers());
+
         enterGeneration(generation);
         if (generations.isVoter()) {
             SeatState state = new SeatState(start);
@@ -340,6 +352,7 @@ public final class Consensus {
 
     private void endSeat() {
         seat.ifPresent(Seat::end);
+        resumption.onSeatEnded();
         seat = Optional.empty();
         announcedLeader = Optional.empty();
     }
@@ -363,7 +376,7 @@ public final class Consensus {
             policy.onOtherGeneration(from, announcement, seat, now);
             return;
         }
-        restart.onAnnouncement(from, announcement);
+        resumption.onAnnouncement(from, announcement);
         boolean unused = generations.onAnnounced(announced, announcement.committed());
         boolean fromVoter = announced.voters().contains(from);
         if (announcement.leader().isEmpty()) {
@@ -378,20 +391,14 @@ public final class Consensus {
         }
     }
 
-    /** Serves a call, unless it is the leave of a voter that is needed, or a crossing probe. */
-    private void onForwardedCall(String from, Packet.Call call) {
-        boolean needed = call.operation() instanceof Operation.Forget forget
-                && forget.member().equals(from)
-                && !duties.allowsLeave(from, seat, now());
-        boolean refused = rival.refuses(call, now()) || needed;
-        forwarded.serve(from, call, seatIn(call.group(), call.generation()).filter(ownSeat -> !refused));
-    }
-
     /** Sends one attempt to the leader, and returns that member; empty if it has to wait. */
     private Optional<String> forward(long id, Operation operation) {
         Optional<String> to = leader().filter(others::canSendTo);
         Optional<Generation> generation = generation();
-        if (to.isEmpty() || generation.isEmpty() || (floor.isDueIn(generation.get()) && !operation.isInternal())) {
+        if (to.isEmpty()
+                || generation.isEmpty()
+                || resumption.refuses(operation)
+                || (floor.isDueIn(generation.get()) && !operation.isInternal())) {
             return Optional.empty();
         }
         if (seat.isPresent() && to.get().equals(self)) {
@@ -428,6 +435,7 @@ public final class Consensus {
                 .filter(stored -> seat.isEmpty() && generations.isPresent(stored.generation()))
                 .ifPresent(stored -> takeSeat(stored, ""));
         seat.ifPresent(ownSeat -> restart.tick(ownSeat, now));
+        seat.ifPresent(resumption::tick);
         List<String> voters = generation().stream().flatMap(Generation::members).toList();
         // A stall of this member does not count as time without a leader.
         leaderSeenNanos += Math.min(others.tick(voters, now), now - leaderSeenNanos);
@@ -456,6 +464,7 @@ public final class Consensus {
         List<String> voters =
                 present.members().filter(id -> !VoterIds.isDurable(id)).toList();
         storage.storeNames(others.sameNames().namesOf(voters), peers.writtenFormat());
+        storage.storeFormat(peers.writtenFormat());
     }
 
     private boolean isLeaderless(long now) {
@@ -503,7 +512,7 @@ public final class Consensus {
     /** Stops this member's part. Its operations end as unknown if they were sent, else refused. */
     public void close() {
         closed = true;
-        seat.ifPresent(Seat::end);
+        endSeat();
         boolean unused = storage.save(generations);
         operations.close();
     }
@@ -553,9 +562,7 @@ public final class Consensus {
                     reason);
             Optional<Generation> left = generation();
             left.ifPresent(last -> environment.listener().onLeave(self, last));
-            Registers known = seat.map(Seat::registers)
-                    .or(() -> generations.start().map(Packet.Start::registers))
-                    .orElseGet(Registers::new);
+            Registers known = knownRegisters();
             boolean served = seat.map(Seat::mayHaveServed).orElse(true);
             endSeat();
             storage.leave();
@@ -568,19 +575,12 @@ public final class Consensus {
 
         @Override
         public void abandonGroup(String reason) {
-            boolean stored = storage.seat().isPresent() || storage.copy().isPresent();
-            storage.setAside();
+            boolean stored = storage.setAside();
             leaveGroup(reason + (stored ? "; its state is kept as journal.superseded in data.dir" : ""));
         }
 
         @Override
-        public void dissolveGroup(Generation winner) {
-            LOG.log(
-                    Level.ERROR,
-                    "registers: two groups of this cluster have met; {0} is dissolved and its state is"
-                            + " lost, because {1} has more voters or is older",
-                    generation().orElseThrow(),
-                    winner);
+        public void dissolveGroup() {
             var unused = seal(List.of(), "");
         }
 
@@ -638,16 +638,16 @@ public final class Consensus {
         public void onElected() {
             LOG.log(Level.DEBUG, "registers: this member leads {0}", generation);
             duties.onElected(now());
-            if (restart.leadsUnconfirmed()) {
-                floor.onGroupLeft("", new Registers());
-                floor.raiseIfDue(generation);
-            }
+            restart.confirm();
+            seatIn(generation.group(), generation.number()).ifPresent(resumption::onElected);
             announce();
             operations.retry();
         }
 
         @Override
         public void onSealed(Operation.Seal seal, Registers registers) {
+            restart.confirm();
+            resumption.onSealed(seal);
             if (seal.voters().isEmpty()) {
                 transitions.abandonGroup("another group of this cluster is older");
             } else {

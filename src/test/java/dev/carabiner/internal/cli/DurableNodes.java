@@ -59,6 +59,16 @@ final class DurableNodes implements AutoCloseable {
                 .allMatch(i -> at(i).raft().getString("state").startsWith("whole")));
     }
 
+    /** Waits until these members are ready, and serve without the third. */
+    void awaitServing(int... members) throws InterruptedException {
+        for (int i : members) {
+            process(i).awaitLine(line -> line.startsWith("carabiner ready "), TIMEOUT);
+            TestCluster.awaitUntil("service at n" + i, TIMEOUT, () -> at(i).raft()
+                    .getString("state")
+                    .startsWith("degraded"));
+        }
+    }
+
     /** Ends these members at once, as {@code kill -9} does. */
     void kill(int... members) throws InterruptedException {
         IntStream.of(members).mapToObj(this::process).forEach(ChildProcess::close);

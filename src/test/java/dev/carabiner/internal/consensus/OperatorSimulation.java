@@ -7,15 +7,19 @@ import dev.carabiner.internal.consensus.PowerHosts.Incarnation;
 import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.seat.LogLimits;
 import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.storage.JournalContent;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.sim.SimNetwork;
 import dev.carabiner.sim.SimScheduler;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -30,10 +34,17 @@ import java.util.function.Consumer;
  *   <li><b>Seats</b>: once all members run, the generation has as many voters as were asked for.
  *   <li><b>NoWayOut</b>: if all members run and the quorum is lost, each names a member to begin anew with.
  * </ul>
+ *
+ * <p>Some runs end with what the manual forbids: a majority is restored from a backup. Tokens must still rise
+ * ({@link TokenTakers}), and the members must converge. <b>SilentFork</b>: those of one history report the fork, and
+ * keep their journals.
  */
 final class OperatorSimulation {
     /** Voters that restart without the others wait ten seconds for them. */
     private static final Duration TIMEOUT = Duration.ofSeconds(25);
+
+    /** Guarantee 2 allows for this error of the clock, so no restore may take less. */
+    private static final Duration CLOCK_ERROR = Duration.ofSeconds(2);
 
     private final SimScheduler scheduler;
     private final Random random;
@@ -61,6 +72,7 @@ final class OperatorSimulation {
         boolean bare = random.nextInt(5) == 0;
         hosts.all().forEach(host -> host.durable = !bare);
         history.keepTheFirst();
+        history.checkVacancies();
         hosts.all().forEach(hosts::start);
         serves();
         if (bare) {
@@ -79,7 +91,108 @@ final class OperatorSimulation {
             }
         }
         startAll();
+        if (history.violations().isEmpty() && random.nextInt(3) == 0) {
+            restoreAMajority();
+        }
         return new Outcome(history.violations(), history.reached());
+    }
+
+    private void restoreAMajority() {
+        TokenTakers takers = hosts.takeTokens();
+        awaitToken(takers);
+        if (random.nextInt(4) == 0) {
+            stopAll();
+        }
+        Backup backup = Backup.of(hosts);
+        List<String> voters = history.newest().voters();
+        startAll();
+        goOn(hosts.all(), takers);
+
+        List<Host> restored = new ArrayList<>(shuffled());
+        restored.sort(Comparator.comparing(host -> !voters.contains(voterOf(host))));
+        int least = hosts.setup.plan().majority();
+        List<Host> late =
+                List.copyOf(restored.subList(least + random.nextInt(restored.size() - least), restored.size()));
+        restored.removeAll(late);
+        // Two histories that serve at once cannot keep their tokens in order.
+        boolean lateRun = late.size() < least && random.nextBoolean();
+        if (lateRun) {
+            hosts.partition(late);
+        } else {
+            late.forEach(hosts::cutPower);
+        }
+        backup.restore(restored);
+        scheduler.runFor(CLOCK_ERROR);
+        restored.forEach(hosts::start);
+        goOn(restored, takers);
+        meet(restored, late, takers);
+    }
+
+    /** These hosts serve for a while, and go through any number of generations. */
+    private void goOn(List<Host> those, TokenTakers takers) {
+        awaitToken(takers);
+        for (int step = random.nextInt(4); step > 0 && history.violations().isEmpty(); step--) {
+            List<Host> one = List.of(those.get(random.nextInt(those.size())));
+            switch (random.nextInt(4)) {
+                case 0 -> stop(one, Incarnation::leave);
+                case 1 -> one.forEach(hosts::kill);
+                case 2 -> those.forEach(hosts::cutPower);
+                default -> scheduler.runFor(upTo(10_000));
+            }
+            those.forEach(hosts::start);
+            awaitToken(takers);
+        }
+        if (those.size() == hosts.all().size()) {
+            startAll();
+        }
+        // A journal learns that an entry is committed with the next one.
+        awaitToken(takers);
+        awaitToken(takers);
+    }
+
+    private void meet(List<Host> restored, List<Host> late, TokenTakers takers) {
+        Set<String> seated = new HashSet<>();
+        hosts.all().stream().filter(host -> host.journal().hasSeat()).forEach(host -> seated.add(voterOf(host)));
+        if (random.nextBoolean()) {
+            // If the late hosts have a quorum of their own, theirs is the history that began last.
+            restored.forEach(hosts::cutPower);
+            scheduler.runFor(CLOCK_ERROR);
+            late.forEach(hosts::start);
+            scheduler.runFor(Duration.ofSeconds(random.nextBoolean() ? 1 : 14));
+        }
+        hosts.partition(List.of());
+        startAll();
+        awaitToken(takers);
+
+        Set<String> reported = history.lostToForks().keySet();
+        boolean lateWon = restored.stream().map(OperatorSimulation::voterOf).anyMatch(reported::contains);
+        history.reach(lateWon ? "forks that the restored lost" : "forks that the restored won");
+        for (Host host : lateWon ? restored : late) {
+            Optional<Generation> kept = host.disk
+                    .readSynced(JournalFile.SUPERSEDED_NAME)
+                    .flatMap(file -> JournalContent.read(file).generation());
+            if (seated.contains(voterOf(host))
+                    && (kept.isEmpty()
+                            || !kept.get().equals(history.lostToForks().get(voterOf(host))))) {
+                history.violate("SilentFork", voterOf(host) + " keeps " + kept + " of " + history.lostToForks());
+            }
+        }
+        // The next generation shows whether all voters have the same registers.
+        history.converges();
+        hosts.running().stream()
+                .filter(process -> process.consensus().isLeader())
+                .findFirst()
+                .ifPresent(leader -> stop(List.of(leader.host), Incarnation::leave));
+        startAll();
+    }
+
+    private static String voterOf(Host host) {
+        return host.journal().head().orElseThrow().voter();
+    }
+
+    private void awaitToken(TokenTakers takers) {
+        long before = takers.highest();
+        await("Stuck", "a token", () -> takers.highest() > before);
     }
 
     private void addDirectories() {

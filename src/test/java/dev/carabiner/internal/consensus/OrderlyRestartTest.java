@@ -192,7 +192,7 @@ final class OrderlyRestartTest {
         PowerHosts hosts = startAll(hosts(4, THREE));
         Host last = hosts.all().get(3);
         hosts.all().forEach(this::stop);
-        Optional<Generation> parked = last.journal().generation();
+        Optional<String> parked = last.journal().generation().map(Generation::group);
         hosts.history().keep(Optional.empty());
         hosts.all().subList(0, 3).forEach(OrderlyRestartTest::wipe);
         hosts.all().subList(0, 3).forEach(hosts::start);
@@ -203,9 +203,9 @@ final class OrderlyRestartTest {
         JournalContent kept =
                 JournalContent.read(last.disk.readSynced("journal.superseded").orElseThrow());
         assertThat(kept.hasSeat()).isTrue();
-        assertThat(kept.generation())
+        assertThat(kept.generation().map(Generation::group))
                 .isEqualTo(parked)
-                .isNotEqualTo(last.journal().generation());
+                .isNotEqualTo(last.journal().generation().map(Generation::group));
     }
 
     @Test

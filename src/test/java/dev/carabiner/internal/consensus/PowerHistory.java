@@ -36,7 +36,11 @@ import java.util.TreeMap;
  *       damaged.
  *   <li><b>Dissolved</b>: no voter leaves the group that has been {@linkplain #keep kept}.
  *   <li><b>EmptyGroup</b>: no group is formed from nothing once the state {@linkplain #keepTheState must last}.
+ *   <li><b>SeatVacant</b>, on demand: see {@link VacancyCheck}.
+ *   <li><b>FalseFork</b>: no member reports a fork unless a majority was restored.
  * </ul>
+ *
+ * <p>A restore breaks the first three by its nature, so they rest from {@link #forks} to {@link #converges}.
  */
 final class PowerHistory implements ConsensusListener {
     private static final String SHARED = "all";
@@ -53,6 +57,10 @@ final class PowerHistory implements ConsensusListener {
     private Optional<String> kept = Optional.empty();
     private boolean keepsFirst;
     private boolean keepsState;
+    private Optional<VacancyCheck> vacancies = Optional.empty();
+    private boolean forked;
+    private long convergedNanos;
+    private final Map<String, Generation> lostToForks = new TreeMap<>();
     private Optional<Ambush> ambush = Optional.empty();
 
     /** What an ambush may wait for. */
@@ -121,6 +129,35 @@ final class PowerHistory implements ConsensusListener {
         keepsFirst = true;
     }
 
+    /** From now on, no seat may be vacant while a voter is only absent. */
+    void checkVacancies() {
+        vacancies = Optional.of(new VacancyCheck(hosts));
+    }
+
+    void drains(String voter) {
+        vacancies.ifPresent(check -> check.drains(voter));
+    }
+
+    /** A majority of the journals is restored, so the group has two histories. */
+    void forks() {
+        reach("restored majorities");
+        forked = true;
+        vacancies = Optional.empty();
+    }
+
+    /** All members are in one history again, for which all checks hold. */
+    void converges() {
+        forked = false;
+        convergedNanos = scheduler.nowNanos();
+        firsts.clear();
+        counters.clear();
+    }
+
+    /** Returns the members that have reported a fork, with the generation that each has lost. */
+    Map<String, Generation> lostToForks() {
+        return lostToForks;
+    }
+
     /** Strikes right after the next such moment, in place of any other ambush. */
     void ambush(Moment moment, Runnable strike) {
         ambush = Optional.of(new Ambush(moment, strike));
@@ -180,7 +217,7 @@ final class PowerHistory implements ConsensusListener {
             violate("LostAnswer", process.voter + " is answered in " + group + ", not in " + kept.get());
         }
         // A call may begin in one group, and be answered by that one or by the next.
-        if (group.equals(count.group())) {
+        if (group.equals(count.group()) && !forked && count.beganNanos() >= convergedNanos) {
             check(process, count, value, counter(group, count.counter()));
         } else {
             counter(group, count.counter()).open++;
@@ -211,7 +248,7 @@ final class PowerHistory implements ConsensusListener {
 
     private void isFirstOrSame(Object key, Object value) {
         Object first = firsts.putIfAbsent(key, value);
-        if (first != null && !first.equals(value)) {
+        if (first != null && !first.equals(value) && !forked) {
             violate("Fork", key + ": " + first + ", and " + value);
         }
     }
@@ -219,6 +256,11 @@ final class PowerHistory implements ConsensusListener {
     @Override
     public void onGeneration(String member, Generation generation, Object registers) {
         scheduler.note(member + " begins " + generation.number() + " " + generation.voters());
+        if (!generations.isEmpty() && generation.number() > newest().number()) {
+            vacancies
+                    .flatMap(check -> check.violation(newest(), generation))
+                    .ifPresent(what -> violate("SeatVacant", what));
+        }
         boolean isNew = generations.put(generation.number(), generation) == null;
         isFirstOrSame(List.of(generation.group(), generation.number()), List.of(generation, registers));
         if (keepsState && isNew && registers.equals(new Registers())) {
@@ -244,6 +286,16 @@ final class PowerHistory implements ConsensusListener {
             violate("Dissolved", member + " gives up its seat in " + generation);
         }
         reaches(Moment.LEAVING);
+    }
+
+    @Override
+    public void onFork(String member, Generation lost) {
+        scheduler.note(member + " loses " + lost + " to a fork");
+        reach("reported forks");
+        lostToForks.put(member, lost);
+        if (!forked) {
+            violate("FalseFork", member + " reports a fork in " + lost);
+        }
     }
 
     @Override

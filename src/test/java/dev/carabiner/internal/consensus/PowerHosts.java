@@ -62,6 +62,8 @@ final class PowerHosts {
     /** The format that the cluster writes. */
     int format = Format.NEWEST;
 
+    private Optional<TokenTakers> takers = Optional.empty();
+
     /** A machine. It outlasts its processes. */
     final class Host {
         final int number;
@@ -106,6 +108,14 @@ final class PowerHosts {
         List<Incarnation> running = new ArrayList<>();
         hosts.forEach(host -> host.running().ifPresent(running::add));
         return running;
+    }
+
+    /** From now on, all processes take tokens beside their counts. */
+    TokenTakers takeTokens() {
+        TokenTakers all = new TokenTakers(scheduler, history);
+        takers = Optional.of(all);
+        running().forEach(process -> process.context.run(() -> all.begin(process)));
+        return all;
     }
 
     Incarnation processOf(String voter) {
@@ -184,6 +194,7 @@ final class PowerHosts {
         boolean failing;
 
         boolean leaving;
+        boolean drained;
 
         /** Whether its address goes silent at its end, because the next process gets another one. */
         boolean moves;
@@ -220,7 +231,7 @@ final class PowerHosts {
 
         private void open() {
             ConsensusEnvironment environment = new ConsensusEnvironment(
-                    context, context, random, logLimits, history, GroupHosts.CLOCK_FLOORS, () -> Seat.ELECTION_TIMEOUT);
+                    context, context, random, logLimits, history, TokenTakers.TOKENS, () -> Seat.ELECTION_TIMEOUT);
             if (!host.durable) {
                 begin(environment);
                 return;
@@ -243,6 +254,7 @@ final class PowerHosts {
         private void begin(ConsensusEnvironment environment) {
             consensus = Optional.of(new Consensus(voter, this, this, environment, setup.plan(), true));
             work();
+            takers.ifPresent(all -> all.begin(this));
         }
 
         /** Shuts down gracefully, or at least after five seconds, and starts again. */
@@ -258,6 +270,8 @@ final class PowerHosts {
 
         /** Shuts down as {@code members.drain} makes it. */
         void drain() {
+            drained = true;
+            history.drains(voter);
             context.run(consensus()::giveUpSeat);
             leave();
         }
@@ -283,6 +297,7 @@ final class PowerHosts {
             consensus().count(count.counter(), OptionalLong.empty(), 1).onComplete(done -> {
                 if (done.succeeded()) {
                     countedNanos = count.beganNanos();
+
                     history.answered(this, count, done.result());
                 }
                 context.after(scheduler.between(Duration.ofMillis(1), pace), this::work);
@@ -326,9 +341,10 @@ final class PowerHosts {
                     .map(one -> new Location("n" + one.host.number, "", ""));
         }
 
+        /** A process learns the format from the registers, and so not before they have served it. */
         @Override
         public int writtenFormat() {
-            return format;
+            return countedNanos >= 0 ? format : Math.min(format, Format.OLDEST);
         }
 
         @Override

@@ -68,7 +68,9 @@ class PowerSimulationTest {
                         "begun anew from a copy",
                         "changed numbers of voters",
                         "deleted directories",
-                        "kept seats");
+                        "forks that the restored won",
+                        "kept seats",
+                        "reported forks");
     }
 
     /** Returns how often each event was reached. */

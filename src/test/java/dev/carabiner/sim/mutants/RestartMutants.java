@@ -79,7 +79,7 @@ final class RestartMutants {
                     "a journal gives way without a trace",
                     "The state that gives way is kept.",
                     failing("OrderlyRestartTest#journal_thatGivesWayToMembersWhoRememberNothing_isKept"),
-                    edit("Consensus", "storage.setAside();", "")),
+                    edit("Consensus", "storage.setAside();", "false;")),
             Mutant.of(
                     "a survivor that begins anew counts as gone",
                     "No empty group forms beside the member that has gone on with the state.",
@@ -99,7 +99,7 @@ final class RestartMutants {
                     "a restarted spare raises the tokens",
                     "Only the first leader after an outage raises them.",
                     failing("OrderlyRestartTest#spare_thatLeadsFirstAfterItsRestart_raisesNoTokens"),
-                    edit("RestartCheck", "unconfirmed && !otherHasLed", "unconfirmed")));
+                    edit("Consensus", "resumption.onAnnouncement(from, announcement);", "")));
 
     private RestartMutants() {}
 }

@@ -55,6 +55,12 @@ public final class TokenFloor {
         return raised;
     }
 
+    /** Returns a floor above the tokens of any history that has ended, and any pending one. */
+    public long atClock() {
+        long floor = new Registers().floorAbove(tokens, ticker.wallMillis());
+        return Math.max(floor, pending.map(PendingFloor::floor).orElse(0L));
+    }
+
     /** Whether this member must raise the floor before it uses the registers. */
     public boolean isDueIn(Generation present) {
         return pending.isPresent() && !pending.get().group().equals(present.group());

@@ -9,6 +9,7 @@ import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
 import dev.carabiner.internal.consensus.storage.Storage;
+import dev.carabiner.internal.consensus.voters.AbsentVoters;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -55,6 +56,13 @@ public final class Departure {
     public VotingStatus votingStatus() {
         if (keepsSeat()) {
             return votingStatus == VotingStatus.LEAVING ? VotingStatus.STOPPING : VotingStatus.ELIGIBLE;
+        }
+        // The leader tells by this whether an absent voter is drained: see AbsentVoters.
+        if (votingStatus == VotingStatus.LEAVING
+                && mayReturn
+                && storage.isHealthy()
+                && storage.format() >= AbsentVoters.FIRST_FORMAT) {
+            return VotingStatus.STOPPING;
         }
         return votingStatus == VotingStatus.ELIGIBLE && !storage.isHealthy() ? VotingStatus.NON_VOTING : votingStatus;
     }

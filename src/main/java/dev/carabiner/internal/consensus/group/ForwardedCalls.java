@@ -8,20 +8,23 @@ import dev.carabiner.internal.consensus.state.OperationResult;
 import java.util.Optional;
 
 /** Proposes the operations that other members forward to this leader, and replies to them. */
-public final class ForwardedCalls {
-    private final PacketSender sender;
-
-    public ForwardedCalls(PacketSender sender) {
-        this.sender = sender;
-    }
-
-    /** Proposes a call in the seat of the generation that it names; without one, refuses it. */
-    public void serve(String from, Packet.Call call, Optional<Seat> seat) {
-        seat.ifPresentOrElse(
-                ownSeat -> propose(ownSeat, from, call),
-                () -> sender.send(
-                        from,
-                        new Packet.Reply(call.id(), new OperationResult.Refused(OperationResult.Reason.NO_LEADER))));
+public record ForwardedCalls(LeaderDuties duties, RivalCheck rival, Resumption resumption, PacketSender sender) {
+    /**
+     * Proposes a call in the seat of the generation that it names. Refuses it without such a seat,
+     * during an outage, and if it is the leave of a voter that is needed, or a crossing probe.
+     */
+    public void serve(String from, Packet.Call call, Optional<Seat> seat, long nowNanos) {
+        boolean needed = call.operation() instanceof Operation.Forget forget
+                && forget.member().equals(from)
+                && !duties.allowsLeave(from, seat, nowNanos);
+        boolean refused = rival.refuses(call, nowNanos) || resumption.refuses(call.operation()) || needed;
+        seat.filter(ownSeat -> !refused)
+                .ifPresentOrElse(
+                        ownSeat -> propose(ownSeat, from, call),
+                        () -> sender.send(
+                                from,
+                                new Packet.Reply(
+                                        call.id(), new OperationResult.Refused(OperationResult.Reason.NO_LEADER))));
     }
 
     private void propose(Seat ownSeat, String from, Packet.Call call) {

@@ -10,6 +10,8 @@ import dev.carabiner.internal.consensus.storage.Storage;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
 import dev.carabiner.internal.consensus.voters.PeerConnections;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.Optional;
 
 /**
@@ -29,6 +31,7 @@ public record GenerationPolicy(
         RivalCheck rival,
         PacketSender sender,
         Participant member) {
+    private static final Logger LOG = System.getLogger(GenerationPolicy.class.getName());
 
     /** This member in its group, with the steps that it can take. */
     public interface Participant {
@@ -48,7 +51,7 @@ public record GenerationPolicy(
         void abandonGroup(String reason);
 
         /** Ends the group that it leads for all members, by a seal without voters. */
-        void dissolveGroup(Generation winner);
+        void dissolveGroup();
 
         /**
          * Starts a new group with these registers. Commits that only the other voters had are lost.
@@ -86,8 +89,11 @@ public record GenerationPolicy(
         Generation announced = announcement.generation();
         boolean whole = announced.members().count() >= plan.seats();
         // A former voter keeps registers until the new generation commits, which it may never do.
+        // One with a stored state gives it up only after it has compared the two: see ForkCheck.
         boolean needed = announced.voters().contains(self)
-                || ((seat.isPresent() || storage.seat().isPresent()) && !announcement.committed());
+                || (seat.isPresent() && !announcement.committed())
+                || storage.seat().isPresent()
+                || storage.copy().isPresent();
         if (!plan.strict() || !whole || needed) {
             if (announcement.hasRegisters()) {
                 member.download(from, announced);
@@ -122,7 +128,13 @@ public record GenerationPolicy(
 
     private void yieldTo(Generation other, long nowNanos) {
         if (member.view(nowNanos).seat().filter(Seat::isLeader).isPresent()) {
-            member.dissolveGroup(other);
+            LOG.log(
+                    Level.ERROR,
+                    "registers: two groups of this cluster have met; {0} is dissolved and its state is"
+                            + " lost, because {1} has more voters or is older",
+                    generations.present().orElseThrow(),
+                    other);
+            member.dissolveGroup();
         } else {
             member.abandonGroup("it has no leader, and " + other + " has one");
         }

@@ -4,12 +4,15 @@ import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.packets.PacketSender;
 import dev.carabiner.internal.consensus.packets.VotingStatus;
 import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Registers;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
 import dev.carabiner.internal.consensus.voters.PeerConnections;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
 import dev.carabiner.internal.ports.Ticker;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -19,6 +22,8 @@ import java.util.function.Predicate;
 
 /** Brings a fresh member into a group: it joins an existing one, or forms one with others. */
 public final class Joining {
+    private static final Logger LOG = System.getLogger(Joining.class.getName());
+
     /** The most connected members that a fresh member lists in a {@link Packet.Fresh}. */
     private static final int INTRODUCTION_LIMIT = 100;
     /** How long a member forms no group after an announcement. Joining may take that long. */
@@ -30,7 +35,7 @@ public final class Joining {
     private final OtherMembers others;
     private final Ticker ticker;
     private final PacketSender sender;
-    private final Consumer<Generation> bootstrap;
+    private final Consumer<Packet.Start> starter;
     private final Forming forming;
 
     /** Whether an operator has allowed this member to form the first group alone. */
@@ -42,7 +47,7 @@ public final class Joining {
     /** When the last announcement arrived that keeps this member from forming a group. */
     private Optional<Long> announcedNanos = Optional.empty();
 
-    /** @param bootstrap starts the first generation of a new group */
+    /** @param starter takes this member into the first generation of a new group */
     public Joining(
             String self,
             VoterPlan plan,
@@ -50,14 +55,14 @@ public final class Joining {
             OtherMembers others,
             Ticker ticker,
             PacketSender sender,
-            Consumer<Generation> bootstrap) {
+            Consumer<Packet.Start> starter) {
         this.self = self;
         this.plan = plan;
         this.peers = peers;
         this.others = others;
         this.ticker = ticker;
         this.sender = sender;
-        this.bootstrap = bootstrap;
+        this.starter = starter;
         this.forming = new Forming(self, sender);
     }
 
@@ -94,7 +99,7 @@ public final class Joining {
         } else if (packet instanceof Packet.Proposal proposal && !knowsOfGroup()) {
             forming.onProposal(from, proposal.number(), proposal.group(), now);
         } else if (packet instanceof Packet.ProposalAccepted accepted && !knowsOfGroup()) {
-            forming.onAccepted(from, accepted.group()).ifPresent(bootstrap);
+            forming.onAccepted(from, accepted.group()).ifPresent(this::bootstrap);
         }
     }
 
@@ -197,7 +202,15 @@ public final class Joining {
                 sure,
                 ticker.nanoTime(),
                 ticker.wallMillis());
-        forming.alone().ifPresent(bootstrap);
+        forming.alone().ifPresent(this::bootstrap);
+    }
+
+    /** Starts the first generation of a new group, with empty registers, at all its voters. */
+    private void bootstrap(Generation first) {
+        LOG.log(Level.DEBUG, "registers: {0} starts with the voters {1}", first, first.voters());
+        Packet.Start start = new Packet.Start(first, self, new Registers());
+        first.members().filter(id -> !id.equals(self)).forEach(id -> sender.send(id, start));
+        starter.accept(start);
     }
 
     /** Returns the voter of a lost group because of which this member forms no new one. */

@@ -8,6 +8,7 @@ import dev.carabiner.internal.consensus.seat.Seat;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.state.Operation;
 import dev.carabiner.internal.consensus.state.VoterIds;
+import dev.carabiner.internal.consensus.voters.AbsentVoters;
 import dev.carabiner.internal.consensus.voters.LeaderPlacement;
 import dev.carabiner.internal.consensus.voters.LivenessCheck;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
@@ -39,16 +40,23 @@ public final class LeaderDuties {
     private final VoterPlan plan;
     private final OtherMembers others;
     private final PendingOperations operations;
+    private final AbsentVoters absent;
     private final LivenessCheck livenessCheck;
     private final LeaderPlacement placement = new LeaderPlacement();
     private QuietLog quiet = new QuietLog(0);
     private long cleanedNanos;
 
     public LeaderDuties(
-            String self, VoterPlan plan, OtherMembers others, PendingOperations operations, PacketSender sender) {
+            String self,
+            VoterPlan plan,
+            OtherMembers others,
+            AbsentVoters absent,
+            PendingOperations operations,
+            PacketSender sender) {
         this.self = self;
         this.plan = plan;
         this.others = others;
+        this.absent = absent;
         this.operations = operations;
         this.livenessCheck = new LivenessCheck(sender);
     }
@@ -77,11 +85,12 @@ public final class LeaderDuties {
         boolean stops = others.liveness().votingStatusOf(self) == VotingStatus.STOPPING;
         nextVoters(present, members)
                 .or(() -> Optional.of(present.voters())
-                        .filter(same -> stops && VoterSelection.quorumStays(present, members)))
+                        .filter(same -> (stops && VoterSelection.quorumStays(present, members))
+                                || absent.isOutdated(seat.registers())))
                 .filter(voters -> livenessCheck.isComplete(reachableOthers(voters), nowNanos))
                 .ifPresent(voters -> {
                     String preferredLeader = !voters.contains(self) ? "" : stops ? successor(voters) : self;
-                    var unused = operations.once(new Operation.Seal(voters, preferredLeader));
+                    var unused = operations.once(absent.seal(present, seat.registers(), voters, preferredLeader));
                 });
         if (quiet.shouldCompact(seat.logBytes(), seat.registers()::bytes, nowNanos)
                 && present.members().allMatch(this::isReachable)) {
@@ -113,8 +122,10 @@ public final class LeaderDuties {
         Optional<Generation> votesIn =
                 seat.map(Seat::generation).filter(present -> present.voters().contains(member));
         if (votesIn.isEmpty()) {
-            others.liveness().onAnnounced(member, VotingStatus.LEAVING, true, nowNanos);
-            return true;
+            if (others.liveness().votingStatusOf(member) != VotingStatus.STOPPING) {
+                others.liveness().onAnnounced(member, VotingStatus.LEAVING, true, nowNanos);
+            }
+            return seat.map(Seat::registers).filter(absent::isOutdated).isEmpty();
         }
         List<VoterSelection.Candidate> members = others.candidates(nowNanos);
         return others.liveness().votingStatusOf(member) == VotingStatus.STOPPING

@@ -29,14 +29,13 @@ public final class RestartCheck {
     private final String self;
     private final OtherMembers others;
     private final PacketSender sender;
-    private final long startedNanos;
+
     private final Map<String, Packet.LogEnd> logEnds = new HashMap<>();
 
     /** Whether this member has its state from its journal, and no leader has confirmed it yet. */
     private boolean unconfirmed;
 
-    /** Whether another member has led since this one started, so the token floor is in place. */
-    private boolean otherHasLed;
+    private long startedNanos;
 
     /** @param resumed whether this member has found a generation in its journal */
     public RestartCheck(String self, OtherMembers others, PacketSender sender, boolean resumed, long nowNanos) {
@@ -73,11 +72,6 @@ public final class RestartCheck {
         }
     }
 
-    /** Handles an announcement of the present generation. */
-    public void onAnnouncement(String from, Packet.Announcement announcement) {
-        otherHasLed |= announcement.committed() && announcement.leader().equals(from);
-    }
-
     /** Whether this member may vote for a voter, perhaps itself, with the log end given. */
     public boolean mayVoteFor(Generation present, String voter, Packet.LogEnd candidate, long nowNanos) {
         return !isRestricted(nowNanos)
@@ -91,14 +85,16 @@ public final class RestartCheck {
                 });
     }
 
-    /**
-     * Records that this member leads. Returns whether it is the first leader since its restart,
-     * with only journals to rely on. If most are old copies, none knows the last tokens issued.
-     */
-    public boolean leadsUnconfirmed() {
-        boolean was = unconfirmed && !otherHasLed;
+    /** This member joins another history, in which it may have voted and acknowledged before. */
+    void onFork(long nowNanos) {
+        unconfirmed = true;
+        startedNanos = nowNanos;
+        logEnds.clear();
+    }
+
+    /** This member leads or has applied a seal, so its log has every commit. */
+    public void confirm() {
         unconfirmed = false;
-        return was;
     }
 
     /** In a term that another voter has reached, this member may have voted, and forgotten it. */

@@ -21,6 +21,9 @@ public interface ConsensusListener {
     /** A member is about to leave its group, in which it has reached this generation. */
     default void onLeave(String member, Generation generation) {}
 
+    /** A member drops its state of this generation, because its group went on from an older one. */
+    default void onFork(String member, Generation lost) {}
+
     /** A member has applied a log entry. If this method throws, the state machine fails. */
     default void onApplied(String member, Version at, Operation operation, OperationResult result) {}
 }

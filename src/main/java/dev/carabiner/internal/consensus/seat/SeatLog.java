@@ -48,6 +48,7 @@ public final class SeatLog extends NopRaftStore {
 
     @Override
     public void persistLogEntries(List<LogEntry> added) {
+        state.markCommitted(lastApplied());
         for (LogEntry entry : added) {
             if (entry.getIndex() != lastIndex() + 1) {
                 throw new IllegalStateException(

@@ -24,6 +24,9 @@ public record Generation(String group, long number, List<String> voters) {
     private static final int FOUNDER_BITS = 16;
     private static final int BIRTH_DIGITS_LIMIT = 18;
 
+    /** Timelines skip multiples of this, 256 ms, so that {@link #age} can leave them out. */
+    private static final long SKIP_UNIT = 1 << 24;
+
     public Generation {
         if (voters.size() % 2 == 0) {
             throw new IllegalArgumentException("voters: " + voters.size() + " (expected: an odd number)");
@@ -89,7 +92,16 @@ public record Generation(String group, long number, List<String> voters) {
     }
 
     public Generation after(Operation.Seal seal) {
-        return new Generation(group, number + 1, seal.voters());
+        return new Generation(group, seal.timeline().map(Timeline::first).orElse(number + 1), seal.voters());
+    }
+
+    /**
+     * Returns the number for a next generation that begins a {@link Timeline} at this time. Numbers
+     * otherwise rise far more slowly than the clock, so it is above those of any other history.
+     */
+    public long numberAt(long wallMillis) {
+        long behind = Math.max(0, wallMillis - numberMillis()) << FOUNDER_BITS;
+        return number + 1 + behind - behind % SKIP_UNIT;
     }
 
     /** Whether this is the given generation, or a later one of the same group. */
@@ -108,7 +120,7 @@ public record Generation(String group, long number, List<String> voters) {
 
     /** Returns how many generations of the group there were before this one. */
     public long age() {
-        return number - birth();
+        return (number - birth()) % SKIP_UNIT;
     }
 
     /** Returns when the group began, in milliseconds since 1970. */

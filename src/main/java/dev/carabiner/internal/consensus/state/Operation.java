@@ -2,6 +2,7 @@ package dev.carabiner.internal.consensus.state;
 
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /** The command in a Raft log entry. Reads are entries too, so they see all earlier writes. */
@@ -78,10 +79,19 @@ public sealed interface Operation {
      *
      * @param voters of the next generation; none: the group ends, and its members join another one
      * @param preferredLeader the preferred leader of the next generation; empty if there is none
+     * @param absent replaces {@link GroupRegisters#absentVoters}, if present. Since format 6
+     * @param timeline that begins with the next generation, if one does. Since format 6
      */
-    record Seal(List<String> voters, String preferredLeader) implements Operation {
+    record Seal(List<String> voters, String preferredLeader, Optional<List<String>> absent, Optional<Timeline> timeline)
+            implements Operation {
         public Seal {
             voters = List.copyOf(voters);
+            absent = absent.map(List::copyOf);
+        }
+
+        /** A seal that every format knows. */
+        public Seal(List<String> voters, String preferredLeader) {
+            this(voters, preferredLeader, Optional.empty(), Optional.empty());
         }
     }
 

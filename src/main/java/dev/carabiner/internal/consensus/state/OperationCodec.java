@@ -21,6 +21,7 @@ public final class OperationCodec {
     private static final int RAISE = 9;
     private static final int BATCH = 10;
     private static final int SPARSE_COUNT = 11;
+    private static final int EXTENDED_SEAL = 12;
 
     private OperationCodec() {}
 
@@ -36,7 +37,7 @@ public final class OperationCodec {
         } else if (operation instanceof Operation.Batch batch) {
             out.tag(BATCH).flag(batch.onlyReads()).bytes(batch.parts());
         } else if (operation instanceof Operation.Seal seal) {
-            out.tag(SEAL).list(seal.voters(), BinaryWriter::text).text(seal.preferredLeader());
+            write(out, seal);
         } else if (operation instanceof Operation.Count count) {
             out.tag(count.sparse() ? SPARSE_COUNT : COUNT)
                     .text(count.counter())
@@ -52,6 +53,17 @@ public final class OperationCodec {
             write(out, requested.operation());
         } else {
             out.tag(NO_OP);
+        }
+    }
+
+    private static void write(BinaryWriter out, Operation.Seal seal) {
+        boolean extended = seal.absent().isPresent() || seal.timeline().isPresent();
+        out.tag(extended ? EXTENDED_SEAL : SEAL)
+                .list(seal.voters(), BinaryWriter::text)
+                .text(seal.preferredLeader());
+        if (extended) {
+            out.optional(seal.absent(), (to, voters) -> to.list(voters, BinaryWriter::text));
+            out.optional(seal.timeline(), Timeline::write);
         }
     }
 
@@ -74,10 +86,16 @@ public final class OperationCodec {
             case WRITE, READ, EXTEND, READ_IF_CHANGED -> part(in, kind);
             case BATCH -> new Operation.Batch(in.flag(), in.bytes());
             case SEAL -> new Operation.Seal(in.list(BinaryReader::text), in.text());
+            case EXTENDED_SEAL ->
+                new Operation.Seal(
+                        in.list(BinaryReader::text),
+                        in.text(),
+                        in.optional(from -> from.list(BinaryReader::text)),
+                        in.optional(Timeline::read));
             case COUNT, SPARSE_COUNT -> count(in, kind == SPARSE_COUNT);
             case RAISE -> new Operation.Raise(in.number());
             case FORGET -> new Operation.Forget(in.text());
-            default -> throw new IllegalArgumentException("operation of kind " + kind + " (expected: 0 to 11)");
+            default -> throw new IllegalArgumentException("operation of kind " + kind + " (expected: 0 to 12)");
         };
     }
 

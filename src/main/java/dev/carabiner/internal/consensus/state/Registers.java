@@ -50,6 +50,8 @@ public final class Registers {
         }
         if (operation instanceof Operation.Forget forget) {
             counters.forget(forget.member());
+        } else if (operation instanceof Operation.Seal seal) {
+            GroupRegisters.apply(this, at, seal);
         }
         return resultOf(at, null, false);
     }
@@ -80,6 +82,20 @@ public final class Registers {
             entries.put(register, new Entry(at, next.get()));
         }
         return matches;
+    }
+
+    Optional<Buffer> valueOf(String register) {
+        return Optional.ofNullable(entries.get(register))
+                .map(entry -> entry.value().toBuffer());
+    }
+
+    void put(String register, Version at, Buffer value) {
+        entries.put(register, new Entry(at, GrowingBytes.of(value)));
+    }
+
+    /** Returns the last floor to which the tokens were raised; 0 if they never were. */
+    public long floor() {
+        return valueOf(Tokens.FLOOR).map(value -> value.getLong(0)).orElse(0L);
     }
 
     /** Returns the length of all values. */

@@ -16,6 +16,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -35,6 +36,7 @@ public final class JournalContent {
     private Optional<Generation> follows = Optional.empty();
     private Optional<Packet.Start> copy = Optional.empty();
     private Optional<Map<String, String>> names = Optional.empty();
+    private OptionalInt format = OptionalInt.empty();
     private boolean checkpointComplete;
 
     private JournalContent(JournalFile file) {
@@ -92,10 +94,12 @@ public final class JournalContent {
                 log.add(RaftMessages.entry(in.smallNumber(), log.size() + 1L, OperationCodec.read(in)));
             }
             case JournalRecords.CUT -> cut(requireSeat().entries(), in.smallNumber());
+            case JournalRecords.FORMAT -> format = OptionalInt.of(in.smallNumber());
+            case JournalRecords.COMMITTED -> requireSeat().markCommitted(in.number());
             case JournalRecords.END_OF_CHECKPOINT -> checkpointComplete = true;
             default ->
                 throw new IllegalArgumentException("record of kind " + kind
-                        + " (expected: 1 to 11; start the release that wrote it, or a later one)");
+                        + " (expected: 1 to 13; start the release that wrote it, or a later one)");
         }
     }
 
@@ -214,6 +218,11 @@ public final class JournalContent {
 
     Optional<Packet.Start> copy() {
         return copy;
+    }
+
+    /** Returns the format of the cluster; empty before format 6. */
+    public OptionalInt format() {
+        return format;
     }
 
     Optional<Map<String, String>> names() {

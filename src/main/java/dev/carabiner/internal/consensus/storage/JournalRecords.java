@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -37,6 +38,8 @@ public final class JournalRecords {
     static final int END_OF_CHECKPOINT = 9;
     static final int NAMES = 10;
     static final int COPY = 11;
+    static final int FORMAT = 12;
+    static final int COMMITTED = 13;
 
     private static final int EXPECTED_BYTES = 1 << 10;
 
@@ -60,13 +63,22 @@ public final class JournalRecords {
                 .text(each.getValue()));
     }
 
+    static void format(BinaryWriter out, int format) {
+        out.tag(FORMAT).number(format);
+    }
+
+    static void committed(BinaryWriter out, long index) {
+        out.tag(COMMITTED).number(index);
+    }
+
     /** The state that a journal holds besides its head. */
     record StoredState(
             LeftGroups left,
             Optional<SeatState> seat,
             Optional<Generation> follows,
             Optional<Packet.Start> copy,
-            Optional<Map<String, String>> names) {}
+            Optional<Map<String, String>> names,
+            OptionalInt format) {}
 
     /** Returns the first frames of a file. They capture the state now, and encode it later. */
     static List<Supplier<Buffer>> checkpoint(JournalHead head, StoredState stored) {
@@ -75,9 +87,14 @@ public final class JournalRecords {
             head(out, head);
             left(out, stored.left());
             stored.names().ifPresent(names -> names(out, names));
+            stored.format().ifPresent(format -> format(out, format));
             stored.follows().ifPresent(generation -> PacketCodec.write(out.tag(FOLLOWS), generation));
         });
         stored.seat().ifPresent(state -> addSeat(frames, state));
+        stored.seat()
+                .filter(state -> stored.format().isPresent())
+                .map(SeatState::committed)
+                .ifPresent(index -> frames.add(out -> committed(out, index)));
         stored.copy().ifPresent(copy -> {
             frames.add(out -> PacketCodec.write(out.tag(COPY), copy.generation()));
             addRegisters(frames, copy);

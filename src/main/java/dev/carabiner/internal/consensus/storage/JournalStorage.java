@@ -7,6 +7,7 @@ import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.journal.JournalListener;
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Timeline;
 import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -52,14 +54,17 @@ public final class JournalStorage extends Storage {
     private Optional<Generation> follows;
     private Optional<Packet.Start> copy;
     private Optional<Map<String, String>> names;
+    private OptionalInt format;
 
     /** Whether the fields above have changes that were not passed to the journal yet. */
     private boolean changed;
 
     /** The position of the last checkpoint. */
     private long checkpoint;
+    /** The last index of the seat that the journal was told is committed. */
+    private long committed;
 
-    /** The state of a group that has yielded, until {@code journal.superseded} is synced. */
+    /** A state that has given way to another, until {@code journal.superseded} is synced. */
     private Optional<List<Supplier<Buffer>>> superseded = Optional.empty();
 
     private Predicate<Generation> parks = generation -> false;
@@ -88,6 +93,7 @@ public final class JournalStorage extends Storage {
         this.follows = content.follows();
         this.copy = content.copy();
         this.names = content.names();
+        this.format = content.format();
         this.journal = new Journal(disk, timers, environment.ticker(), environment.random(), new JournalListener() {
             @Override
             public void synced(long nanos, long fileBytes) {
@@ -174,7 +180,14 @@ public final class JournalStorage extends Storage {
     @Override
     public void append(SeatState of, Consumer<BinaryWriter> record) {
         if (seat.filter(of::equals).isPresent()) {
-            journal.append(record);
+            // The mark is part of the change, so that it never costs a sync of its own.
+            journal.append(out -> {
+                if (format.isPresent() && of.committed() != committed) {
+                    committed = of.committed();
+                    JournalRecords.committed(out, committed);
+                }
+                record.accept(out);
+            });
         }
     }
 
@@ -186,6 +199,11 @@ public final class JournalStorage extends Storage {
     /** Writes nothing yet: a member that continues alone needs its registers in every file. */
     @Override
     public void leave() {
+        format = OptionalInt.empty(); // The next group may still write an older one.
+        forgetGeneration();
+    }
+
+    private void forgetGeneration() {
         seat = Optional.empty();
         follows = Optional.empty();
         copy = Optional.empty();
@@ -202,7 +220,7 @@ public final class JournalStorage extends Storage {
                                 || generations.hasCommitted()
                                 || (seat.isEmpty() && parks.test(present))));
         if (next.isPresent() && !next.equals(follows)) {
-            leave();
+            forgetGeneration();
             follows = next;
             copy = generations.start().filter(start -> isUpgraded() && parks.test(start.generation()));
         }
@@ -225,8 +243,21 @@ public final class JournalStorage extends Storage {
     }
 
     @Override
-    public void storeNames(Map<String, String> voters, int format) {
-        if (names.map(stored -> !stored.keySet().containsAll(voters.keySet())).orElse(format >= UPGRADED_FORMAT)) {
+    public void storeFormat(int written) {
+        if (written >= Timeline.FIRST_FORMAT && written > format()) {
+            format = OptionalInt.of(written);
+            journal.append(out -> JournalRecords.format(out, written));
+        }
+    }
+
+    @Override
+    public int format() {
+        return format.orElse(0);
+    }
+
+    @Override
+    public void storeNames(Map<String, String> voters, int written) {
+        if (names.map(stored -> !stored.keySet().containsAll(voters.keySet())).orElse(written >= UPGRADED_FORMAT)) {
             names = Optional.of(voters);
             journal.append(out -> JournalRecords.names(out, voters));
         }
@@ -243,11 +274,19 @@ public final class JournalStorage extends Storage {
     }
 
     @Override
-    public void setAside() {
-        if (seat.isPresent() || copy.isPresent()) {
+    public boolean keepSuperseded() {
+        boolean stored = seat.isPresent() || copy.isPresent();
+        if (stored) {
             superseded = Optional.of(frames());
         }
+        return stored;
+    }
+
+    @Override
+    public boolean setAside() {
+        boolean kept = keepSuperseded();
         names = Optional.empty(); // The next group may still write the old format.
+        return kept;
     }
 
     @Override
@@ -261,7 +300,8 @@ public final class JournalStorage extends Storage {
     }
 
     private List<Supplier<Buffer>> frames() {
-        return JournalRecords.checkpoint(head, new JournalRecords.StoredState(left, seat, follows, copy, names));
+        return JournalRecords.checkpoint(
+                head, new JournalRecords.StoredState(left, seat, follows, copy, names, format));
     }
 
     /** Writes a new file from memory. */
@@ -275,6 +315,7 @@ public final class JournalStorage extends Storage {
             });
             journal.replace(frames().iterator());
             checkpoint = journal.position();
+            committed = seat.map(SeatState::committed).orElse(0L);
         }
     }
 

@@ -2,6 +2,8 @@ package dev.carabiner.internal.consensus.storage;
 
 import dev.carabiner.internal.consensus.packets.Packet;
 import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.Version;
 import io.microraft.model.log.LogEntry;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,6 +17,7 @@ public final class SeatState {
     private final List<LogEntry> entries = new ArrayList<>();
     private int term;
     private String vote = "";
+    private long committed;
 
     public SeatState(Packet.Start start) {
         this.start = start;
@@ -40,6 +43,26 @@ public final class SeatState {
     /** Returns the candidate that got this seat's vote in the current term; empty if none did. */
     public String vote() {
         return vote;
+    }
+
+    /** Returns the index up to which the log is known to be committed. More of it may be. */
+    long committed() {
+        return committed;
+    }
+
+    public void markCommitted(long index) {
+        committed = Math.max(committed, index);
+    }
+
+    /** Whether this is the generation of an entry, and a caller's entry behind it is committed. */
+    public boolean hasServedAfter(Version entry) {
+        return entry.generation() == generation().number()
+                && entries.stream()
+                        .limit(committed)
+                        .skip(entry.index())
+                        .map(later -> (Operation) later.getOperation())
+                        .takeWhile(operation -> !(operation instanceof Operation.Seal))
+                        .anyMatch(operation -> !operation.isInternal() && !(operation instanceof Operation.NoOp));
     }
 
     public void setTermAndVote(int newTerm, String newVote) {

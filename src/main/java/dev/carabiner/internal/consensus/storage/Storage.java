@@ -74,6 +74,14 @@ public sealed class Storage permits JournalStorage {
         return false;
     }
 
+    /** Stores the format of the cluster, from 6 on. A leader needs it before it can read. */
+    public void storeFormat(int format) {}
+
+    /** Returns the stored format of the cluster; 0 if there is none. */
+    public int format() {
+        return 0;
+    }
+
     /** Stores the names of voters without a directory, once the cluster writes format 5. */
     public void storeNames(Map<String, String> voters, int format) {}
 
@@ -87,8 +95,15 @@ public sealed class Storage permits JournalStorage {
         return Optional.empty();
     }
 
-    /** Saves the seat or the copy as {@code journal.superseded}, before the member forgets it. */
-    public void setAside() {}
+    /** Saves the seat or the copy as {@code journal.superseded}. Returns whether there is one. */
+    public boolean keepSuperseded() {
+        return false;
+    }
+
+    /** As {@link #keepSuperseded}, before the member joins another group. */
+    public boolean setAside() {
+        return false;
+    }
 
     /** Returns how long a sync takes at present. */
     public Duration syncTime() {

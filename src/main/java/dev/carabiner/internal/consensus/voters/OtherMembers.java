@@ -192,6 +192,14 @@ public final class OtherMembers {
         return sameNames.isReplaced(id) || (!VoterIds.isDurable(id) && peers.isReplaced(id));
     }
 
+    /** Whether another member runs under the name of a durable member, which need not vote. */
+    boolean hasNamesake(String durable) {
+        return isReplaced(durable)
+                || peers.connected().stream()
+                        .anyMatch(id -> !id.equals(durable)
+                                && peers.locationOf(id).map(Location::name).equals(VoterIds.nameOf(durable)));
+    }
+
     /** Whether a packet can be sent or queued. None is queued for a disconnected durable member. */
     public boolean canSendTo(String id) {
         return !VoterIds.isDurable(id) || peers.isSelfOrConnected(id);

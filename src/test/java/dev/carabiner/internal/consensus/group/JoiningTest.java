@@ -40,7 +40,7 @@ class JoiningTest {
                 new OtherMembers("a", contacts, (to, packet) -> {}),
                 time,
                 (to, packet) -> {},
-                formed::add);
+                start -> formed.add(start.generation()));
     }
 
     @Test

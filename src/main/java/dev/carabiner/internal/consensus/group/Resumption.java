@@ -1,0 +1,166 @@
+package dev.carabiner.internal.consensus.group;
+
+import dev.carabiner.internal.consensus.calls.TokenFloor;
+import dev.carabiner.internal.consensus.packets.Packet;
+import dev.carabiner.internal.consensus.seat.ConsensusEnvironment;
+import dev.carabiner.internal.consensus.seat.Seat;
+import dev.carabiner.internal.consensus.state.Generation;
+import dev.carabiner.internal.consensus.state.Operation;
+import dev.carabiner.internal.consensus.state.OperationResult;
+import dev.carabiner.internal.consensus.state.Timeline;
+import dev.carabiner.internal.consensus.state.Version;
+import dev.carabiner.internal.consensus.voters.VoterPlan;
+import dev.carabiner.internal.ports.Timers;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.IntSupplier;
+
+/**
+ * Ends an outage of a group with durable voters. Journals may have been replaced by old copies
+ * meanwhile, so the first leader cannot know that its log has every commit, nor that no other
+ * history has served. Before it admits any call, it takes two steps:
+ *
+ * <ol>
+ *   <li>It raises the token floor to its clock, above the tokens of any other history.
+ *   <li>It begins a {@link Timeline}, by a seal to a generation with a number from its clock. So
+ *       two histories never serve under one number, the one that resumed last wins when they meet,
+ *       and the members of the other one can tell: see {@link ForkCheck}.
+ * </ol>
+ *
+ * <p>A leader assumes an outage unless it knows that the group served a moment ago, and that most
+ * voters have run since then.
+ */
+public final class Resumption {
+    /** A first generation refuses all entries until its opening entry is applied again. */
+    private static final Duration RETRY_DELAY = Duration.ofMillis(20);
+
+    private final VoterPlan plan;
+    private final ConsensusEnvironment environment;
+    private final TokenFloor floor;
+    private final IntSupplier format;
+
+    // Owned by the coordination context.
+    /** When this member last knew that its history served; empty if it never did. */
+    private OptionalLong servedNanos = OptionalLong.empty();
+    /** The members that have resumed from their journals since then. */
+    private final Set<String> restarted = new HashSet<>();
+
+    private Optional<Attempt> attempt = Optional.empty();
+
+    /** @param parent the last entry before the term in which the seat leads */
+    private record Attempt(Seat seat, Version parent) {}
+
+    /** @param format returns the format that the cluster is known to write */
+    public Resumption(VoterPlan plan, ConsensusEnvironment environment, TokenFloor floor, IntSupplier format) {
+        this.plan = plan;
+        this.environment = environment;
+        this.floor = floor;
+        this.format = format;
+    }
+
+    public void onSealed(Operation.Seal seal) {
+        seal.timeline().ifPresent(begun -> onServed());
+    }
+
+    public void onSeatEnded() {
+        attempt = Optional.empty();
+    }
+
+    /** Handles an announcement of the present generation. */
+    public void onAnnouncement(String from, Packet.Announcement announcement) {
+        if (announcement.committed() && announcement.leader().equals(from) && !plan.parks(announcement.generation())) {
+            onServed();
+        }
+    }
+
+    public void onRestarted(String member) {
+        restarted.add(member);
+    }
+
+    /** What this member has seen serve was another history. */
+    void onFork() {
+        servedNanos = OptionalLong.empty();
+    }
+
+    /** Begins to end an outage, if there was one. The seat has just appended its no-op. */
+    public void onElected(Seat seat) {
+        Generation present = seat.generation();
+        attempt = Optional.empty();
+        if (!seat.mayHaveServed() || !present.hasDurableVoter()) {
+            onServed(); // There is no past that a backup could bring back.
+        } else if (!plan.parks(present) && followsOutage(present)) {
+            attempt = Optional.of(new Attempt(
+                    seat, new Version(present.number(), seat.logEnd().lastIndex() - 1)));
+            raiseFloor(attempt.get());
+        }
+    }
+
+    /** Notes that this member serves, if it does. One that wakes from a long pause cannot tell. */
+    public void tick(Seat seat) {
+        if (seat.isConfirmedLeader() && !isInProgress() && !plan.parks(seat.generation()) && hasJustServed()) {
+            onServed();
+        }
+    }
+
+    /** Whether this member leads, but does not serve yet. */
+    public boolean isInProgress() {
+        return attempt.filter(own -> own.seat().isLeader()).isPresent();
+    }
+
+    /** Whether this member must hold an operation back, because it leads but does not serve yet. */
+    public boolean refuses(Operation operation) {
+        return isInProgress() && !(operation instanceof Operation.Raise);
+    }
+
+    private boolean followsOutage(Generation present) {
+        return !hasJustServed() || present.members().filter(restarted::contains).count() >= present.majority();
+    }
+
+    private void raiseFloor(Attempt own) {
+        own.seat().propose(new Operation.Raise(floor.atClock()), result -> {
+            if (result instanceof OperationResult.Applied) {
+                proceed(own, this::beginTimeline);
+            } else {
+                Timers.Timer unused = environment.timers().after(RETRY_DELAY, () -> proceed(own, this::raiseFloor));
+            }
+        });
+    }
+
+    private void proceed(Attempt own, Consumer<Attempt> step) {
+        attempt.filter(present -> present.equals(own) && isInProgress()).ifPresent(step);
+    }
+
+    private void beginTimeline(Attempt own) {
+        Generation present = own.seat().generation();
+        // One old copy of a single voter is a quorum, but must not win over the grown group.
+        if (format.getAsInt() < Timeline.FIRST_FORMAT || present.voters().size() == 1) {
+            attempt = Optional.empty();
+            onServed();
+
+            return;
+        }
+        Timeline timeline =
+                new Timeline(own.parent(), present.numberAt(environment.ticker().wallMillis()));
+        String self = own.seat().leader().orElseThrow();
+        // If this fails, the generation or the term has ended, and the next leader starts over.
+        own.seat()
+                .propose(
+                        new Operation.Seal(present.voters(), self, Optional.empty(), Optional.of(timeline)),
+                        result -> {});
+    }
+
+    /** Restored voters wait this long for the others, before they serve without them. */
+    private boolean hasJustServed() {
+        return servedNanos.isPresent()
+                && environment.ticker().nanoTime() - servedNanos.getAsLong() < RestartCheck.TIMEOUT.toNanos();
+    }
+
+    private void onServed() {
+        servedNanos = OptionalLong.of(environment.ticker().nanoTime());
+        restarted.clear();
+    }
+}
