@@ -24,6 +24,7 @@ final class Mutants {
                         BudgetMutants.ALL,
                         HistoryMutants.ALL,
                         RestartMutants.ALL,
+                        OutageMutants.ALL,
                         MemberMutants.ALL,
                         SpreadMutants.ALL,
                         ConsensusMutants.ALL,
