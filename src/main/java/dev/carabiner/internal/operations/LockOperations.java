@@ -52,9 +52,6 @@ import java.util.function.Function;
  * coordination context.
  */
 public final class LockOperations {
-    /** The first format with {@link LockCommand.RenewAll}. */
-    private static final int BULK_FORMAT = 5;
-
     private final LockMember locks;
     private final SharedRing ring;
     private final SharedReads<LockName, LockSnapshot> snapshots;
@@ -88,15 +85,6 @@ public final class LockOperations {
                 LockReply.Renewed.class,
                 reply -> new Renewed(
                         args.lock(), args.leaseId(), reply.token().value(), Duration.ofMillis(reply.ttlMillis())));
-    }
-
-    int format() {
-        return ring.view().format();
-    }
-
-    /** Whether the format of the cluster has the command that renews several leases. */
-    boolean renewsInBulk() {
-        return ring.view().format() >= BULK_FORMAT;
     }
 
     /** Renews leases of one shard with one command, and returns the reply for each. */

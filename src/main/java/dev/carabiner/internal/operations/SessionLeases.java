@@ -10,7 +10,6 @@ import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.protocol.Cancelled;
 import dev.carabiner.internal.protocol.LeaseArgs;
-import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.ReleaseArgs;
 import dev.carabiner.internal.protocol.Released;
 import dev.carabiner.internal.protocol.RenewAllArgs;
@@ -39,7 +38,6 @@ import java.util.function.Function;
  * coordination context.
  */
 public final class SessionLeases {
-    private static final int OTHER_LIMITS_FORMAT = 5;
 
     private final LockMember locks;
     private final LockOperations operations;
@@ -69,10 +67,6 @@ public final class SessionLeases {
 
     /** Acquires a lease for a caller that declares no other leases. */
     public Future<Grant> acquire(LeaseRequest request, long waitMillis, boolean releaseOnClose) {
-        if (request.otherLimits() && operations.format() < OTHER_LIMITS_FORMAT) {
-            return Future.failedFuture(
-                    LockFailures.needsFormat("otherLimits", OTHER_LIMITS_FORMAT, operations.format()));
-        }
         LeaseKey key = request.key();
         long sequence = subscriptions.onRequest(key);
         // An acquire of a live lease renews it, and so does not wait for admission.
@@ -107,7 +101,7 @@ public final class SessionLeases {
         RenewedAll.Outcome[] outcomes = new RenewedAll.Outcome[args.leases().size()];
         Map<Integer, List<Renewal>> byShard = new LinkedHashMap<>();
         List<Future<?>> calls = new ArrayList<>();
-        boolean inBulk = operations.renewsInBulk();
+
         for (int i = 0; i < outcomes.length; i++) {
             int index = i;
             LeaseArgs lease = args.leases().get(i);
@@ -115,7 +109,7 @@ public final class SessionLeases {
             Optional<OperationFailure> forbidden = access.apply(lease.lock());
             if (forbidden.isPresent()) {
                 outcomes[i] = new RenewedAll.Failed(forbidden.get());
-            } else if (inBulk && lease.token().isPresent()) {
+            } else if (lease.token().isPresent()) {
                 byShard.computeIfAbsent(locks.shardOf(key), shard -> new ArrayList<>())
                         .add(new Renewal(i, new GrantId(key, lease.token().get()), subscriptions.onRequest(key)));
             } else {

@@ -13,7 +13,6 @@ import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.lock.shareddata.SharedDataLocks;
 import dev.carabiner.internal.operations.CoordinatorLink;
-import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.protocol.LockBounds;
 import dev.carabiner.internal.values.LeaseId;
 import dev.carabiner.internal.values.LeaseKey;
@@ -90,18 +89,6 @@ final class ManyLeasesTest {
         assertThat(leases).allMatch(Lease::isHeld);
         assertThat(requests).hasSize(3).containsOnly("lock.renewAll");
         assertThat(commands()).hasSize(3);
-    }
-
-    @Test
-    void renewals_inFormat4_areSplitByTheMember() {
-        RingView view = cluster.ringOf("m2").view();
-        cluster.ring("m2", new RingView(2, 4, view.members(), view.ring()));
-        List<Lease> leases = hold(10, OPTIONS);
-
-        cluster.time.passMillis(11_000);
-
-        assertThat(leases).allMatch(Lease::isHeld);
-        assertThat(commands()).hasSize(30).hasOnlyElementsOfType(LockCommand.Renew.class);
     }
 
     @Test
