@@ -16,7 +16,8 @@ import java.util.function.Supplier;
 
 /**
  * Serves the reads whose results grow with the locks. Their JSON is built on the context of the
- * caller, and only a few documents at a time, because that context carries renewals too.
+ * caller. That context carries renewals too, so it gets a few small documents at a time, and large
+ * ones in a {@link DutyCycle}.
  *
  * <p>The size of a result is known only after the read. Small and large results then wait in
  * separate {@link Turns}. A small one waits as it is, while there is room. Any other would fill the
@@ -29,7 +30,7 @@ public final class LockReads {
     /** The size of some 400 holders, which take about a millisecond. */
     private static final int SMALL_LIMIT = 64 << 10;
 
-    private static final Turns.Bounds SMALL = new Turns.Bounds("bytes of documents", 1 << 20, 16 << 20);
+    private static final Turns.Bounds SMALL = new Turns.Bounds("bytes of documents", 256 << 10, 16 << 20);
     private static final Turns.Bounds LARGE = new Turns.Bounds("large reads", 4, LockMember.CALL_LIMIT);
 
     private final LockOperations operations;
@@ -39,6 +40,7 @@ public final class LockReads {
     // Owned by the coordination context.
     private final Turns small;
     private final Turns large;
+    private final DutyCycle largeBuilds;
     /** What was large when it was last read, for as long as reads of it wait or run. */
     private final Map<Object, LargeQuery> largeQueries = new HashMap<>();
 
@@ -66,6 +68,7 @@ public final class LockReads {
         this.states = new TopicStates(locks.watches()::view, operations, listing);
         this.small = new Turns(locks.timers(), SMALL, capacity::refuse);
         this.large = new Turns(locks.timers(), LARGE, capacity::refuse);
+        this.largeBuilds = new DutyCycle(locks.timers(), locks.ticker());
     }
 
     /** Returns the result of {@code lock.get}. */
@@ -110,8 +113,9 @@ public final class LockReads {
         return large.take(reader.connection(), 1, () -> read.get().compose(draft -> {
                     if (draft.bytes() <= SMALL_LIMIT) {
                         largeQueries.remove(query);
+                        return build(draft, reader);
                     }
-                    return build(draft, reader);
+                    return largeBuilds.run(() -> build(draft, reader));
                 }))
                 .andThen(outcome -> {
                     if (--known.reads == 0) {

@@ -51,6 +51,16 @@ final class LockReadsTest {
         cluster.time.passMillis(20);
     }
 
+    /** Builds each document as soon as it has its turn. */
+    private void buildFor(int millis) {
+        for (int passed = 0; passed < millis; passed++) {
+            while (!builds.isEmpty()) {
+                builds.remove().run();
+            }
+            cluster.time.passMillis(1);
+        }
+    }
+
     private LockReads.Reader reader(String connection) {
         return new LockReads.Reader(connection, Principal.ANYBODY, this::build);
     }
@@ -131,16 +141,28 @@ final class LockReadsTest {
     }
 
     @Test
-    void get_ofALargeLock_isBuiltAFewAtATime_andWhole() {
+    void get_ofALargeLock_isBuiltOneAtATime_andWhole() {
         hold(LOCK, LARGE_HOLDERS, "ann");
         List<Future<JsonObject>> crowd = get(LOCK, 40, "crowd");
 
-        for (int round = 0; round < 10; round++) {
-            assertThat(builds).hasSize(4);
-            buildOneRound();
-        }
+        assertThat(builds).hasSize(1);
+        buildFor(1_000);
 
         assertThat(crowd).allMatch(read -> read.result().getJsonArray("holders").size() == LARGE_HOLDERS);
+    }
+
+    @Test
+    void get_ofALargeLock_onASlowProcessor_leavesTheGatewayIdleMostOfTheTime() {
+        hold(LOCK, LARGE_HOLDERS, "ann");
+        List<Future<JsonObject>> both = get(LOCK, 2, "crowd");
+        cluster.time.passMillis(250);
+        builds.remove().run();
+        assertThat(both.get(0).succeeded()).isTrue();
+
+        cluster.time.passMillis(700);
+        assertThat(builds).isEmpty();
+        cluster.time.passMillis(250);
+        assertThat(builds).hasSize(1);
     }
 
     @Test
@@ -156,12 +178,14 @@ final class LockReadsTest {
     @Test
     void get_besideACrowd_takesTurnsWithIt() {
         hold(LOCK, LARGE_HOLDERS, "ann");
-        var unused = get(LOCK, 500, "crowd");
+        List<Future<JsonObject>> crowd = get(LOCK, 500, "crowd");
         Future<JsonObject> modest = get(LOCK, 1, "modest").get(0);
-        buildOneRound();
-        buildOneRound();
+        while (!modest.isComplete()) {
+            buildFor(1);
+        }
 
         assertThat(modest.succeeded()).isTrue();
+        assertThat(crowd).filteredOn(Future::isComplete).hasSizeLessThan(10);
     }
 
     @Test
@@ -196,10 +220,10 @@ final class LockReadsTest {
 
         assertThat(code(last)).isEqualTo(ErrorCode.TOO_MANY);
         assertThat(LockFailures.retryAfter(last.cause())).isPresent();
-        buildOneRound();
-        assertThat(builds).isEmpty();
-        var unused = get(LOCK, 5, "crowd");
-        assertThat(builds).hasSize(4);
+        buildFor(2_100);
+        List<Future<JsonObject>> later = get(LOCK, 5, "crowd");
+        buildFor(500);
+        assertThat(later).allMatch(Future::succeeded);
     }
 
     @Test

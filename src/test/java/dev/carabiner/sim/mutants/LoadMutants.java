@@ -64,10 +64,15 @@ final class LoadMutants {
                     failing("LockReadsTest#get_behindASlowRead_stillHasItsOwnTime"),
                     edit("SharedReads", "Duration.ofMillis(100)", "Duration.ofSeconds(2)")),
             Mutant.of(
-                    "all large documents are built at once",
+                    "all large documents are read at once",
                     "Only a few large reads are in progress.",
-                    failing("LockReadsTest#get_ofALargeLock_isBuiltAFewAtATime_andWhole"),
+                    failing("LockReadsTest#get_ofALockThatIsKnownToBeLarge_sendsNothingBeforeItsTurn"),
                     edit("Turns", "running += weight;", "")),
+            Mutant.of(
+                    "large documents are built without a pause",
+                    "On a busy processor, they would fill the loop that carries renewals.",
+                    failing("LockReadsTest#get_ofALargeLock_onASlowProcessor_leavesTheGatewayIdleMostOfTheTime"),
+                    edit("DutyCycle", "PAUSE_FACTOR = 3", "PAUSE_FACTOR = 0")),
             Mutant.of(
                     "a large lock is read before its turn",
                     "Reads that wait cost the owner nothing.",

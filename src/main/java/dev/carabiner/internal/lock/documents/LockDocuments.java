@@ -103,7 +103,10 @@ public final class LockDocuments {
                 Duration.ofMillis(holder.remainingMillis()),
                 lease.acquiredMillis() / 1000,
                 holder.renewals(),
-                new JsonObject(request.metadata()),
+                // Most leases have no metadata, and a parser for each is much of the cost of a document.
+                request.metadata().equals(LeaseRequest.NO_METADATA)
+                        ? new JsonObject()
+                        : new JsonObject(request.metadata()),
                 lease.isInMinimumHold());
     }
 
