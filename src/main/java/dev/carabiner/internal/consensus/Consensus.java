@@ -127,7 +127,7 @@ public final class Consensus {
         QuorumLossPolicy quorum = new QuorumLossPolicy(self, plan, others);
         this.policy = new GenerationPolicy(
                 self, plan, peers, storage, generations, others, joining, quorum, rival, this::send, transitions);
-        IntSupplier format = () -> Math.max(storage.format(), peers.writtenFormat());
+        IntSupplier format = () -> Math.min(peers.format(), Math.max(storage.format(), peers.writtenFormat()));
         this.duties =
                 new LeaderDuties(self, plan, others, new AbsentVoters(plan, others, format), operations, this::send);
         this.transfer = new StateTransfer(generations, environment, this::send);
@@ -647,7 +647,7 @@ public final class Consensus {
         @Override
         public void onSealed(Operation.Seal seal, Registers registers) {
             restart.confirm();
-            resumption.onSealed(seal);
+            seat.ifPresent(ownSeat -> resumption.onSealed(ownSeat, seal));
             if (seal.voters().isEmpty()) {
                 transitions.abandonGroup("another group of this cluster is older");
             } else {

@@ -8,6 +8,7 @@ import dev.carabiner.internal.consensus.journal.JournalFile;
 import dev.carabiner.internal.consensus.state.Generation;
 import dev.carabiner.internal.consensus.storage.JournalContent;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -34,6 +35,21 @@ final class RestoreTest {
                 var unused = leader.consensus().seal(voters, leader.voter);
             });
             serve();
+        }
+
+        /** Kills all members, and runs these until {@code sealed} of them have applied the seal of a timeline. */
+        void resumeUntil(int sealed, int... numbers) {
+            long before = cluster.hosts.history().newest().number();
+            cluster.hosts.all().forEach(cluster.hosts::kill);
+            cluster.start(numbers);
+            cluster.scheduler.runUntil(
+                    "the timeline",
+                    Duration.ofSeconds(30),
+                    () -> cluster.hosts.running().stream()
+                                    .flatMap(one -> one.consensus().generation().stream())
+                                    .filter(present -> present.number() > before)
+                                    .count()
+                            >= sealed);
         }
 
         /** Kills all members, and serves with the old copies of these. */
@@ -85,6 +101,29 @@ final class RestoreTest {
         Story story = Story.of(3, THREE, Format.NEWEST);
         story.restore(0, 1);
         story.assertLosers(2);
+    }
+
+    @Test
+    void backup_thatEndsWithTheSealOfATimeline_getsANewFloor() {
+        Story story = Story.of(3, THREE, Format.NEWEST);
+        story.resumeUntil(1, 0, 1, 2);
+        story = new Story(story.cluster, story.takers, Backup.of(story.cluster.hosts));
+        story.serve();
+        story.serve();
+        story.restore(0, 1, 2);
+    }
+
+    @Test
+    void timeline_whoseFirstElectionTakesLong_isNotBegunAgain() {
+        Story story = Story.of(3, THREE, Format.NEWEST);
+        story.resumeUntil(2, 0, 1);
+        Generation begun = story.cluster.hosts.history().newest();
+        story.cluster.hosts.partition(story.cluster.at(0));
+        story.cluster.runFor(12);
+        story.cluster.hosts.partition(List.of());
+        story.serve();
+
+        assertThat(story.cluster.hosts.history().newest()).isEqualTo(begun);
     }
 
     @Test

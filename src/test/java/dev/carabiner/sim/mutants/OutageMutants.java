@@ -59,6 +59,16 @@ final class OutageMutants {
                     failing("RestoreTest#oldCopy_ofASingleVoter_doesNotWinOverTheGroupThatHasGrown"),
                     edit("Resumption", "|| present.voters().size() == 1", "")),
             Mutant.of(
+                    "restore: an inherited seal ends the outage",
+                    "It may come from a backup.",
+                    failing("RestoreTest#backup_thatEndsWithTheSealOfATimeline_getsANewFloor"),
+                    edit("Resumption", "&& seat.isSealedInThisTerm()", "")),
+            Mutant.of(
+                    "restore: a slow start of a timeline is an outage",
+                    "The group would never serve.",
+                    failing("RestoreTest#timeline_whoseFirstElectionTakesLong_isNotBegunAgain"),
+                    edit("Resumption", "timelineUnused = true;", "")),
+            Mutant.of(
                     "restore: restarts of the others are no outage",
                     "A voter that lags may lead old copies.",
                     failing("RestoreTest#laggingVoter_thatLeadsTwoOldCopies_raisesTheTokens"),

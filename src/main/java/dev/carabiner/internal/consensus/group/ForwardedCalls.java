@@ -11,7 +11,7 @@ import java.util.Optional;
 public record ForwardedCalls(LeaderDuties duties, RivalCheck rival, Resumption resumption, PacketSender sender) {
     /**
      * Proposes a call in the seat of the generation that it names. Refuses it without such a seat,
-     * during an outage, and if it is the leave of a voter that is needed, or a crossing probe.
+     * while this leader ends an outage, and if it is the leave of a voter that is needed, or a crossing probe.
      */
     public void serve(String from, Packet.Call call, Optional<Seat> seat, long nowNanos) {
         boolean needed = call.operation() instanceof Operation.Forget forget

@@ -92,7 +92,7 @@ public final class RestartCheck {
         logEnds.clear();
     }
 
-    /** This member leads or has applied a seal, so its log has every commit. */
+    /** This member leads, or has applied a seal and so begins a new log. Either ends the restriction. */
     public void confirm() {
         unconfirmed = false;
     }

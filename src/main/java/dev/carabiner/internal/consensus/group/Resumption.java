@@ -26,9 +26,10 @@ import java.util.function.IntSupplier;
  *
  * <ol>
  *   <li>It raises the token floor to its clock, above the tokens of any other history.
- *   <li>It begins a {@link Timeline}, by a seal to a generation with a number from its clock. So
- *       two histories never serve under one number, the one that resumed last wins when they meet,
- *       and the members of the other one can tell: see {@link ForkCheck}.
+ *   <li>From format 6 on, and with more than one voter, it begins a {@link Timeline}: it seals to a
+ *       generation with a number from its clock. If clocks are right, two histories then never
+ *       serve under one number, the one that resumed last wins when they meet, and the members of
+ *       the other one can tell: see {@link ForkCheck}.
  * </ol>
  *
  * <p>A leader assumes an outage unless it knows that the group served a moment ago, and that most
@@ -49,6 +50,9 @@ public final class Resumption {
     /** The members that have resumed from their journals since then. */
     private final Set<String> restarted = new HashSet<>();
 
+    /** Whether a timeline has begun, and this member has not seen it serve yet. */
+    private boolean timelineUnused;
+
     private Optional<Attempt> attempt = Optional.empty();
 
     /** @param parent the last entry before the term in which the seat leads */
@@ -62,8 +66,12 @@ public final class Resumption {
         this.format = format;
     }
 
-    public void onSealed(Operation.Seal seal) {
-        seal.timeline().ifPresent(begun -> onServed());
+    /** A seal of an earlier term ends no outage, because it may come from a backup. */
+    public void onSealed(Seat seat, Operation.Seal seal) {
+        if (seal.timeline().isPresent() && seat.isSealedInThisTerm()) {
+            onServed();
+            timelineUnused = true;
+        }
     }
 
     public void onSeatEnded() {
@@ -84,6 +92,7 @@ public final class Resumption {
     /** What this member has seen serve was another history. */
     void onFork() {
         servedNanos = OptionalLong.empty();
+        timelineUnused = false;
     }
 
     /** Begins to end an outage, if there was one. The seat has just appended its no-op. */
@@ -117,7 +126,11 @@ public final class Resumption {
     }
 
     private boolean followsOutage(Generation present) {
-        return !hasJustServed() || present.members().filter(restarted::contains).count() >= present.majority();
+        return !hasJustServed() || haveMostRestarted(present);
+    }
+
+    private boolean haveMostRestarted(Generation present) {
+        return present.members().filter(restarted::contains).count() >= present.majority();
     }
 
     private void raiseFloor(Attempt own) {
@@ -136,11 +149,14 @@ public final class Resumption {
 
     private void beginTimeline(Attempt own) {
         Generation present = own.seat().generation();
+        // If the new files of a timeline take long to write, each would otherwise cause the next.
+        boolean begun = timelineUnused && !haveMostRestarted(present);
         // One old copy of a single voter is a quorum, but must not win over the grown group.
-        if (format.getAsInt() < Timeline.FIRST_FORMAT || present.voters().size() == 1) {
+        if (begun
+                || format.getAsInt() < Timeline.FIRST_FORMAT
+                || present.voters().size() == 1) {
             attempt = Optional.empty();
             onServed();
-
             return;
         }
         Timeline timeline =
@@ -153,7 +169,7 @@ public final class Resumption {
                         result -> {});
     }
 
-    /** Restored voters wait this long for the others, before they serve without them. */
+    /** Whether too little time has passed for restored voters to give up on this member, and serve. */
     private boolean hasJustServed() {
         return servedNanos.isPresent()
                 && environment.ticker().nanoTime() - servedNanos.getAsLong() < RestartCheck.TIMEOUT.toNanos();
@@ -162,5 +178,6 @@ public final class Resumption {
     private void onServed() {
         servedNanos = OptionalLong.of(environment.ticker().nanoTime());
         restarted.clear();
+        timelineUnused = false;
     }
 }

@@ -27,6 +27,7 @@ final class RegisterStateMachine implements StateMachine {
     private final Consumer<Event> listener;
     private final EntryListener entryListener;
     private Optional<Operation.Seal> seal = Optional.empty();
+    private long sealIndex;
     private long lastApplied;
     private long appliedBytes;
     private Optional<Throwable> failure = Optional.empty();
@@ -119,7 +120,13 @@ final class RegisterStateMachine implements StateMachine {
 
     private void applySeal(Operation.Seal last) {
         seal = Optional.of(last);
+        sealIndex = lastApplied;
         listener.accept(Event.SEALED);
+    }
+
+    /** Returns the index of the entry that sealed the generation; 0 before that. */
+    long sealIndex() {
+        return sealIndex;
     }
 
     /** Returns the seal. Throws before {@link Event#SEALED}. */

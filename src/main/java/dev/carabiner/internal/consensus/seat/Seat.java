@@ -436,6 +436,11 @@ public final class Seat {
                 && log.termAt(log.lastApplied()) == node.getTerm().getTerm();
     }
 
+    /** Whether the applied seal is of the present term, and not one that a later leader found in its log. */
+    public boolean isSealedInThisTerm() {
+        return log.termAt(stateMachine.sealIndex()) == node.getTerm().getTerm();
+    }
+
     /** Returns the leader of the generation, as far as this seat knows; empty if there is none. */
     public Optional<String> leader() {
         // MicroRaft forgets a leader late, or not at all.

@@ -54,7 +54,7 @@ public final class SeatState {
         committed = Math.max(committed, index);
     }
 
-    /** Whether this is the generation of an entry, and a caller's entry behind it is committed. */
+    /** Whether this log has the given entry, and a later committed one that served a caller. */
     public boolean hasServedAfter(Version entry) {
         return entry.generation() == generation().number()
                 && entries.stream()

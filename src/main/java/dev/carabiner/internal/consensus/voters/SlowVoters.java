@@ -53,7 +53,9 @@ public final class SlowVoters {
         long silence = MemberLiveness.SILENCE_TIMEOUT.toNanos();
         reports.values().removeIf(report -> nowNanos - report.receivedNanos() >= silence);
         successorNanos.values().removeIf(announced -> nowNanos - announced >= silence);
-        if (ownLag.compareTo(HEALTHY_LIMIT) >= 0) {
+        if (ownLag.compareTo(HEALTHY_LIMIT) < 0) {
+            steppedDownNanos = OptionalLong.empty();
+        } else {
             Packet.DiskLag report = new Packet.DiskLag(ownLag.toMillis());
             onReport(self, report, nowNanos);
             if (peers.format() >= FIRST_FORMAT) {
@@ -93,13 +95,15 @@ public final class SlowVoters {
 
     /**
      * Returns whether this member, which leads, should step down now. If it is elected again all the
-     * same, it serves for a while before it tries once more.
+     * same, it serves for a while before it tries once more. Beside members of an older format, whose
+     * disks may be as slow, it tries only once.
      */
     public boolean shouldStepDown(Generation present, long nowNanos) {
         boolean stepsDown = isSlow(self)
                 && present.members().filter(this::isHealthySuccessor).count() >= present.majority()
                 && steppedDownNanos.stream()
-                        .allMatch(last -> nowNanos - last >= LeaderPlacement.HANDOVER_INTERVAL.toNanos());
+                        .allMatch(last -> peers.format() >= FIRST_FORMAT
+                                && nowNanos - last >= LeaderPlacement.HANDOVER_INTERVAL.toNanos());
         if (stepsDown) {
             steppedDownNanos = OptionalLong.of(nowNanos);
         }

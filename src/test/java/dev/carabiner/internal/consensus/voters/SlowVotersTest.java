@@ -108,6 +108,20 @@ class SlowVotersTest {
     }
 
     @Test
+    void leader_besideMembersThatReportNothing_stepsDownOnlyOnceUntilItHasRecovered() {
+        format = SlowVoters.FIRST_FORMAT - 1;
+        follow("b", "c");
+        assertThat(stepsDown(THREE, SLOW)).isTrue();
+
+        nowNanos += LeaderPlacement.HANDOVER_INTERVAL.toNanos();
+        follow("b", "c");
+        assertThat(stepsDown(THREE, SLOW)).isFalse();
+
+        voters.tick(Duration.ZERO, nowNanos);
+        assertThat(stepsDown(THREE, SLOW)).isTrue();
+    }
+
+    @Test
     void report_thatIsNotRepeated_isForgotten() {
         voters.onReport("b", new Packet.DiskLag(SLOW.toMillis()), nowNanos);
         assertThat(voters.isSlow("b")).isTrue();
