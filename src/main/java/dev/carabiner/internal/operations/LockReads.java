@@ -1,6 +1,5 @@
 package dev.carabiner.internal.operations;
 
-import dev.carabiner.internal.lock.coordinator.Capacity;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.protocol.ListArgs;
@@ -12,6 +11,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.function.Supplier;
 
 /**
@@ -36,13 +36,11 @@ public final class LockReads {
     private final LockOperations operations;
     private final LockListing listing;
     private final TopicStates states;
+    private final LockMember locks;
 
     // Owned by the coordination context.
-    private final Turns small;
-    private final Turns large;
-    private final DutyCycle largeBuilds;
-    /** What was large when it was last read, for as long as reads of it wait or run. */
-    private final Map<Object, LargeQuery> largeQueries = new HashMap<>();
+    /** Each context has its own, so one that is blocked or has ended delays only its own callers. */
+    private final Map<Object, Queues> byContext = new WeakHashMap<>();
 
     /** Runs work on the context of a caller. */
     public interface Builder {
@@ -54,21 +52,19 @@ public final class LockReads {
      * The caller of a read.
      *
      * @param connection identifies the caller's connection, so that the turns are fair to each
+     * @param context identifies the context on which {@code builder} runs
      */
-    public record Reader(Object connection, Principal principal, Builder builder) {}
+    public record Reader(Object connection, Object context, Principal principal, Builder builder) {}
 
     private static final class LargeQuery {
         int reads;
     }
 
     public LockReads(LockMember locks, LockOperations operations) {
-        Capacity capacity = locks.coordinator().capacity();
+        this.locks = locks;
         this.operations = operations;
         this.listing = new LockListing(locks, operations);
         this.states = new TopicStates(locks.watches()::view, operations, listing);
-        this.small = new Turns(locks.timers(), SMALL, capacity::refuse);
-        this.large = new Turns(locks.timers(), LARGE, capacity::refuse);
-        this.largeBuilds = new DutyCycle(locks.timers(), locks.ticker());
     }
 
     /** Returns the result of {@code lock.get}. */
@@ -93,35 +89,52 @@ public final class LockReads {
 
     /** @param query is equal for reads that have the same result */
     private Future<JsonObject> serve(Object query, Reader reader, Supplier<Future<Draft>> read) {
-        if (largeQueries.containsKey(query)) {
-            return serveLarge(query, reader, read);
-        }
-        return read.get().compose(draft -> {
-            if (draft.bytes() <= TINY_LIMIT) {
-                return Future.succeededFuture(draft.json().apply(reader.principal()));
-            }
-            if (draft.bytes() <= SMALL_LIMIT && !small.isFull()) {
-                return small.take(reader.connection(), draft.bytes(), () -> build(draft, reader));
-            }
-            return serveLarge(query, reader, large.isFree() ? () -> Future.succeededFuture(draft) : read);
-        });
+        return byContext
+                .computeIfAbsent(reader.context(), first -> new Queues())
+                .serve(query, reader, read);
     }
 
-    private Future<JsonObject> serveLarge(Object query, Reader reader, Supplier<Future<Draft>> read) {
-        LargeQuery known = largeQueries.computeIfAbsent(query, first -> new LargeQuery());
-        known.reads++;
-        return large.take(reader.connection(), 1, () -> read.get().compose(draft -> {
-                    if (draft.bytes() <= SMALL_LIMIT) {
-                        largeQueries.remove(query);
-                        return build(draft, reader);
-                    }
-                    return largeBuilds.run(() -> build(draft, reader));
-                }))
-                .andThen(outcome -> {
-                    if (--known.reads == 0) {
-                        largeQueries.remove(query, known);
-                    }
-                });
+    /** The reads whose JSON is built on one context. */
+    private final class Queues {
+        private final Turns small =
+                new Turns(locks.timers(), SMALL, locks.coordinator().capacity()::refuse);
+        private final Turns large =
+                new Turns(locks.timers(), LARGE, locks.coordinator().capacity()::refuse);
+        private final DutyCycle largeBuilds = new DutyCycle(locks.timers(), locks.ticker());
+        /** What was large when it was last read, for as long as reads of it wait or run. */
+        private final Map<Object, LargeQuery> largeQueries = new HashMap<>();
+
+        Future<JsonObject> serve(Object query, Reader reader, Supplier<Future<Draft>> read) {
+            if (largeQueries.containsKey(query)) {
+                return serveLarge(query, reader, read);
+            }
+            return read.get().compose(draft -> {
+                if (draft.bytes() <= TINY_LIMIT) {
+                    return Future.succeededFuture(draft.json().apply(reader.principal()));
+                }
+                if (draft.bytes() <= SMALL_LIMIT && !small.isFull()) {
+                    return small.take(reader.connection(), draft.bytes(), () -> build(draft, reader));
+                }
+                return serveLarge(query, reader, large.isFree() ? () -> Future.succeededFuture(draft) : read);
+            });
+        }
+
+        private Future<JsonObject> serveLarge(Object query, Reader reader, Supplier<Future<Draft>> read) {
+            LargeQuery known = largeQueries.computeIfAbsent(query, first -> new LargeQuery());
+            known.reads++;
+            return large.take(reader.connection(), 1, () -> read.get().compose(draft -> {
+                        if (draft.bytes() <= SMALL_LIMIT) {
+                            largeQueries.remove(query);
+                            return build(draft, reader);
+                        }
+                        return largeBuilds.run(() -> build(draft, reader));
+                    }))
+                    .andThen(outcome -> {
+                        if (--known.reads == 0) {
+                            largeQueries.remove(query, known);
+                        }
+                    });
+        }
     }
 
     private static Future<JsonObject> build(Draft draft, Reader reader) {

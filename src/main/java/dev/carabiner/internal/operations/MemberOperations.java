@@ -45,6 +45,7 @@ import dev.carabiner.internal.protocol.WatchArgs;
 import dev.carabiner.internal.protocol.WelcomeDocument;
 import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.ContextTimers;
+import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.ring.HashRing;
 import dev.carabiner.ring.MovedRange;
 import io.vertx.core.Completable;
@@ -137,7 +138,7 @@ public final class MemberOperations implements Operations {
 
     Future<JsonObject> call(MemberSession session, RequestId request, String op, JsonObject args) {
         CallerPromise<JsonObject> response = CallerPromise.here(vertx);
-        LockReads.Builder builder = json -> buildOn(response.context(), json);
+
         return response.completedBy(
                 coordination,
                 () -> intake.submit(
@@ -147,13 +148,15 @@ public final class MemberOperations implements Operations {
                                 session,
                                 request,
                                 op,
-                                () -> authorizeAndDispatch(session, Op.parse(op), args, builder),
+                                () -> authorizeAndDispatch(session, Op.parse(op), args, response.context()),
                                 response)));
     }
 
     private Future<JsonObject> buildOn(Context caller, Supplier<JsonObject> json) {
         CallerPromise<JsonObject> built = new CallerPromise<>(coordination);
-        return built.completedBy(caller, () -> built.succeed(json.get()));
+        // A future also catches an Error, so the read ends even if its document exhausts the heap.
+        return built.completedBy(
+                caller, () -> Future.succeededFuture(json).map(Supplier::get).onComplete(built));
     }
 
     private <T> void serve(
@@ -213,17 +216,17 @@ public final class MemberOperations implements Operations {
         }));
     }
 
-    private Future<JsonObject> authorizeAndDispatch(
-            MemberSession session, Op op, JsonObject args, LockReads.Builder builder) {
+    private Future<JsonObject> authorizeAndDispatch(MemberSession session, Op op, JsonObject args, Context caller) {
         return AuditLog.audit(session.caller(), op, args, () -> {
             Access.check(session.caller(), op, args);
-            return dispatch(session, op, args, builder);
+            return dispatch(session, op, args, caller);
         });
     }
 
-    private Future<JsonObject> dispatch(MemberSession session, Op op, JsonObject args, LockReads.Builder builder) {
+    private Future<JsonObject> dispatch(MemberSession session, Op op, JsonObject args, Context caller) {
         Principal principal = session.caller().principal();
-        LockReads.Reader reader = new LockReads.Reader(session, principal, builder);
+        LockReads.Reader reader =
+                new LockReads.Reader(session, Contexts.root(caller), principal, json -> buildOn(caller, json));
         return switch (op) {
             case LOCK_ACQUIRE ->
                 session.acquire(AcquireArgs.parse(args, bounds)).map(Granted::toJson);

@@ -62,7 +62,7 @@ final class LockReadsTest {
     }
 
     private LockReads.Reader reader(String connection) {
-        return new LockReads.Reader(connection, Principal.ANYBODY, this::build);
+        return new LockReads.Reader(connection, this, Principal.ANYBODY, this::build);
     }
 
     /** Adds holders of a kilobyte each. */
@@ -128,8 +128,8 @@ final class LockReadsTest {
     void get_thatIsShared_showsEachReaderItsOwnLeaseIds() {
         hold(LOCK, 1, "ann");
         List<Future<JsonObject>> read = List.of("bob", "ann", "bob").stream()
-                .map(subject ->
-                        reads.get(LOCK, new LockReads.Reader(subject, new Principal(subject, false), this::build)))
+                .map(subject -> reads.get(
+                        LOCK, new LockReads.Reader(subject, this, new Principal(subject, false), this::build)))
                 .toList();
         cluster.time.passMillis(50);
         buildOneRound();
@@ -163,6 +163,21 @@ final class LockReadsTest {
         assertThat(builds).isEmpty();
         cluster.time.passMillis(250);
         assertThat(builds).hasSize(1);
+    }
+
+    @Test
+    void get_besideAContextThatIsBlocked_isServed() {
+        hold(LOCK, LARGE_HOLDERS, "ann");
+        hold(SMALL, 50, "ann");
+        var unusedLarge = get(LOCK, 10, "blocked");
+        var unusedSmall = get(SMALL, 10, "blocked");
+        LockReads.Reader other = new LockReads.Reader(
+                "other", "other context", Principal.ANYBODY, json -> Future.succeededFuture(json.get()));
+
+        List<Future<JsonObject>> both = List.of(reads.get(LOCK, other), reads.get(SMALL, other));
+        cluster.time.passMillis(50);
+
+        assertThat(both).allMatch(Future::succeeded);
     }
 
     @Test

@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
  */
 final class SessionWatchTest {
     private static final Topic LOCK = new Topic.Lock(LockTestCluster.LOCK);
-    private static final LockReads.Reader READER =
-            new LockReads.Reader("connection", Principal.ANYBODY, json -> Future.succeededFuture(json.get()));
+    private static final LockReads.Reader READER = new LockReads.Reader(
+            "connection", "context", Principal.ANYBODY, json -> Future.succeededFuture(json.get()));
 
     private final LockTestCluster cluster = LockTestCluster.served("m2");
     private final Client client = new Client(cluster);

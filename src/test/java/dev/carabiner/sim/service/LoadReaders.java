@@ -83,7 +83,7 @@ final class LoadReaders {
 
     private Future<JsonObject> get(Client client) {
         return reads.get(
-                new LockName(client.lock()), new LockReads.Reader(client.name(), Principal.ANYBODY, this::build));
+                new LockName(client.lock()), new LockReads.Reader(client.name(), this, Principal.ANYBODY, this::build));
     }
 
     /** The member pays for the JSON, because its gateways carry renewals too. */
