@@ -200,6 +200,19 @@ final class RestoreTest {
     }
 
     @Test
+    void laggingVoter_thatLeadsOneOldCopyAfterALongWait_raisesTheTokens() {
+        Story story = Story.of(3, THREE, Format.NEWEST);
+        int lagging = (story.cluster.leader().host.number + 1) % 3;
+        story.cluster.hosts.partition(story.cluster.at(lagging));
+        story.cluster.runFor(3);
+        story.backup.restore(story.cluster.at((lagging + 1) % 3, (lagging + 2) % 3));
+        story.cluster.start((lagging + 1) % 3);
+        story.cluster.runFor(12);
+        story.cluster.hosts.partition(List.of());
+        story.serve();
+    }
+
+    @Test
     void parkedVoter_thatResumesAfterTheOldCopiesHaveServed_raisesTheTokens() {
         Story story = Story.of(4, THREE, Format.NEWEST);
         int[] old = numbers(story.cluster, true);

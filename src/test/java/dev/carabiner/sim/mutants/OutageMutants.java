@@ -75,8 +75,8 @@ final class OutageMutants {
                     edit("Resumption", "restarted.add(member);", "")),
             Mutant.of(
                     "restore: a long wait is no outage",
-                    "Old copies may have served meanwhile.",
-                    failing("RestoreTest#parkedVoter_thatResumesAfterTheOldCopiesHaveServed_raisesTheTokens"),
+                    "The others may have served, and been restored, meanwhile.",
+                    failing("RestoreTest#laggingVoter_thatLeadsOneOldCopyAfterALongWait_raisesTheTokens"),
                     edit("Resumption", "RestartCheck.TIMEOUT.toNanos()", "Long.MAX_VALUE")),
             Mutant.of(
                     "restore: a skipped generation counts as the past",

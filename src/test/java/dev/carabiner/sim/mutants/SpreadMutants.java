@@ -23,7 +23,7 @@ final class SpreadMutants {
             Mutant.of(
                     "a partition that did not stop is released",
                     "No lease is released under work that may run.",
-                    SIMULATION,
+                    Mutant.failing("PartitionRunsTest#partition_thatDoesNotStop_isLeftToExpire"),
                     edit("PartitionRuns", "lease.abandon();", "lease.close();")),
             Mutant.of(
                     "the youngest participants get the remainder",
