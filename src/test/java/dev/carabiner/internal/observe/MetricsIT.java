@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class MetricsIT {
     private static final Set<String> LABELS = Set.of(
             "op", "gateway", "outcome", "status", "cause", "loop", "state", "version", "le", "area", "id", "action",
-            "gc", "setting");
+            "gc", "setting", "voter");
 
     private final HttpClient http = HttpClient.newHttpClient();
 
