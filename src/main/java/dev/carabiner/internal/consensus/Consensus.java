@@ -328,7 +328,6 @@ public final class Consensus {
         }
         Generation generation = start.generation();
         environment.listener().onGeneration(self, generation, start.registers());
-
         enterGeneration(generation);
         if (generations.isVoter()) {
             SeatState state = new SeatState(start);

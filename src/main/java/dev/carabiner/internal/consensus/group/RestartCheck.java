@@ -29,7 +29,6 @@ public final class RestartCheck {
     private final String self;
     private final OtherMembers others;
     private final PacketSender sender;
-
     private final Map<String, Packet.LogEnd> logEnds = new HashMap<>();
 
     /** Whether this member has its state from its journal, and no leader has confirmed it yet. */

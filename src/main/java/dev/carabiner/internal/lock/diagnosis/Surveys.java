@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 
 /** Sends a query to all members, including this one, and collects the timely responses. */
 public final class Surveys {
-
     private static final Duration RESPONSE_TIMEOUT = Duration.ofMillis(1_500);
     /** Per topic, because responses can be large, and are built on the loop that renews leases. */
     private static final int PENDING_LIMIT = 4;
@@ -72,7 +71,6 @@ public final class Surveys {
      */
     Future<List<String>> queryAll(String topic, JsonObject query, BiConsumer<Member, JsonObject> onResponse) {
         RingView view = ring.view();
-
         if (pending.values().stream()
                         .filter(other -> other.topic().equals(topic))
                         .count()
