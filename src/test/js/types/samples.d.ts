@@ -2,7 +2,7 @@
 
 declare const carabiner: import('carabiner-client').Client;
 declare const connect: typeof import('carabiner-client').connect;
-declare const process: { once(signal: string, listener: () => unknown): void };
+declare const process: { once(signal: string, listener: () => unknown): void; exit(): never };
 declare function ship(order: number, how: { fencingToken: number; signal: AbortSignal }): Promise<void>;
 declare function transfer(how: { from: number; to: number; signal: AbortSignal }): Promise<void>;
 declare function lead(until: AbortSignal): Promise<void>;
