@@ -1,5 +1,6 @@
 package dev.carabiner.internal.gateway;
 
+import dev.carabiner.internal.base.timing.WarningRate;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Comparator;

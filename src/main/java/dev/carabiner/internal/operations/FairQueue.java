@@ -17,7 +17,7 @@ import java.util.function.Supplier;
  * turns. Work is refused with {@code too_many} if too much waits, or if its turn does not come in
  * time.
  */
-final class Turns {
+final class FairQueue {
     static final Duration WAIT_TIMEOUT = Duration.ofSeconds(3);
 
     private final Timers timers;
@@ -40,7 +40,7 @@ final class Turns {
     record Bounds(String unit, long running, long waiting) {}
 
     /** @param refusal creates the error for work that is refused */
-    Turns(Timers timers, Bounds bounds, Function<String, OperationFailure> refusal) {
+    FairQueue(Timers timers, Bounds bounds, Function<String, OperationFailure> refusal) {
         this.timers = timers;
         this.bounds = bounds;
         this.refusal = refusal;

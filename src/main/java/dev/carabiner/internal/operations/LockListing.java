@@ -33,13 +33,13 @@ final class LockListing {
     private static final int PARALLEL_READ_LIMIT = 100;
 
     /** A listing asks every shard for up to a thousand names, so only a few run at once. */
-    static final Turns.Bounds LISTINGS = new Turns.Bounds("listings", 16, LockMember.CALL_LIMIT);
+    static final FairQueue.Bounds LISTINGS = new FairQueue.Bounds("listings", 16, LockMember.CALL_LIMIT);
 
     private final LockMember locks;
     private final LockOperations operations;
 
     // Owned by the coordination context.
-    private final Turns turns;
+    private final FairQueue turns;
     private final SharedReads<PageQuery, Page> pages;
     private final SharedReads<ListArgs, NamesPage> namePages;
 
@@ -60,7 +60,7 @@ final class LockListing {
     LockListing(LockMember locks, LockOperations operations) {
         this.locks = locks;
         this.operations = operations;
-        this.turns = new Turns(locks.timers(), LISTINGS, locks.coordinator().capacity()::refuse);
+        this.turns = new FairQueue(locks.timers(), LISTINGS, locks.coordinator().capacity()::refuse);
         this.pages = new SharedReads<>(locks);
         this.namePages = new SharedReads<>(locks);
     }

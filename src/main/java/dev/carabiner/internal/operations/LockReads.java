@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * ones in a {@link DutyCycle}.
  *
  * <p>The size of a result is known only after the read. Small and large results then wait in
- * separate {@link Turns}. A small one waits as it is, while there is room. Any other would fill the
+ * separate {@link FairQueue}s. A small one waits as it is, while there is room. Any other would fill the
  * heap, so it is dropped, and read again in its turn. Used on the coordination context.
  */
 public final class LockReads {
@@ -30,8 +30,8 @@ public final class LockReads {
     /** The size of some 400 holders, which take about a millisecond. */
     private static final int SMALL_LIMIT = 64 << 10;
 
-    private static final Turns.Bounds SMALL = new Turns.Bounds("bytes of documents", 256 << 10, 16 << 20);
-    private static final Turns.Bounds LARGE = new Turns.Bounds("large reads", 4, LockMember.CALL_LIMIT);
+    private static final FairQueue.Bounds SMALL = new FairQueue.Bounds("bytes of documents", 256 << 10, 16 << 20);
+    private static final FairQueue.Bounds LARGE = new FairQueue.Bounds("large reads", 4, LockMember.CALL_LIMIT);
 
     private final LockOperations operations;
     private final LockListing listing;
@@ -96,10 +96,10 @@ public final class LockReads {
 
     /** The reads whose JSON is built on one context. */
     private final class Queues {
-        private final Turns small =
-                new Turns(locks.timers(), SMALL, locks.coordinator().capacity()::refuse);
-        private final Turns large =
-                new Turns(locks.timers(), LARGE, locks.coordinator().capacity()::refuse);
+        private final FairQueue small =
+                new FairQueue(locks.timers(), SMALL, locks.coordinator().capacity()::refuse);
+        private final FairQueue large =
+                new FairQueue(locks.timers(), LARGE, locks.coordinator().capacity()::refuse);
         private final DutyCycle largeBuilds = new DutyCycle(locks.timers(), locks.ticker());
         /** What was large when it was last read, for as long as reads of it wait or run. */
         private final Map<Object, LargeQuery> largeQueries = new HashMap<>();

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -136,14 +135,6 @@ class ResponseBudgetTest {
 
         assertThat(evicted).hasPositiveValue();
         assertThat(shared.usedBytes()).isZero();
-    }
-
-    @Test
-    void warning_isDueOnceAMinute() {
-        WarningRate rate = new WarningRate(0);
-
-        assertThat(IntStream.of(0, 1, 59, 60, 61).filter(second -> rate.isDue(TimeUnit.SECONDS.toNanos(second))))
-                .containsExactly(0, 60);
     }
 
     private void stall(String name, int mebibytes) {

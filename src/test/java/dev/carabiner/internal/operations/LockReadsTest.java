@@ -231,7 +231,7 @@ final class LockReadsTest {
     void get_whoseTurnDoesNotCome_isRefused_andLeavesNothingBehind() {
         hold(LOCK, LARGE_HOLDERS, "ann");
         Future<JsonObject> last = get(LOCK, 5, "crowd").get(4);
-        cluster.time.passMillis(Turns.WAIT_TIMEOUT.toMillis());
+        cluster.time.passMillis(FairQueue.WAIT_TIMEOUT.toMillis());
 
         assertThat(code(last)).isEqualTo(ErrorCode.TOO_MANY);
         assertThat(LockFailures.retryAfter(last.cause())).isPresent();

@@ -67,7 +67,7 @@ final class LoadMutants {
                     "all large documents are read at once",
                     "Only a few large reads are in progress.",
                     failing("LockReadsTest#get_ofALockThatIsKnownToBeLarge_sendsNothingBeforeItsTurn"),
-                    edit("Turns", "running += weight;", "")),
+                    edit("FairQueue", "running += weight;", "")),
             Mutant.of(
                     "large documents are built without a pause",
                     "On a busy processor, they would fill the loop that carries renewals.",
@@ -82,7 +82,7 @@ final class LoadMutants {
                     "readers take no turns",
                     "A crowd of readers holds up no other connection.",
                     failing("LockReadsTest#get_besideACrowd_takesTurnsWithIt"),
-                    edit("Turns", "byConnection.remove(next.connection);", "")),
+                    edit("FairQueue", "byConnection.remove(next.connection);", "")),
             Mutant.of(
                     "small reads wait behind large ones",
                     "A small read does not starve.",

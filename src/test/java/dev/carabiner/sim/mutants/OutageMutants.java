@@ -32,7 +32,7 @@ final class OutageMutants {
                     "absent: a lost directory gets its seat back",
                     "It cannot come back.",
                     failing("AbsentVoterTest#voter_whoseDirectoryIsLost_getsNoSeat"),
-                    edit("AbsentVoters", "&& !others.hasNamesake(voter)", "")),
+                    edit("AbsentVoters", "&& !others.isNameTaken(voter)", "")),
             Mutant.of(
                     "absent: voters are remembered before format 6",
                     "The release before cannot read such a seal.",

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.consensus.host;
 
+import dev.carabiner.internal.base.timing.WarningRate;
 import dev.carabiner.internal.consensus.journal.JournalListener;
 import dev.carabiner.internal.ports.JournalStats;
 import java.lang.System.Logger;
@@ -18,17 +19,13 @@ final class JournalMonitor implements JournalListener {
     /** A single sync of this length is worth a warning. */
     private static final Duration SLOW_SYNC = Duration.ofMillis(500);
 
-    private static final Duration WARNING_INTERVAL = Duration.ofMinutes(1);
-
     private final Path directory;
     private final AtomicLongArray syncs = new AtomicLongArray(JournalStats.SYNC_BOUNDS.size() + 1);
     private final AtomicLong syncNanos = new AtomicLong();
     private final AtomicLong failures = new AtomicLong();
+    private final WarningRate warnings = new WarningRate(System.nanoTime());
     private volatile long bytes;
     private volatile Optional<String> failure = Optional.empty();
-
-    // Owned by the coordination context.
-    private Optional<Long> warnedNanos = Optional.empty();
 
     JournalMonitor(Path directory) {
         this.directory = directory;
@@ -44,15 +41,7 @@ final class JournalMonitor implements JournalListener {
         syncs.incrementAndGet(bucket);
         syncNanos.addAndGet(nanos);
         bytes = fileBytes;
-        if (nanos >= SLOW_SYNC.toNanos()) {
-            warnOfSlowSync(nanos);
-        }
-    }
-
-    private void warnOfSlowSync(long nanos) {
-        long now = System.nanoTime();
-        if (warnedNanos.filter(last -> now - last < WARNING_INTERVAL.toNanos()).isEmpty()) {
-            warnedNanos = Optional.of(now);
+        if (nanos >= SLOW_SYNC.toNanos() && warnings.isDue(System.nanoTime())) {
             LOG.log(
                     Level.WARNING,
                     "data.dir: a sync in {0} took {1} ms (expected: less than 100 ms); a leader on so slow a disk"

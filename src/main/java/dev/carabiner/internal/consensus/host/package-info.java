@@ -2,10 +2,10 @@
  * Runs a member's consensus on the mesh and a real disk, and offers the registers to the member.
  *
  * <p>May use {@code dev.carabiner}, {@code values}, {@code config}, {@code ports},
- * {@code base.text}, {@code base.binary}, {@code consensus}, {@code consensus.group},
- * {@code consensus.voters}, {@code consensus.seat}, {@code consensus.storage},
- * {@code consensus.state}, {@code consensus.journal}, {@code mesh}, {@code protocol},
- * {@code lock.rules}, {@code lock.messages}, {@code vertx}, and Vert.x.
+ * {@code base.text}, {@code base.binary}, {@code base.timing}, {@code consensus},
+ * {@code consensus.group}, {@code consensus.voters}, {@code consensus.seat},
+ * {@code consensus.storage}, {@code consensus.state}, {@code consensus.journal}, {@code mesh},
+ * {@code protocol}, {@code lock.rules}, {@code lock.messages}, {@code vertx}, and Vert.x.
  *
  * <p>Entry classes: {@link MemberRegisters} runs this member's consensus. {@link VertxRegisters}
  * opens the registers through Vert.x SharedData, where applications can read them as the async map

@@ -54,6 +54,6 @@ public record AbsentVoters(VoterPlan plan, OtherMembers others, IntSupplier form
     /** False of a voter that is drained, must not vote, or has lost its directory. */
     private boolean mayReturn(String voter) {
         VotingStatus status = others.liveness().votingStatusOf(voter);
-        return status != VotingStatus.LEAVING && status != VotingStatus.NON_VOTING && !others.hasNamesake(voter);
+        return status != VotingStatus.LEAVING && status != VotingStatus.NON_VOTING && !others.isNameTaken(voter);
     }
 }

@@ -193,7 +193,7 @@ public final class OtherMembers {
     }
 
     /** Whether another member runs under the name of a durable member, which need not vote. */
-    boolean hasNamesake(String durable) {
+    boolean isNameTaken(String durable) {
         return isReplaced(durable)
                 || peers.connected().stream()
                         .anyMatch(id -> !id.equals(durable)

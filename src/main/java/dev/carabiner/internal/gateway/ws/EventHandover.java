@@ -1,6 +1,6 @@
 package dev.carabiner.internal.gateway.ws;
 
-import dev.carabiner.internal.gateway.WarningRate;
+import dev.carabiner.internal.base.timing.WarningRate;
 import dev.carabiner.internal.protocol.LockEvents;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Context;
