@@ -32,6 +32,9 @@ final class Processes implements AutoCloseable {
     /** Longer than any call of an application takes to fail. */
     static final Duration TIMEOUT = Application.WAIT.plusSeconds(40);
 
+    /** A step may be 100,000 calls. Their speed is not what the campaign judges. */
+    private static final Duration STEP_TIMEOUT = Duration.ofMinutes(10);
+
     private final Setup setup;
     private final String cluster = "crowd-" + UUID.randomUUID();
     private final List<Integer> ports = List.copyOf(TestCluster.freePorts(6));
@@ -123,7 +126,7 @@ final class Processes implements AutoCloseable {
             in.flush();
         }
         for (String name : applications) {
-            named(name).awaitLine(("done " + step)::equals, TIMEOUT);
+            named(name).awaitLine(("done " + step)::equals, STEP_TIMEOUT);
         }
     }
 
