@@ -17,6 +17,7 @@ import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.LeaseArgs;
 import dev.carabiner.internal.protocol.ListArgs;
 import dev.carabiner.internal.protocol.LockBounds;
+import dev.carabiner.internal.protocol.LockEvents;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.NamesPage;
 import dev.carabiner.internal.protocol.Op;
@@ -48,7 +49,11 @@ public final class CoordinatorLink implements LockLink {
     private final Supplier<String> progress;
     private final Optional<Observer> observer;
     private final RequestIds ids = new RequestIds();
-    private final Watches.Watcher watcher = (event, data) -> this.listener.changed(data.getString("lock"));
+    private final Watches.Watcher watcher = (event, data) -> {
+        if (LockEvents.changesHolders(data)) {
+            this.listener.changed(data.getString("lock"));
+        }
+    };
 
     private volatile Listener listener = (leaseId, token, how, reason) -> {};
     private volatile Optional<Joined> joined = Optional.empty();

@@ -1,6 +1,8 @@
 package dev.carabiner.internal.protocol;
 
-/** The names of the events about locks. */
+import io.vertx.core.json.JsonObject;
+
+/** The events about locks. */
 public final class LockEvents {
     /** Sent to clients that watch a lock. */
     public static final String CHANGED = "lock.changed";
@@ -8,4 +10,9 @@ public final class LockEvents {
     public static final String LOST = "lock.lost";
 
     private LockEvents() {}
+
+    /** Whether a {@link #CHANGED} event is more than a renewal. A minimum hold has that cause too. */
+    public static boolean changesHolders(JsonObject changed) {
+        return !"renewed".equals(changed.getString("cause")) || changed.getBoolean("kept", false);
+    }
 }

@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 public record PartitionLocks(String name, int count) {
     public static final String PREFIX = "carabiner.partitions/";
 
+    /** The beginning of the locks of work shards, which run as partitions do. */
+    public static final String SHARD_PREFIX = "carabiner.shards/";
+
     /** The limit of the group is this plus the count. */
     public static final int LIMIT_BASE = 10_000;
 
@@ -67,9 +70,19 @@ public record PartitionLocks(String name, int count) {
     /** Returns the group that a semaphore stands for, if any. */
     public static Optional<PartitionLocks> ofGroup(String lock, int limit) {
         int end = lock.length() - GROUP.length();
-        return lock.startsWith(PREFIX) && lock.endsWith(GROUP) && end > PREFIX.length() && isCount(limit - LIMIT_BASE)
+        return isGroup(lock) && end > PREFIX.length() && isCount(limit - LIMIT_BASE)
                 ? Optional.of(new PartitionLocks(lock.substring(PREFIX.length(), end), limit - LIMIT_BASE))
                 : Optional.empty();
+    }
+
+    /** Whether a lock has the name of a group's semaphore. */
+    public static boolean isGroup(String lock) {
+        return lock.startsWith(PREFIX) && lock.endsWith(GROUP);
+    }
+
+    /** Whether a lock is that of one partition or one work shard. */
+    public static boolean isOfOneRun(String lock) {
+        return lock.startsWith(SHARD_PREFIX) || parse(lock).isPresent();
     }
 
     private static boolean isCount(int count) {
@@ -87,6 +100,10 @@ public record PartitionLocks(String name, int count) {
         return isCount(count) && number < count
                 ? Optional.of(new Partition(new PartitionLocks(parts.group(1), count), number))
                 : Optional.empty();
+    }
+
+    public boolean isOfEntities() {
+        return name.startsWith(ENTITIES);
     }
 
     /** Returns the beginning of all names. Groups with longer names may share it. */

@@ -196,7 +196,7 @@ public final class JsonLink implements LockLink {
     public void onEvent(String event, JsonObject data) {
         if (event.equals(LockEvents.LOST)) {
             listener.lost(data.getString("leaseId"), data.getLong("token"), loss(data.getString("reason")), "");
-        } else if (event.equals(LockEvents.CHANGED)) {
+        } else if (event.equals(LockEvents.CHANGED) && LockEvents.changesHolders(data)) {
             listener.changed(data.getString("lock"));
         }
     }

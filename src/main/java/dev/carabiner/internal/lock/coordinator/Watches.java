@@ -12,6 +12,7 @@ import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.LockEvents;
+import dev.carabiner.internal.protocol.PartitionLocks;
 import dev.carabiner.internal.protocol.Topic;
 import dev.carabiner.internal.values.LockName;
 import io.vertx.core.json.JsonObject;
@@ -96,12 +97,15 @@ public final class Watches {
     public void start(Watcher watcher, Topic topic) {
         Set<Watcher> ofTopic = watchers.computeIfAbsent(topic, watched -> new LinkedHashSet<>());
         ofTopic.add(watcher);
+        boolean isCovered = true;
         if (topic instanceof Topic.Lock lock) {
             names.add(lock.name());
+            isCovered = sentInterest.includes(lock.name());
         } else if (topic instanceof Topic.Locks locks) {
             prefixes.add(locks.prefix());
+            isCovered = sentInterest.includesAllWith(locks.prefix());
         }
-        if (!sentInterest.covers(interest())) {
+        if (!isCovered) {
             sendInterestToAll();
         }
     }
@@ -140,8 +144,7 @@ public final class Watches {
         if (names.isEmpty() && prefixes.isEmpty()) {
             return;
         }
-        int events =
-                watchersOf(change.key().lock()).stream().mapToInt(Set::size).sum();
+        int events = watchersOf(change).stream().mapToInt(Set::size).sum();
         // Renewals are the most frequent changes, and tell the least, so they are dropped first.
         int limit = change.cause() == LockChange.Cause.RENEWED ? BACKLOG_LIMIT / 4 : BACKLOG_LIMIT;
         if (events > 0 && deliveries.backlog() < limit) {
@@ -151,16 +154,20 @@ public final class Watches {
 
     private void notifyWatchers(LockChange change) {
         Set<Watcher> receivers = new LinkedHashSet<>();
-        watchersOf(change.key().lock()).forEach(receivers::addAll);
+        watchersOf(change).forEach(receivers::addAll);
         // Each watcher gets its own copy of the event, since it may change it.
         receivers.forEach(
                 watcher -> deliver(watcher, LockEvents.CHANGED, LockDocuments.changedEvent(change, watcher.reader())));
     }
 
-    /** Returns the watchers of each topic that includes the lock. */
-    private List<Set<Watcher>> watchersOf(LockName lock) {
+    /** Returns the watchers of each topic that includes the change. */
+    private List<Set<Watcher>> watchersOf(LockChange change) {
+        LockName lock = change.key().lock();
         List<Set<Watcher>> byTopic = new ArrayList<>();
-        byTopic.add(of(new Topic.Lock(lock)));
+        // All participants watch their group, and renew their places: that would be n² events.
+        if (change.cause() != LockChange.Cause.RENEWED || !PartitionLocks.isGroup(lock.value())) {
+            byTopic.add(of(new Topic.Lock(lock)));
+        }
         for (int length = 0; length <= lock.value().length() && !prefixes.isEmpty(); length++) {
             String prefix = lock.value().substring(0, length);
             if (prefixes.contains(prefix)) {
@@ -212,15 +219,11 @@ public final class Watches {
         }
     }
 
-    private Interest interest() {
-        return Interest.of(names, prefixes);
-    }
-
     private void sendInterestToAll() {
         if (closed) {
             return;
         }
-        sentInterest = interest();
+        sentInterest = Interest.of(names, prefixes);
         view.members().forEach(member -> send.accept(member.id(), watching()));
         next.ifPresent(Timers.Timer::cancel);
         // If there is no watcher left, the owners have just received an empty interest, and the

@@ -15,7 +15,7 @@ import java.util.function.Function;
 public record Diagnosis(
         Surveys surveys, LeaseHistory history, HistoryHandover handover, NestedWaits waits, Deadlocks deadlocks) {
     private static final List<String> STANDBY_PREFIXES =
-            List.of("election/", PartitionLocks.PREFIX, "carabiner.shards/");
+            List.of("election/", PartitionLocks.PREFIX, PartitionLocks.SHARD_PREFIX);
 
     /** Connects the parts. {@code read} queries the owner of a lock for its current state. */
     public static Diagnosis of(

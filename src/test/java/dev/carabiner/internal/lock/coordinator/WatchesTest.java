@@ -11,6 +11,8 @@ import dev.carabiner.internal.ports.ScriptedRegister.Mishap;
 import dev.carabiner.internal.protocol.Topic;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.Grant;
+import dev.carabiner.internal.values.LeaseId;
+import dev.carabiner.internal.values.LeaseKey;
 import dev.carabiner.internal.values.LockName;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -174,16 +176,16 @@ final class WatchesTest {
     }
 
     @Test
-    void start_ofMoreThan256_isAllLocks_andOnlyThoseWatchedAreTold() {
+    void start_ofMoreThan256_isAFewPrefixes_andSparesOtherLocks() {
         for (int i = 0; i < 300; i++) {
             watches("m2").start(watcher, new Topic.Lock(new LockName("other" + i)));
         }
         List<MemberMessage.Watching> told = told();
-        assertThat(told.get(told.size() - 1).interest()).isEqualTo(Interest.ALL);
-        assertThat(told).hasSize(257 * 3);
+        assertThat(told.get(told.size() - 1).interest().includes(new LockName("other299")))
+                .isTrue();
+        assertThat(told).hasSizeLessThan(265 * 3);
         cluster.hold("m1", "a");
-        assertThat(changes()).hasSize(1);
-        assertThat(heard).isEmpty();
+        assertThat(changes()).isEmpty();
         // The interest names single locks again once there are fewer of them.
         for (int i = 0; i < 100; i++) {
             watches("m2").stop(watcher, new Topic.Lock(new LockName("other" + i)));
@@ -191,6 +193,21 @@ final class WatchesTest {
         cluster.time.passMillis(2_000);
         told = told();
         assertThat(told.get(told.size() - 1).interest().names()).hasSize(200);
+    }
+
+    @Test
+    void renewal_ofAPlaceInAGroup_reachesOnlyWatchersOfAPrefix() {
+        LockName group = new LockName("carabiner.partitions/work/group");
+        LockChange renewal = new LockChange(
+                new LeaseKey(group, new LeaseId("a")), "", "me", new FencingToken(1), LockChange.Cause.RENEWED, true);
+        watches("m2").start(watcher, new Topic.Lock(group));
+
+        watches("m2").changed(renewal);
+        assertThat(heard).isEmpty();
+        watches("m2").start(watcher, ALL);
+        watches("m2").changed(renewal);
+
+        assertThat(heard).containsExactly("renewed a held");
     }
 
     @Test

@@ -31,9 +31,33 @@ final class InterestTest {
     }
 
     @Test
-    void of_moreThanTheBound_isAll() {
+    void of_moreThanTheBound_cutsNamesToPrefixes() {
+        List<LockName> groups = IntStream.range(0, 1_000)
+                .mapToObj(i -> new LockName("carabiner.partitions/work-" + i + "/group"))
+                .collect(Collectors.toList());
+        groups.add(A);
+
+        Interest cut = Interest.of(groups, List.of("p"));
+
+        assertThat(groups).allMatch(cut::includes);
+        assertThat(cut.includesAllWith("p")).isTrue();
+        assertThat(List.of(AB, new LockName("orders/1"), new LockName("carabiner.partitions/other/group")))
+                .noneMatch(cut::includes);
+    }
+
+    @Test
+    void of_namesThatDifferInASurrogatePair_keepsThePairsWhole() {
+        List<LockName> faces = IntStream.range(0, 300)
+                .mapToObj(i -> new LockName("a" + Character.toString(0x1F300 + i)))
+                .toList();
+
+        assertThat(Interest.of(faces, List.of()).prefixes()).containsExactly("a");
+    }
+
+    @Test
+    void of_tooManyToCut_isAll() {
         assertThat(Interest.of(names(255), List.of("p")).prefixes()).containsExactly("p");
-        assertThat(Interest.of(names(256), List.of("p"))).isEqualTo(Interest.ALL);
+        assertThat(Interest.of(names(10_000), List.of("p"))).isEqualTo(Interest.ALL);
         assertThat(Interest.of(names(1), List.of("p", ""))).isEqualTo(Interest.ALL);
     }
 
@@ -42,15 +66,5 @@ final class InterestTest {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Interest(names(256), new HashSet<>(List.of("p"))))
                 .withMessage("interest: 257 names and prefixes (expected: at most 256)");
-    }
-
-    @Test
-    void covers_whatNeedsNoNewWord() {
-        Interest one = Interest.of(List.of(A), List.of("p"));
-        assertThat(one.covers(Interest.of(List.of(A), List.of()))).isTrue();
-        assertThat(one.covers(Interest.of(List.of(AB), List.of()))).isFalse();
-        assertThat(one.covers(Interest.ALL)).isFalse();
-        assertThat(Interest.ALL.covers(one)).isTrue();
-        assertThat(Interest.NONE.covers(Interest.NONE)).isTrue();
     }
 }
