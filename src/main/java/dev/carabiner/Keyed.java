@@ -71,9 +71,8 @@ public final class Keyed {
      * if an application locked {@code orders/3} for another purpose, shard 3 of {@code orders}
      * would never run, or the application would wait for ever.
      */
-    private static final String SHARD_LOCK_PREFIX = "carabiner.shards/";
-
     private final Supplier<KeyedMessaging> messaging;
+
     private final LinkedLocks locks;
     private final Set<ShardLoops> shardGroups = ConcurrentHashMap.newKeySet();
 
@@ -224,16 +223,16 @@ public final class Keyed {
         KeyedMessaging joined = messaging.get();
         // Short waits: a member that no longer owns a shard soon stops waiting for its lease.
         LockOptions options = LockOptions.defaults().withTtl(ttl).waitingFor(HANDOVER_WAIT_LIMIT);
-        ShardLoops work = new ShardLoops(joined.context(), count, (shard, timers) -> {
+        ShardLoops work = new ShardLoops(joined.context(), locks.groups(), count, (shard, calls, timers) -> {
             String key = name + "/" + shard;
-            ShardLoop.Ports ports = new ShardLoop.Ports(locks::acquireForWork, () -> joined.owns(key), timers);
+            ShardLoop.Ports ports = new ShardLoop.Ports(locks::acquireForWork, () -> joined.owns(key), calls, timers);
             return new ShardLoop(lockOf(name, shard), shard, options, handler, ports);
         });
         shardGroups.add(work);
         Runnable unsubscribe = joined.onRingChange(work::reconcile);
         ShardAlarm alarm = new ShardAlarm(
                 IntStream.range(0, count).mapToObj(shard -> lockOf(name, shard)).toList(),
-                () -> locks.groups().heldNames(SHARD_LOCK_PREFIX + name + "/"),
+                () -> locks.groups().heldNames(PartitionLocks.SHARD_PREFIX + name + "/"),
                 shard -> joined.ownerName(name + "/" + shard).orElse("nobody"),
                 new ContextTimers(joined.context()));
         Contexts.run(joined.context(), alarm::begin, () -> {});
@@ -247,7 +246,7 @@ public final class Keyed {
     }
 
     private static String lockOf(String name, int shard) {
-        return SHARD_LOCK_PREFIX + name + "/" + shard;
+        return PartitionLocks.SHARD_PREFIX + name + "/" + shard;
     }
 
     /** Stops all shards on this member because it is leaving. Completes within 5 s. */

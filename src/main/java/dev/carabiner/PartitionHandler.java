@@ -5,7 +5,8 @@ import io.vertx.core.Future;
 /**
  * Runs the partitions that are assigned to one participant. Its methods run on the context on which
  * {@link Locks#partitions} was called. If a method throws, returns null or fails, the failure is
- * logged and the call is retried: six attempts in all, within about 3 s.
+ * logged and the call is retried: six attempts in all, within about 3 s. A slow start is not retried
+ * after 20 s. A call whose future has not completed after 30 s is logged.
  */
 public interface PartitionHandler {
     /**

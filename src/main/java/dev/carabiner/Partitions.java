@@ -30,6 +30,10 @@ public interface Partitions {
     /**
      * Leaves the participants, and stops the partitions that run here. Idempotent.
      *
+     * <p>The handler itself may wait for the future. So the future waits at most 1 s for the
+     * {@code start} or {@code stop} that calls this method directly. For any other caller, it waits
+     * at most 30 s for those that are in progress at the time of the call.
+     *
      * @return completes when all have stopped and their leases are released; it does not wait for those whose lease is lost
      */
     Future<Void> close();

@@ -16,7 +16,8 @@ public interface ShardWork {
      * the ring assigns to this member then run nowhere, unless another caller on this member takes
      * part. Further calls have no effect.
      *
-     * @return completes when all shards here have stopped
+     * @return completes when all shards here have stopped. The handler may wait for it, as for
+     *     {@link Partitions#close}
      */
     Future<Void> close();
 }

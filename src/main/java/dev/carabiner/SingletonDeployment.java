@@ -26,7 +26,8 @@ public interface SingletonDeployment {
      *
      * @return completes when the verticle has stopped and the release of its lease has ended. Never
      *     fails, and never completes if the verticle's {@code stop} method never completes. Called
-     *     from that method, it completes at once.
+     *     from that method, it completes at once. It waits at most 30 s for a {@code start} method
+     *     that is in progress, which may be the caller.
      */
     Future<Void> close();
 }

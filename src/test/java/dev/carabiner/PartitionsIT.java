@@ -143,6 +143,52 @@ final class PartitionsIT {
     }
 
     @Test
+    void blockingStart_thatWaitsForTheClose_returns_andAnotherGetsThePartition() throws Exception {
+        Promise<Partitions> own = Promise.promise();
+        Promise<Void> returned = Promise.promise();
+        own.complete(locks.blocking().partitions(name, 1, new BlockingPartitionHandler() {
+            @Override
+            public void start(int partition, BlockingLease lease) {
+                await(await(own.future()).close());
+                returned.tryComplete();
+            }
+
+            @Override
+            public void stop(int partition) {}
+        }));
+        awaitUntil("the start returns", Duration.ofSeconds(20), returned.future()::isComplete);
+
+        Partitions next = locks.partitions(name, 1, work);
+
+        awaitUntil("the next runs it", () -> next.running().size() == 1);
+        await(next.close());
+    }
+
+    @Test
+    void shardsStart_thatWaitsForTheClose_ends() {
+        Promise<ShardWork> own = Promise.promise();
+        Promise<Void> stopped = Promise.promise();
+        ShardHandler closing = new ShardHandler() {
+            @Override
+            public Future<Void> started(int shard, long token) {
+                return own.future().compose(ShardWork::close);
+            }
+
+            @Override
+            public Future<Void> stopped(int shard) {
+                stopped.tryComplete();
+                return Future.succeededFuture();
+            }
+        };
+        Vertx vertx = cluster.member(0).vertx();
+
+        vertx.runOnContext(now -> own.complete(cluster.member(0).keyed().shards(name, 64, closing)));
+
+        awaitUntil("a shard stops", Duration.ofSeconds(20), stopped.future()::isComplete);
+        await(own.future().compose(ShardWork::close));
+    }
+
+    @Test
     @SuppressWarnings("NullAway")
     void badInput_isNamedAndLeavesNothingHeld() {
         for (String bad : new String[] {null, "", "x".repeat(451), "a\nb", "entities/a"}) {

@@ -84,8 +84,8 @@ public final class BlockingClient implements AutoCloseable {
      * 10 s is lost, and left to expire. An interrupt does not end the wait, and the thread's
      * interrupt status stays set. May be called again.
      *
-     * <p>Called under {@code withLock}, {@code withLocks} or a held {@code asLock}, it returns at
-     * once, and the client closes when that work has ended.
+     * <p>Called under {@code withLock}, {@code withLocks} or a held {@code asLock}, or by a handler
+     * of partitions, it returns at once, and the client closes when that work has ended.
      */
     @Override
     public void close() {

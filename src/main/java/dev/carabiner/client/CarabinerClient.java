@@ -248,7 +248,8 @@ public final class CarabinerClient {
      * calls of this method return the outcome of the first.
      *
      * @return completes when the members have confirmed all this, or 3 s after the work has ended;
-     *     never fails. Called from inside {@code withLock}, it completes at once
+     *     never fails. Called from inside {@code withLock} or a handler of partitions, it completes
+     *     at once
      */
     public Future<Void> close() {
         if (closing.compareAndSet(false, true)) {

@@ -12,6 +12,7 @@ import dev.carabiner.PartitionHandler;
 import dev.carabiner.Partitions;
 import dev.carabiner.SingletonDeployment;
 import dev.carabiner.SingletonOptions;
+import dev.carabiner.internal.base.trouble.HandlerCalls;
 import dev.carabiner.internal.holder.blocking.LinkedBlockingLocks;
 import dev.carabiner.internal.holder.lease.AcquireSpan;
 import dev.carabiner.internal.holder.lease.Acquisition;
@@ -360,9 +361,9 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         return Future.join(all.stream().map(end).toList()).mapEmpty();
     }
 
-    /** Whether this thread runs work under a lease. {@link #close} waits for such work. */
+    /** Whether this thread runs work under a lease, or a handler of partitions. {@link #close} waits for such work. */
     public boolean isCalledByWork() {
-        return work.isRunningOnThisThread();
+        return work.isRunningOnThisThread() || HandlerCalls.isInsideOneOf(groups);
     }
 
     /** Completes when the work that the caller's verticle runs under {@link #withLock} has ended. */

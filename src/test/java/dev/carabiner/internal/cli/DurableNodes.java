@@ -90,6 +90,14 @@ final class DurableNodes implements AutoCloseable {
         return Integer.parseInt(at(0).raft().getString("leader").substring(1));
     }
 
+    Duration processorTime(int member) {
+        return Objects.requireNonNull(processes.get(member))
+                .process()
+                .info()
+                .totalCpuDuration()
+                .orElseThrow();
+    }
+
     HttpMember at(int member) {
         return new HttpMember("http://127.0.0.1:" + ports.get(COUNT + member));
     }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Times how 20 clients of three fresh member processes share 1,024 partitions. One client is a process, and is killed. */
+/** Times how clients of three fresh member processes share 1,024 partitions, and what they cost at rest. */
 class PartitionsCampaign {
     private static final int COUNT = 1_024;
     private static final int PARTICIPANTS = 20;
@@ -66,6 +66,44 @@ class PartitionsCampaign {
         } finally {
             await(vertx.close());
         }
+    }
+
+    @Test
+    @Timeout(600)
+    void twoHundredParticipants_becomeEven_andThenCostAMemberUnderAFifthOfACore(@TempDir Path folder) throws Exception {
+        Vertx vertx = Vertx.vertx();
+        try (DurableNodes nodes = new DurableNodes(folder)) {
+            nodes.start(0, 1, 2);
+            nodes.awaitWhole();
+            long began = System.nanoTime();
+            for (int i = 0; i < 200; i++) {
+                CarabinerClient client =
+                        await(CarabinerClient.connect(vertx, nodes.at(i % 3).url()));
+                group.add(client.locks().partitions("work", COUNT, work));
+            }
+            awaitUntil("even shares", Duration.ofMinutes(4), () -> RecordedPartitions.isEven(group, COUNT));
+            System.out.println("partitions: 200 are even after " + (System.nanoTime() - began) / 1_000_000 + " ms");
+            Thread.sleep(20_000); // The compilers are still busy.
+            int starts = work.starts();
+            long[] before = processorMillis(nodes);
+            Thread.sleep(30_000);
+            long[] after = processorMillis(nodes);
+            List<Double> cores = IntStream.range(0, 3)
+                    .mapToObj(i -> (after[i] - before[i]) / 30_000.0)
+                    .toList();
+            System.out.println("partitions: at rest the members use " + cores + " cores");
+            assertThat(cores).allMatch(used -> used < 0.2);
+            assertThat(work.starts()).isEqualTo(starts);
+            assertThat(work.overlaps()).isEmpty();
+        } finally {
+            await(vertx.close());
+        }
+    }
+
+    private static long[] processorMillis(DurableNodes nodes) {
+        return IntStream.range(0, 3)
+                .mapToLong(i -> nodes.processorTime(i).toMillis())
+                .toArray();
     }
 
     private void time(String change, int seconds, Runnable make) {

@@ -3,6 +3,7 @@ package dev.carabiner.internal.holder.blocking;
 import dev.carabiner.BlockingPartitionHandler;
 import dev.carabiner.Lease;
 import dev.carabiner.PartitionHandler;
+import dev.carabiner.internal.base.trouble.HandlerCalls;
 import dev.carabiner.internal.holder.lease.LinkedLease;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
 import io.vertx.core.Future;
@@ -46,14 +47,14 @@ final class ThreadedPartitions implements PartitionHandler {
 
     private static Future<Void> runOn(Executor threads, Call call) {
         Promise<Void> done = Promise.promise();
-        threads.execute(() -> {
+        threads.execute(HandlerCalls.continuing(() -> {
             try {
                 call.run();
                 done.complete();
             } catch (Throwable thrown) {
                 done.tryFail(thrown);
             }
-        });
+        }));
         return done.future();
     }
 }

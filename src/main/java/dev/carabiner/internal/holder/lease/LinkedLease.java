@@ -5,6 +5,7 @@ import dev.carabiner.Lease;
 import dev.carabiner.LockException;
 import dev.carabiner.internal.base.timing.Deadlines;
 import dev.carabiner.internal.ports.Timers;
+import dev.carabiner.internal.protocol.PartitionLocks;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.GrantId;
 import dev.carabiner.internal.values.LeaseKey;
@@ -334,7 +335,7 @@ public final class LinkedLease implements Lease, Holding {
 
     private void lose(Loss how, String reason) {
         if (stage == Stage.HELD) {
-            LOG.log(Level.WARNING, "lock {0} was lost while held: {1}", lock(), reason);
+            LOG.log(levelOfLoss(), "lock {0} was lost while held: {1}", lock(), reason);
             // A renewal without a response may have reached the service.
             lingers = how == Loss.EXPIRED;
             stop(Stage.LOST);
@@ -343,10 +344,15 @@ public final class LinkedLease implements Lease, Holding {
         }
     }
 
+    /** A holder may lose thousands of partitions or shards at once. Their runs report that, at a bounded rate. */
+    private Level levelOfLoss() {
+        return PartitionLocks.isOfOneRun(lock()) ? Level.DEBUG : Level.WARNING;
+    }
+
     /** Reports a loss while work may still run. The lease expires after its minimum hold. */
     public void abandon() {
         if (stage == Stage.HELD) {
-            LOG.log(Level.WARNING, "work under lock {0} did not end in time; its lease is left to expire", lock());
+            LOG.log(levelOfLoss(), "work under lock {0} did not end in time; its lease is left to expire", lock());
             lingers = true;
             Future<Void> prolonged =
                     minimumHold().map(MinimumHold::leaveToExpire).orElseGet(Future::succeededFuture);

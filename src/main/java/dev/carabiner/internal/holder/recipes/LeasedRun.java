@@ -4,14 +4,17 @@ import dev.carabiner.Lease;
 import dev.carabiner.PartitionHandler;
 import dev.carabiner.internal.base.timing.Backoff;
 import dev.carabiner.internal.base.timing.UserCode;
+import dev.carabiner.internal.base.trouble.HandlerCalls;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
+import java.util.OptionalInt;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts and stops one work shard or partition under one lease. It takes one step at a time, and
@@ -19,8 +22,11 @@ import java.util.function.Supplier;
  * work at once.
  */
 final class LeasedRun {
-    private static final System.Logger LOG = System.getLogger(LeasedRun.class.getName());
+
     private static final Duration FIRST_DELAY = Duration.ofMillis(100);
+
+    /** A start that fails slowly is not tried again after this time, if its attempts are limited. */
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(20);
 
     private final Ports ports;
     private final int number;
@@ -32,15 +38,23 @@ final class LeasedRun {
     private volatile Phase phase = Phase.STARTING;
     private boolean lost;
     private boolean starting;
+    private boolean startIsLate;
+    private Timers.Timer startTimer = () -> {};
     private Runnable afterStart = () -> {};
     private final Backoff backoff = backoff();
 
     /**
      * @param kind {@code shard} or {@code partition}, for the log
-     * @param attempts how often in a row a method of the handler may fail
+     * @param attempts how often in a row a method of the handler may fail; empty for no limit
      * @param context runs tasks on the context of the timers, from any thread
      */
-    record Ports(String kind, PartitionHandler handler, int attempts, Consumer<Runnable> context, Timers timers) {}
+    record Ports(
+            String kind,
+            PartitionHandler handler,
+            OptionalInt attempts,
+            HandlerCalls calls,
+            Consumer<Runnable> context,
+            Timers timers) {}
 
     enum Outcome {
         /** No part of the work is running. */
@@ -72,6 +86,9 @@ final class LeasedRun {
     /** Starts the work. The caller releases the lease when the returned future has completed. */
     Future<Outcome> begin(Future<?> loss) {
         loss.onComplete(now -> ports.context().accept(this::leaseLost));
+        if (ports.attempts().isPresent()) {
+            startTimer = ports.timers().after(START_TIMEOUT, () -> startIsLate = true);
+        }
         start();
         return ended.future();
     }
@@ -99,8 +116,12 @@ final class LeasedRun {
             end(Outcome.STOPPED);
             return;
         }
+        if (startIsLate) {
+            end(Outcome.NOT_STARTED);
+            return;
+        }
         starting = true;
-        attempt(() -> ports.handler().start(number, lease), outcome -> {
+        attempt("start", () -> ports.handler().start(number, lease), outcome -> {
             starting = false;
             if (phase != Phase.STARTING) {
                 afterStart.run(); // The lease was lost.
@@ -108,10 +129,11 @@ final class LeasedRun {
             }
             if (outcome.succeeded()) {
                 backoff.reset();
+                startTimer.cancel();
                 phase = Phase.RUNNING;
                 stopIfUnwanted();
             } else {
-                LOG.log(System.Logger.Level.WARNING, this + " did not start", outcome.cause());
+                warn("{} did not start", outcome.cause());
                 retry(this::start, Outcome.NOT_STARTED);
             }
         });
@@ -120,20 +142,22 @@ final class LeasedRun {
     private void leaseLost() {
         lost = true;
         if (phase == Phase.RUNNING || (phase == Phase.STARTING && starting)) {
-            LOG.log(System.Logger.Level.WARNING, "{0}: the lease is lost; stopping at once", this);
+            warn("{}: the lease is lost; stopping at once", null);
             backoff.reset();
             stop();
         } else if (phase == Phase.STARTING) {
             end(Outcome.STOPPED);
+        } else if (phase == Phase.STOPPING && lease.lost().isComplete()) {
+            warn("{}: the lease is lost, and its stop has not finished", null);
         }
     }
 
     private void stop() {
         phase = Phase.STOPPING;
         boolean overtaking = starting;
-        attempt(() -> ports.handler().stop(number), outcome -> {
+        attempt("stop", () -> ports.handler().stop(number), outcome -> {
             if (outcome.failed()) {
-                LOG.log(System.Logger.Level.WARNING, this + " did not stop", outcome.cause());
+                warn("{} did not stop", outcome.cause());
             }
             if (overtaking && (outcome.succeeded() || isLastAttempt())) {
                 stopOnceStarted();
@@ -158,12 +182,22 @@ final class LeasedRun {
         }
     }
 
-    private void attempt(Supplier<Future<Void>> call, Consumer<AsyncResult<Void>> next) {
-        UserCode.call("the handler", call).onComplete(outcome -> ports.context().accept(() -> next.accept(outcome)));
+    private void attempt(String method, Supplier<Future<Void>> call, Consumer<AsyncResult<Void>> next) {
+        HandlerCalls.Call begun = ports.calls().begin(toString(), method);
+        begun.run(() -> UserCode.<Void>call("the handler", call))
+                .onComplete(outcome -> ports.context().accept(() -> {
+                    begun.end();
+                    next.accept(outcome);
+                }));
+    }
+
+    private void warn(String text, @Nullable Throwable cause) {
+        ports.calls().log().warn(text, toString(), cause);
     }
 
     private boolean isLastAttempt() {
-        return backoff.failures() + 1 >= ports.attempts();
+        return (phase == Phase.STARTING && startIsLate)
+                || backoff.failures() + 1 >= ports.attempts().orElse(Integer.MAX_VALUE);
     }
 
     private void retry(Runnable step, Outcome otherwise) {
@@ -176,6 +210,7 @@ final class LeasedRun {
 
     private void end(Outcome outcome) {
         phase = Phase.ENDED;
+        startTimer.cancel();
         ended.complete(outcome);
     }
 

@@ -49,8 +49,14 @@ final class Participation {
 
     // Owned by the holder's context.
     private final PartitionShare share;
+    private final Probation probation;
+    private final VacancyAlarm alarm;
     private final Backoff backoff = new Backoff(Duration.ofMillis(50), Duration.ofSeconds(1));
     private List<Participant> group = List.of();
+
+    /** Those of the group that count for the quota. */
+    private List<Participant> counted = List.of();
+
     private Optional<LinkedLease> place = Optional.empty();
     /** Whether no partition of another count was held after the place was granted. */
     private boolean admitted;
@@ -74,12 +80,14 @@ final class Participation {
         void readGroup();
     }
 
-    Participation(HolderContext context, PartitionLocks locks, PartitionRuns runs, Ports ports) {
+    Participation(HolderContext context, PartitionLocks locks, Duration ttl, PartitionRuns runs, Ports ports) {
         this.context = context;
         this.locks = locks;
         this.runs = runs;
         this.ports = ports;
         this.share = new PartitionShare(locks.count());
+        this.probation = new Probation(ttl, context.nanoTime());
+        this.alarm = new VacancyAlarm(locks, runs.calls().log(), context.nanoTime());
     }
 
     Future<Void> ready() {
@@ -109,8 +117,12 @@ final class Participation {
 
     private void adaptShare() {
         rank().ifPresent(rank -> {
-            share.onGroupChanged(rank, group.size());
-            runs.retainAtMost(share.limit());
+            List<Participant> now = probation.counted(group, group.get(rank).token(), context.nanoTime());
+            if (!now.equals(counted)) {
+                counted = now;
+                share.onGroupChanged(rank, counted.size());
+                runs.retainAtMost(share.limit());
+            }
         });
     }
 
@@ -208,11 +220,21 @@ final class Participation {
                 return Future.succeededFuture(backoff.next());
             }
             List<Integer> free = freePartitions(names);
+            long now = context.nanoTime();
+            if (!admitted && !free.isEmpty() && rank().getAsInt() > 0) {
+                probation.beginToYield(now);
+            }
             admitted = true;
             warned = false;
             ready.tryComplete();
-            List<Integer> chosen = share.choose(free, runs.retained(), context.nanoTime());
+            adaptShare(); // A probation may have ended.
+
+            if (probation.yields(now)) {
+                return Future.succeededFuture(backoff.next());
+            }
+            List<Integer> chosen = share.choose(free, runs.retained(), runs.runsAny(), now);
             runs.retainAtMost(share.limit());
+            alarm.check(share.freeFor(VacancyAlarm.VACANCY_LIMIT, now), now);
             boolean idle = free.isEmpty() && runs.retained() >= share.quota();
             return chosen.isEmpty() ? Future.succeededFuture(idle ? POLL_INTERVAL : backoff.next()) : take(chosen, own);
         });
@@ -236,8 +258,9 @@ final class Participation {
     private Future<Duration> take(List<Integer> chosen, LinkedLease own) {
         Map<Integer, LinkedLease> taken = new LinkedHashMap<>();
         List<Future<LinkedLease>> tries = chosen.stream()
-                .map(partition ->
-                        onHolderContext(ports.take(partition)).onSuccess(lease -> taken.put(partition, lease)))
+                .map(partition -> onHolderContext(ports.take(partition))
+                        .onSuccess(lease -> taken.put(partition, lease))
+                        .onFailure(this::refused))
                 .toList();
         return Future.join(tries)
                 .transform(tried -> onHolderContext(own.renew()))
@@ -255,11 +278,20 @@ final class Participation {
                 });
     }
 
+    private void refused(Throwable failure) {
+        if (!ServiceErrors.is(ErrorCode.HELD, failure)) {
+            alarm.refused(String.valueOf(failure.getMessage()));
+        }
+    }
+
     private void run(int partition, LinkedLease lease) {
         lease.lostHere().onComplete(lost -> wake());
         runs.run(partition, lease).onSuccess(outcome -> {
             if (outcome != LeasedRun.Outcome.STOPPED) {
                 share.failed(partition, context.nanoTime());
+            }
+            if (outcome == LeasedRun.Outcome.NOT_STARTED && !runs.runsAny()) {
+                share.rest(context.nanoTime());
             }
             if (end.isPresent() || runs.retained() < share.limit()) {
                 wake();
@@ -268,6 +300,9 @@ final class Participation {
     }
 
     private void failed(LockException why) {
+        if (place.isEmpty() && ServiceErrors.is(ErrorCode.TOO_MANY, why)) {
+            alarm.placeRefused(String.valueOf(why.getMessage()), context.nanoTime());
+        }
         if (REFUSALS.stream().noneMatch(code -> ServiceErrors.is(code, why))) {
             return;
         }

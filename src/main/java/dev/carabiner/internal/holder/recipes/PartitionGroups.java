@@ -6,6 +6,7 @@ import dev.carabiner.Participant;
 import dev.carabiner.PartitionHandler;
 import dev.carabiner.Partitions;
 import dev.carabiner.Registration;
+import dev.carabiner.internal.base.trouble.HandlerCalls;
 import dev.carabiner.internal.holder.lease.HolderContext;
 import dev.carabiner.internal.holder.lease.LinkedLease;
 import dev.carabiner.internal.holder.lease.LockLink;
@@ -98,8 +99,8 @@ public final class PartitionGroups {
         Joined(PartitionLocks names, LockOptions options, PartitionHandler handler) {
             this.names = names;
             this.options = options;
-            this.runs = new PartitionRuns(context, handler);
-            this.participation = new Participation(context, names, runs, this);
+            this.runs = new PartitionRuns(context, new HandlerCalls(context, PartitionGroups.this), handler);
+            this.participation = new Participation(context, names, options.ttl(), runs, this);
             this.watch = new LeaderWatch(context, link, names.group(), LeaderWatch.Kind.GROUP, this::onGroupChanged);
         }
 
@@ -204,10 +205,13 @@ public final class PartitionGroups {
         @Override
         public Future<Void> close() {
             Promise<Void> promise = context.promise();
+            // The handler of entities is our own, and never waits for this.
+            Runnable watchCalls = names.isOfEntities() ? () -> {} : runs.calls().watchClose(promise::tryComplete);
             context.run(
                     () -> {
+                        watchCalls.run();
                         participation.close();
-                        participation.closed().onComplete(promise);
+                        participation.closed().onComplete(over -> promise.tryComplete());
                     },
                     promise::complete);
             return promise.future();

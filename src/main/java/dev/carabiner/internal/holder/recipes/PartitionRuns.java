@@ -3,6 +3,7 @@ package dev.carabiner.internal.holder.recipes;
 import dev.carabiner.Lease;
 import dev.carabiner.PartitionHandler;
 import dev.carabiner.internal.base.timing.UserCode;
+import dev.carabiner.internal.base.trouble.HandlerCalls;
 import dev.carabiner.internal.holder.lease.HolderContext;
 import dev.carabiner.internal.holder.lease.LinkedLease;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
@@ -13,6 +14,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,11 +35,12 @@ final class PartitionRuns {
     private record Run(LeasedRun work, LinkedLease lease) {}
 
     /** Must be called on the context on which the handler is to run. */
-    PartitionRuns(HolderContext context, PartitionHandler handler) {
+    PartitionRuns(HolderContext context, HandlerCalls calls, PartitionHandler handler) {
         this.ports = new LeasedRun.Ports(
                 "partition",
                 new OnCallerContext(context.here(Runnable::run), handler),
-                ATTEMPT_LIMIT,
+                OptionalInt.of(ATTEMPT_LIMIT),
+                calls,
                 context::run,
                 context);
     }
@@ -51,6 +54,15 @@ final class PartitionRuns {
             }
         });
         return Collections.unmodifiableSet(running);
+    }
+
+    HandlerCalls calls() {
+        return ports.calls();
+    }
+
+    /** Whether a partition has started, and is not given up. */
+    boolean runsAny() {
+        return retained.values().stream().anyMatch(LeasedRun::isRunning);
     }
 
     int retained() {
@@ -120,7 +132,8 @@ final class PartitionRuns {
 
         private Future<Void> call(String method, Supplier<Future<Void>> code) {
             Promise<Void> done = Promise.promise();
-            caller.accept(() -> UserCode.call(method, code).onComplete(done));
+            caller.accept(
+                    HandlerCalls.continuing(() -> UserCode.call(method, code).onComplete(done)));
             return done.future();
         }
     }

@@ -16,6 +16,9 @@ import java.util.Map;
  * <p>A participant's <b>quota</b> is an equal share, and the oldest participants get the remainder
  * of the division. So a join raises no quota and a leave lowers none, and no partition moves
  * between two participants that stay.
+ *
+ * <p>A participant <b>rests</b> if a start has failed and it runs nothing. It then takes only what
+ * the others have left free for long, so that a healthy one adopts the partitions first.
  */
 final class PartitionShare {
     /** How long a partition must be free before a participant adopts it, above its quota. */
@@ -31,6 +34,10 @@ final class PartitionShare {
     /** Spaces out the offers of adopted partitions to the others, who may have recovered. */
     private final Backoff offerBackoff = new Backoff(Duration.ofSeconds(30), Duration.ofMinutes(10));
 
+    /** As long as the pauses between offers, so that a participant that has recovered takes the next. */
+    private final Backoff restBackoff = new Backoff(Duration.ofSeconds(30), Duration.ofMinutes(5));
+
+    private long restEndNanos;
     private int rank;
     private int participants = 1;
     private int adopted;
@@ -62,8 +69,31 @@ final class PartitionShare {
         failedNanos.put(partition, nowNanos);
     }
 
-    /** Returns the free partitions that this participant should try, and adapts the limit. */
-    List<Integer> choose(List<Integer> free, int running, long nowNanos) {
+    /** Begins a rest, unless one is in progress. */
+    void rest(long nowNanos) {
+        if (!isResting(nowNanos)) {
+            restEndNanos = nowNanos + restBackoff.next().toNanos();
+        }
+    }
+
+    /** Returns the partitions that have been free for so long, as of the last choice. */
+    List<Integer> freeFor(Duration time, long nowNanos) {
+        return freeSinceNanos.keySet().stream()
+                .filter(partition -> isFreeFor(partition, time, nowNanos))
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * Returns the free partitions that this participant should try, and adapts the limit.
+     *
+     * @param running how many partitions it has, including those that are starting
+     * @param anyStarted whether one of them has started
+     */
+    List<Integer> choose(List<Integer> free, int running, boolean anyStarted, long nowNanos) {
+        if (anyStarted) {
+            restBackoff.reset();
+        }
         freeSinceNanos.keySet().retainAll(new HashSet<>(free));
         free.forEach(partition -> freeSinceNanos.putIfAbsent(partition, nowNanos));
         failedNanos.values().removeIf(since -> participants == 1 || nowNanos - since >= RETRY_DELAY.toNanos());
@@ -77,17 +107,32 @@ final class PartitionShare {
         List<Integer> candidates = new ArrayList<>(free);
         Collections.rotate(candidates, -rank * free.size() / participants);
         candidates.removeIf(failedNanos::containsKey);
+        if (participants > 1 && isResting(nowNanos)) {
+            candidates.removeIf(partition -> !isFreeFor(partition, RETRY_DELAY, nowNanos));
+        }
         if (running < quota()) {
             return first(candidates, quota() - running);
         }
-        candidates.removeIf(
-                partition -> nowNanos - freeSinceNanos.getOrDefault(partition, nowNanos) < ADOPTION_DELAY.toNanos());
-        List<Integer> chosen = first(candidates, (candidates.size() + participants - 1) / participants);
+        if (running > 0 && !anyStarted) {
+            return List.of(); // Its own starts may yet fail.
+        }
+        candidates.removeIf(partition -> !isFreeFor(partition, ADOPTION_DELAY, nowNanos));
+        // Each round may double what is adopted, in case few of many participants are healthy.
+        List<Integer> chosen =
+                first(candidates, Math.max(adopted, (candidates.size() + participants - 1) / participants));
         if (adopted == 0) {
             offerNanos = nowNanos + offerBackoff.peek().toNanos();
         }
         adopted += chosen.size();
         return chosen;
+    }
+
+    private boolean isResting(long nowNanos) {
+        return restBackoff.failures() > 0 && nowNanos - restEndNanos < 0;
+    }
+
+    private boolean isFreeFor(int partition, Duration time, long nowNanos) {
+        return nowNanos - freeSinceNanos.getOrDefault(partition, nowNanos) >= time.toNanos();
     }
 
     private static List<Integer> first(List<Integer> partitions, int most) {

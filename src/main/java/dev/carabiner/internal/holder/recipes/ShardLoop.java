@@ -6,11 +6,13 @@ import dev.carabiner.LockOptions;
 import dev.carabiner.PartitionHandler;
 import dev.carabiner.ShardHandler;
 import dev.carabiner.internal.base.timing.Backoff;
+import dev.carabiner.internal.base.trouble.HandlerCalls;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 
@@ -41,9 +43,14 @@ public final class ShardLoop {
      * The dependencies of a shard's loop.
      *
      * @param owned whether the ring assigns the shard to this member
+     * @param calls shared by all shards of the name
      * @param timers run tasks on the context of the shard, from whichever thread they are set
      */
-    public record Ports(BiFunction<String, LockOptions, Future<Lease>> acquire, BooleanSupplier owned, Timers timers) {}
+    public record Ports(
+            BiFunction<String, LockOptions, Future<Lease>> acquire,
+            BooleanSupplier owned,
+            HandlerCalls calls,
+            Timers timers) {}
 
     /** @param name the name of the shard's lock */
     public ShardLoop(String name, int shard, LockOptions options, ShardHandler handler, Ports ports) {
@@ -105,8 +112,8 @@ public final class ShardLoop {
 
     private void onGranted(Lease granted) {
         backoff.reset();
-        LeasedRun.Ports work =
-                new LeasedRun.Ports("shard", new Work(), Integer.MAX_VALUE, this::runOnContext, ports.timers());
+        LeasedRun.Ports work = new LeasedRun.Ports(
+                "shard", new Work(), OptionalInt.empty(), ports.calls(), this::runOnContext, ports.timers());
         LeasedRun begun = new LeasedRun(work, shard, granted, this::isWanted);
         run = Optional.of(begun);
         begun.begin(granted.lost()).onComplete(ended -> {

@@ -1,6 +1,7 @@
 package dev.carabiner.internal.holder.recipes;
 
 import dev.carabiner.ShardWork;
+import dev.carabiner.internal.base.trouble.HandlerCalls;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
@@ -13,23 +14,28 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Runs the loops of all work shards with one name on one member, on their handler's context. */
 public final class ShardLoops implements ShardWork, Closeable {
     private final Context context;
+    private final HandlerCalls calls;
     private final List<ShardLoop> loops;
     private final AtomicBoolean closing = new AtomicBoolean();
     private final Promise<Void> closed = Promise.promise();
 
-    /** @param loop creates the loop of a shard, given the timers of the handler's context */
-    public ShardLoops(Context context, int count, BiFunction<Integer, Timers, ShardLoop> loop) {
+    /** Creates the loop of a shard, with what all loops share. */
+    public interface Factory {
+        ShardLoop create(int shard, HandlerCalls calls, Timers timers);
+    }
+
+    public ShardLoops(Context context, PartitionGroups holder, int count, Factory loop) {
         this.context = context;
         Timers timers = new ContextTimers(context);
+        this.calls = new HandlerCalls(timers, holder);
         this.loops = IntStream.range(0, count)
-                .mapToObj(shard -> loop.apply(shard, timers))
+                .mapToObj(shard -> loop.create(shard, calls, timers))
                 .toList();
         Contexts.onUndeploy(context, this);
     }
@@ -53,6 +59,13 @@ public final class ShardLoops implements ShardWork, Closeable {
 
     @Override
     public Future<Void> close() {
+        Promise<Void> answer = Promise.promise();
+        Contexts.run(context, calls.watchClose(answer::tryComplete), () -> {});
+        closeAll().onComplete(over -> answer.tryComplete());
+        return answer.future();
+    }
+
+    private Future<Void> closeAll() {
         if (closing.compareAndSet(false, true)) {
             Contexts.forget(context, this);
             Contexts.run(
@@ -69,6 +82,6 @@ public final class ShardLoops implements ShardWork, Closeable {
 
     @Override
     public void close(Completable<Void> completion) {
-        close().onComplete(completion);
+        closeAll().onComplete(completion);
     }
 }

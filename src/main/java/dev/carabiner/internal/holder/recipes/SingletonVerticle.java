@@ -7,6 +7,7 @@ import dev.carabiner.SingletonDeployment;
 import dev.carabiner.SingletonOptions;
 import dev.carabiner.internal.base.timing.Backoff;
 import dev.carabiner.internal.base.timing.Deadlines;
+import dev.carabiner.internal.base.trouble.TroubleLog;
 import dev.carabiner.internal.holder.lease.Acquisition;
 import dev.carabiner.internal.holder.lease.HolderContext;
 import dev.carabiner.internal.holder.lease.HolderContext.CallingVerticle;
@@ -91,10 +92,21 @@ public final class SingletonVerticle implements SingletonDeployment {
                     closeHere();
                     // The verticle's own stop() cannot wait until the verticle has stopped.
                     boolean fromItsStop = stopping.isPresent() && stopping.equals(term.flatMap(now -> now.deployed));
-                    (fromItsStop ? Future.<Void>succeededFuture() : closed.future()).onComplete(promise);
+                    (fromItsStop ? Future.<Void>succeededFuture() : closed.future())
+                            .onComplete(over -> promise.tryComplete());
+                    term.filter(now -> now.starting).ifPresent(now -> completeIfStartHangs(now, promise));
                 },
                 promise::complete);
         return promise.future();
+    }
+
+    /** The verticle's start() may be the caller, and wait for the promise. Only time tells. */
+    private void completeIfStartHangs(Term started, Promise<Void> promise) {
+        Timers.Timer unused = context.after(TroubleLog.HUNG_TIMEOUT, () -> {
+            if (started.starting) {
+                promise.tryComplete();
+            }
+        });
     }
 
     /** Begins to close. This method and all below it run on the holder's context. */

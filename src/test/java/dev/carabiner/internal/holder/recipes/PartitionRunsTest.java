@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
 import dev.carabiner.PartitionHandler;
+import dev.carabiner.internal.base.trouble.HandlerCalls;
 import dev.carabiner.internal.holder.LinkedLocks;
 import dev.carabiner.internal.holder.ManualHolder;
 import dev.carabiner.internal.holder.lease.JsonLink;
@@ -36,7 +37,7 @@ final class PartitionRunsTest {
         Future<Lease> lease =
                 new LinkedLocks(holder, new JsonLink(this::grant), "me").acquire("work/0", LockOptions.defaults());
         holder.passMillis(10);
-        PartitionRuns runs = new PartitionRuns(holder, UNSTOPPABLE);
+        PartitionRuns runs = new PartitionRuns(holder, new HandlerCalls(holder, this), UNSTOPPABLE);
         Future<LeasedRun.Outcome> outcome = runs.run(0, (LinkedLease) lease.result());
         holder.passMillis(10);
 

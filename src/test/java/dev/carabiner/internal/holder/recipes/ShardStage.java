@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.LockOptions;
 import dev.carabiner.ShardHandler;
+import dev.carabiner.internal.base.trouble.HandlerCalls;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -41,7 +42,12 @@ final class ShardStage {
         Part(String member) {
             this.member = member;
             this.loop = new ShardLoop(
-                    NAME, 3, LockOptions.defaults(), this, new ShardLoop.Ports(locks::acquire, () -> owner, this));
+                    NAME,
+                    3,
+                    LockOptions.defaults(),
+                    this,
+                    new ShardLoop.Ports(
+                            locks::acquire, () -> owner, new HandlerCalls((delay, task) -> () -> {}, this), this));
         }
 
         void owns(boolean now) {
