@@ -42,7 +42,9 @@ public interface Entities {
     /**
      * Stops hosting; sending stays possible. Hosting also ends with the verticle or the member.
      *
-     * @return completes when the instances here are closed and their leases are released or lost
+     * @return completes when the instances here are closed and their leases are released or lost.
+     *     An instance may wait for it. So it waits only 1 s if an instance calls this method on its
+     *     own context, and only 30 s if an instance that is busy now is still busy then
      */
     Future<Void> close();
 }

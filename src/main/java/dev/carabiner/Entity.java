@@ -11,8 +11,8 @@ public interface Entity {
     /**
      * Handles a message. Two entities that wait for each other's replies both time out.
      *
-     * @return the reply. A failure reaches the sender with the reason {@code HANDLER}, and the
-     *     instance stays loaded. To set headers, a codec or a failure code, call
+     * @return the reply. A failure reaches the sender with the reason {@code HANDLER} and is logged,
+     *     and the instance stays loaded. To set headers, a codec or a failure code, call
      *     {@link KeyedMessage#reply} or {@link KeyedMessage#fail} before the future completes; the
      *     future's result is then ignored.
      */

@@ -11,7 +11,8 @@ import java.time.Duration;
  *     served for about this long
  * @param idleTime an instance is closed after this time without a message
  * @param maxInstances the maximum number of instances on this member, at least 1. Beyond it, the
- *     instance that has been idle for longest is closed
+ *     instance that has been idle for longest is closed. Entities that wait for other entities
+ *     may raise the number to twice as many, plus 32
  * @param maxWaiting how many messages may wait at this host, and at each context that sends from
  *     this member, 1 to 100,000
  */

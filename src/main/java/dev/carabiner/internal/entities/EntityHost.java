@@ -9,9 +9,9 @@ import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Runs the entities of one name, for the partitions that fall to this member. Owned by one context. */
 public final class EntityHost implements PartitionHandler {
@@ -20,10 +20,18 @@ public final class EntityHost implements PartitionHandler {
     private final Map<Integer, HostedPartition> partitions = new HashMap<>();
     private long lastOpening;
 
-    /** What a host needs. {@code context} runs tasks on its context, from any thread. */
+    /**
+     * What a host needs.
+     *
+     * @param context runs tasks on its context, from any thread
+     * @param whileBlocked is called repeatedly while steps keep a partition from stopping, with a
+     *     test for the keys that this host does not have
+     */
     public record Ports(
             BiFunction<String, Lease, Future<? extends Entity>> factory,
             Consumer<Runnable> context,
+            Step.Runner steps,
+            Consumer<Predicate<String>> whileBlocked,
             Timers timers,
             Ticker ticker) {}
 
@@ -35,7 +43,9 @@ public final class EntityHost implements PartitionHandler {
 
     @Override
     public Future<Void> start(int number, Lease lease) {
-        HostedPartition partition = new HostedPartition(lease, pool, () -> ++lastOpening);
+        HostedPartition partition = new HostedPartition(lease, pool, () -> ++lastOpening, () -> pool.ports
+                .whileBlocked()
+                .accept(this::isElsewhere));
         partitions.put(number, partition);
         lease.lost().onComplete(lost -> pool.ports.context().accept(partition::checkLease));
         return Future.succeededFuture();
@@ -49,19 +59,33 @@ public final class EntityHost implements PartitionHandler {
                 : partition.stop().onComplete(stopped -> partitions.remove(number, partition));
     }
 
-    public Openings openings() {
-        Map<Integer, Long> open = new HashMap<>();
+    /** Whether an entity of this host takes the step. May be called from any thread. */
+    public boolean runs(Step step) {
+        return step.isIn(pool.rooms);
+    }
+
+    public boolean hasHungStep() {
+        return pool.hasHungStep();
+    }
+
+    public Openings openings(boolean forThisMember) {
+        Map<Integer, Openings.Opening> open = new HashMap<>();
         new HashMap<>(partitions)
-                .forEach((number, partition) -> partition.opening().ifPresent(opening -> open.put(number, opening)));
+                .forEach((number, partition) ->
+                        partition.opening(forThisMember).ifPresent(opening -> open.put(number, opening)));
         return new Openings(count, open);
     }
 
     public void offer(EntityMessage message) {
         HostedPartition partition = partitions.get(Openings.partitionOf(message.key(), count));
-        if (partition != null && partition.opening().equals(OptionalLong.of(message.opening()))) {
+        if (partition != null && partition.takes(message.opening())) {
             partition.offer(message);
         } else {
             message.fail(EntityMessage.Failure.MOVED, "its partition has moved");
         }
+    }
+
+    private boolean isElsewhere(String key) {
+        return !partitions.containsKey(Openings.partitionOf(key, count));
     }
 }

@@ -2,11 +2,16 @@ package dev.carabiner.internal.entities;
 
 import dev.carabiner.Entity;
 import dev.carabiner.internal.base.timing.UserCode;
+import dev.carabiner.internal.base.trouble.TroubleLog;
+import dev.carabiner.internal.protocol.BadRequests;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * message, close. Owned by the host's context.
  */
 final class EntityInstance {
-    private static final System.Logger LOG = System.getLogger(EntityInstance.class.getName());
 
     private final HostedPartition partition;
     private final InstancePool pool;
@@ -24,7 +28,12 @@ final class EntityInstance {
 
     private @Nullable Entity entity;
     private @Nullable EntityMessage handling;
-    private boolean hasRoom;
+    private @Nullable Step step;
+    private Rooms.Room room = Rooms.Room.NONE;
+
+    /** That of the deepest message since the instance was idle. Such a message waits for each step. */
+    private int depth;
+
     private boolean evicted;
     /** Whether a step is in progress, or is about to be taken. */
     private boolean busy;
@@ -38,8 +47,9 @@ final class EntityInstance {
     }
 
     void offer(EntityMessage message) {
+        depth = Math.max(depth, Math.min(message.depth(), Step.DEPTH_LIMIT));
         if (!busy && entity != null) {
-            beginStep();
+            becomeBusy();
             handle(entity, message);
             return;
         }
@@ -53,13 +63,13 @@ final class EntityInstance {
     /** Runs the next step as a separate task, so user code never runs in the middle of a change. */
     void wake() {
         if (!busy) {
-            beginStep();
-            pool.ports.context().accept(this::step);
+            becomeBusy();
+            pool.ports.context().accept(this::next);
         }
     }
 
-    void gotRoom() {
-        hasRoom = true;
+    void gotRoom(Rooms.Room given) {
+        room = given;
         wake();
     }
 
@@ -88,28 +98,47 @@ final class EntityInstance {
         }
     }
 
+    /** Returns the step that is in progress. */
+    Optional<Step> step() {
+        return Optional.ofNullable(step);
+    }
+
+    boolean isHung(long nowNanos) {
+        return step != null && nowNanos - step.beganNanos >= TroubleLog.HUNG_TIMEOUT.toNanos();
+    }
+
+    void reportHung() {
+        if (step != null && step.markReported()) {
+            warn("an entity has not finished its " + step.method + " after 30 s", null);
+        }
+    }
+
+    private void warn(String what, @Nullable Throwable cause) {
+        String subject = partition.lease.lock() + ", key \"" + BadRequests.printable(key) + '"';
+        pool.log.warn(what + ", in partition {}", subject, cause);
+    }
+
     private void taken(Deque<EntityMessage> from, int messages) {
         mailbox = from.isEmpty() ? null : from;
         pool.taken(this, messages, from.size());
     }
 
-    private void beginStep() {
+    private void becomeBusy() {
         busy = true;
-        pool.busy(this);
-        partition.busy(this);
+        pool.rooms.busy(this);
     }
 
-    private void step() {
+    private void next() {
         partition.checkLease();
         Entity loaded = entity;
         Deque<EntityMessage> waiting = mailbox;
-        if (loaded != null && (evicted || partition.isEnding())) {
+        if (loaded != null && (evicted || partition.isEnding() || (waiting == null && room == Rooms.Room.LENT))) {
             close(loaded);
         } else if (loaded != null && waiting != null) {
-            EntityMessage next = waiting.remove();
+            EntityMessage first = waiting.remove();
             taken(waiting, 1);
-            handle(loaded, next);
-        } else if (waiting != null && hasRoom) {
+            handle(loaded, first);
+        } else if (waiting != null && room != Rooms.Room.NONE) {
             load();
         } else {
             rest();
@@ -118,85 +147,96 @@ final class EntityInstance {
 
     private void rest() {
         busy = false;
-        partition.rests(this);
         if (entity != null) {
-            pool.idle(this);
+            // The close for a stop keeps the depth, so that its calls admit no shallower ones.
+            depth = partition.isStopping() ? depth : 0;
+            idleSinceNanos = pool.ports.ticker().nanoTime();
+            pool.rooms.idle(this);
         } else if (mailbox != null) {
-            pool.askForRoom(this);
+            pool.rooms.ask(this, depth);
         } else {
             leaveRoom();
             partition.remove(key);
         }
-        partition.stepEnded(this);
     }
 
-    private void endStep() {
-        if (mailbox == null && !partition.isEnding()) {
+    private void goOn() {
+        if (mailbox == null && room != Rooms.Room.LENT && !partition.isEnding()) {
             rest();
         } else {
-            pool.ports.context().accept(this::step);
-            partition.stepEnded(this);
+            pool.ports.context().accept(this::next);
         }
     }
 
     private void load() {
-        Future<Entity> loading =
-                UserCode.call("the factory", () -> pool.ports.factory().apply(key, partition.lease));
-        after(loading, () -> {
+        Supplier<Future<Entity>> factory =
+                () -> UserCode.call("the factory", () -> pool.ports.factory().apply(key, partition.lease));
+        takeStep("load", factory, loading -> {
             entity = loading.result();
             if (entity == null) {
                 Object cause = loading.failed() ? loading.cause() : "the factory gave null (expected: an Entity)";
+                warn("an entity did not load", loading.cause());
                 failWaiting(all -> true, EntityMessage.Failure.REFUSED, "the entity did not load: " + cause);
             }
-            endStep();
         });
     }
 
     private void handle(Entity loaded, EntityMessage message) {
         if (pool.ports.ticker().nanoTime() - message.deadlineNanos() >= 0) {
             message.fail(EntityMessage.Failure.REFUSED, InstancePool.EXPIRED);
-            endStep();
+            goOn();
             return;
         }
         handling = message;
-        Future<?> outcome = message.deliverTo(loaded);
-        after(outcome, () -> {
+        takeStep("handle", () -> message.deliverTo(loaded), outcome -> {
+            if (outcome.failed()) {
+                warn("an entity failed to handle a message", outcome.cause());
+            }
             partition.checkLease();
             if (handling != null) {
                 handling = null;
                 message.answer(outcome);
             }
-            endStep();
         });
     }
 
     private void close(Entity loaded) {
-        Future<Object> closing = UserCode.call("close", loaded::close);
-        after(closing, () -> {
+        takeStep("close", () -> UserCode.<Object>call("close", loaded::close), closing -> {
             if (closing.failed()) {
-                LOG.log(
-                        System.Logger.Level.WARNING,
-                        "an entity did not close, in partition " + partition.lease.lock(),
-                        closing.cause());
+                warn("an entity did not close", closing.cause());
+            }
+            if (partition.isEnding()) {
+                pool.closedForStopNanos = pool.ports.ticker().nanoTime();
             }
             entity = null;
             evicted = false;
             leaveRoom();
-            endStep();
         });
     }
 
     private void leaveRoom() {
-        boolean had = hasRoom;
-        hasRoom = false;
-        pool.left(this, had ? 1 : 0);
+        Rooms.Room had = room;
+        room = Rooms.Room.NONE;
+        pool.rooms.left(this, had);
     }
 
-    private void after(Future<?> call, Runnable next) {
-        if (call.isComplete()) {
-            next.run();
+    /** Runs code of the entity, passes on its outcome, and goes on with the next step. */
+    private <T> void takeStep(String method, Supplier<Future<T>> code, Consumer<Future<T>> then) {
+        Step begun = new Step(method, depth, pool.ports.ticker().nanoTime(), pool.rooms);
+        step = begun;
+        pool.stepBegan(this);
+        Future<T> outcome = pool.ports.steps().run(begun, code);
+        Runnable end = () -> {
+            step = null;
+            begun.end();
+            pool.stepEnded(this);
+            then.accept(outcome);
+            goOn();
+        };
+        if (outcome.isComplete()) {
+            end.run();
         } else {
-            call.onComplete(done -> pool.ports.context().accept(next));
+            outcome.onComplete(done -> pool.ports.context().accept(end));
         }
     }
 }

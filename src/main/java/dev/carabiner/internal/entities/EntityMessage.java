@@ -20,11 +20,14 @@ public interface EntityMessage {
 
     long opening();
 
+    /** How many steps lie between an outside caller and this message; 0 if no step has sent it. */
+    int depth();
+
     /** When the sender stops waiting, by the host's clock. */
     long deadlineNanos();
 
-    /** Calls the entity. Never throws. */
-    Future<?> deliverTo(Entity entity);
+    /** Calls the entity, on the context of its step. Never throws. */
+    Future<Object> deliverTo(Entity entity);
 
     void answer(AsyncResult<?> outcome);
 

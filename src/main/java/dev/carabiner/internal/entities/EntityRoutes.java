@@ -29,7 +29,11 @@ final class EntityRoutes {
     private long ringVersion;
     private boolean searching;
 
-    record Route(String memberId, long opening) {}
+    record Route(String memberId, Openings.Opening opening) {
+        boolean admits(int depth) {
+            return depth >= opening.leastDepth();
+        }
+    }
 
     EntityRoutes(EntitySender.Ports ports, BooleanSupplier needed, Runnable learned) {
         this.ports = ports;

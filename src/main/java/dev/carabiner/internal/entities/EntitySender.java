@@ -5,16 +5,17 @@ import dev.carabiner.internal.ports.Ticker;
 import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * Sends the messages of one context to the entities of one name. All messages of a key that are in
  * flight take the same route. When that changes, the later ones wait here until the earlier ones
  * are settled, and those that came back go first. Owned by that context.
+ *
+ * <p>A stopping partition may take only calls of steps. Such a call takes the earlier messages of its
+ * key along, so the order holds between a verticle and the steps of its entities.
  */
 public final class EntitySender {
     /** How many messages may be unsettled, whether they wait or not. */
@@ -31,6 +35,7 @@ public final class EntitySender {
     private final EntityRoutes routes;
     private final Map<String, KeyQueue> queues = new HashMap<>();
     private final Set<KeyQueue> withoutRoute = new LinkedHashSet<>();
+    private final Set<Call> waitingCallsOfSteps = new LinkedHashSet<>();
     private long lastNumber;
     private int open;
     private int waiting;
@@ -67,12 +72,15 @@ public final class EntitySender {
 
         long timeoutMillis();
 
+        /** The step of an entity that sends the message, if any. */
+        Optional<Step> step();
+
         /**
          * Sends the message once. Messages to one member arrive in order.
          *
          * @return completes later, on the sender's context and within the time-out; never fails
          */
-        Future<Fate> sendTo(String memberId, long opening, long timeoutMillis);
+        Future<Fate> sendTo(String memberId, long opening, int depth, long timeoutMillis);
 
         /** Tells the caller that the message was not delivered. */
         void refuse(String why);
@@ -82,12 +90,14 @@ public final class EntitySender {
         final Outgoing message;
         final long number;
         final long sinceNanos;
+        final int depth;
         Timers.Timer timer = () -> {};
 
         Call(Outgoing message, long number, long sinceNanos) {
             this.message = message;
             this.number = number;
             this.sinceNanos = sinceNanos;
+            this.depth = message.step().map(Step::callDepth).orElse(0);
         }
     }
 
@@ -115,7 +125,10 @@ public final class EntitySender {
     public void submit(Outgoing message, int maxWaiting) {
         KeyQueue known = queues.get(message.key());
         EntityRoutes.Route route = routes.of(message.key());
-        boolean goes = route != null && (known == null || (known.waiting.isEmpty() && route.equals(known.route)));
+        Call call = new Call(message, ++lastNumber, ports.ticker().nanoTime());
+        boolean goes = route != null
+                && route.admits(call.depth)
+                && (known == null || (known.waiting.isEmpty() && route.equals(known.route)));
         if (open >= OPEN_LIMIT) {
             message.refuse("messages in flight: " + open + " (expected: fewer; wait for some to complete)");
             return;
@@ -126,7 +139,7 @@ public final class EntitySender {
         }
         open++;
         KeyQueue queue = queues.computeIfAbsent(message.key(), KeyQueue::new);
-        Call call = new Call(message, ++lastNumber, ports.ticker().nanoTime());
+        message.step().ifPresent(step -> step.callBegan(call.sinceNanos));
         if (goes) {
             send(queue, call, Objects.requireNonNull(route), message.timeoutMillis());
         } else {
@@ -135,23 +148,34 @@ public final class EntitySender {
         }
     }
 
+    /** Refuses the waiting calls of steps to these keys, because no host is left for them. */
+    public void refuseCallsOfSteps(Predicate<String> keys) {
+        refuseWaiting(
+                waitingCallsOfSteps.stream()
+                        .filter(call -> keys.test(call.message.key()))
+                        .toList(),
+                "the last host of these entities is closing");
+    }
+
     private void send(KeyQueue queue, Call call, EntityRoutes.Route route, long timeoutMillis) {
         queue.route = route;
         queue.sent++;
-        call.message.sendTo(route.memberId(), route.opening(), timeoutMillis).onSuccess(fate -> {
-            queue.sent--;
-            if (fate == Fate.RETURNED || fate == Fate.UNKNOWN) {
-                routes.forget(queue.key, route);
-            }
-            if (fate != Fate.RETURNED) {
-                open--;
-                queue.delivered = Math.max(queue.delivered, fate == Fate.REFUSED ? 0 : call.number);
-            } else {
+        call.message
+                .sendTo(route.memberId(), route.opening().number(), call.depth, timeoutMillis)
+                .onSuccess(fate -> {
+                    queue.sent--;
+                    if (fate == Fate.RETURNED || fate == Fate.UNKNOWN) {
+                        routes.forget(queue.key, route);
+                    }
+                    if (fate != Fate.RETURNED) {
+                        settle(call);
+                        queue.delivered = Math.max(queue.delivered, fate == Fate.REFUSED ? 0 : call.number);
+                    } else {
 
-                park(queue, call);
-            }
-            flush(queue);
-        });
+                        park(queue, call);
+                    }
+                    flush(queue);
+                });
     }
 
     private long leftMillis(Call call) {
@@ -160,7 +184,10 @@ public final class EntitySender {
 
     private void park(KeyQueue queue, Call call) {
         if (waiting++ == 0) {
-            leaving = ports.whenLeft().apply(this::refuseWaiting);
+            leaving = ports.whenLeft().apply(this::refuseAllWaiting);
+        }
+        if (call.depth > 0) {
+            waitingCallsOfSteps.add(call);
         }
         queue.waiting.put(call.number, call);
         call.timer = ports.timers().after(Duration.ofMillis(leftMillis(call)), () -> {
@@ -173,14 +200,23 @@ public final class EntitySender {
         });
     }
 
-    private void refuseWaiting() {
-        List<Call> all = new ArrayList<>();
-        for (KeyQueue queue : List.copyOf(queues.values())) {
-            all.addAll(queue.waiting.values());
-            List.copyOf(queue.waiting.values()).forEach(call -> unpark(queue, call));
-            flush(queue);
+    private void refuseAllWaiting() {
+        refuseWaiting(
+                queues.values().stream()
+                        .flatMap(queue -> queue.waiting.values().stream())
+                        .toList(),
+                "this member has left the cluster");
+    }
+
+    private void refuseWaiting(List<Call> calls, String why) {
+        Set<KeyQueue> changed = new LinkedHashSet<>();
+        for (Call call : calls) {
+            KeyQueue queue = Objects.requireNonNull(queues.get(call.message.key()));
+            unpark(queue, call);
+            changed.add(queue);
         }
-        all.forEach(call -> refuse(call, "this member has left the cluster"));
+        changed.forEach(this::flush);
+        calls.forEach(call -> refuse(call, why));
     }
 
     private void unpark(KeyQueue queue, Call call) {
@@ -188,11 +224,17 @@ public final class EntitySender {
             leaving.cancel();
         }
         queue.waiting.remove(call.number);
+        waitingCallsOfSteps.remove(call);
         call.timer.cancel();
     }
 
-    private void refuse(Call call, String why) {
+    private void settle(Call call) {
         open--;
+        call.message.step().ifPresent(Step::callEnded);
+    }
+
+    private void refuse(Call call, String why) {
+        settle(call);
         call.message.refuse(why);
     }
 
@@ -202,12 +244,14 @@ public final class EntitySender {
         }
         if (!queue.waiting.isEmpty()) {
             EntityRoutes.Route route = routes.of(queue.key);
-            if (route == null) {
-                withoutRoute.add(queue);
-                routes.search();
-                return;
+            if (route != null) {
+                admitted(queue, route).forEach(call -> resume(queue, call, route));
             }
-            List.copyOf(queue.waiting.values()).forEach(call -> resume(queue, call, route));
+        }
+        if (queue.sent == 0 && !queue.waiting.isEmpty()) {
+            withoutRoute.add(queue);
+            routes.search();
+            return;
         }
         if (!withoutRoute.isEmpty()) {
             withoutRoute.remove(queue);
@@ -215,6 +259,16 @@ public final class EntitySender {
         if (queue.sent == 0) {
             queues.remove(queue.key, queue);
         }
+    }
+
+    /** Returns the waiting messages up to the last one that the route admits. */
+    private static List<Call> admitted(KeyQueue queue, EntityRoutes.Route route) {
+        return queue.waiting.descendingMap().values().stream()
+                .filter(call -> route.admits(call.depth))
+                .findFirst()
+                .map(last ->
+                        List.copyOf(queue.waiting.headMap(last.number, true).values()))
+                .orElse(List.of());
     }
 
     private void resume(KeyQueue queue, Call call, EntityRoutes.Route route) {

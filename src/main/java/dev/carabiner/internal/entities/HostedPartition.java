@@ -6,61 +6,61 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.OptionalLong;
-import java.util.Set;
+import java.util.Optional;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The instances of one partition, under one lease. Owned by the host's context.
  *
- * <p>To stop, it pauses: it takes no more messages, waits for the steps in progress, and closes all
- * instances. But a step may hang, or wait for a message to another key of this very partition. So
- * it prefers a moment at which no step runs. If a pause is long, it opens again until those steps
- * have ended.
+ * <p>To stop, it sends back the messages that wait, takes no more, and closes each instance when
+ * its step has ended. But a step may wait for a message to another key of this very partition, or
+ * hang. {@link Admission} decides which messages get in meanwhile.
  */
 final class HostedPartition {
-    /** Well below the default time-out of the messages that wait meanwhile. */
-    private static final long PATIENCE_LIMIT_NANOS = 15_000_000_000L;
+    private static final Duration TICK_INTERVAL = Duration.ofMillis(50);
 
-    /** How long the partition waits for a quiet moment, and at least for the end of a pause. */
-    private static final Duration PAUSE_DELAY = Duration.ofMillis(250);
+    /** Closes count as advancing if one has ended within this time. */
+    private static final long ADVANCE_NANOS = Duration.ofSeconds(1).toNanos();
 
     final Lease lease;
     private final InstancePool pool;
     private final LongSupplier openings;
+    private final Runnable whileBlocked;
     private final Map<String, EntityInstance> instances = new HashMap<>();
-    private final Set<EntityInstance> busy = new HashSet<>();
-    /** Those whose steps have kept the partition from stopping. */
-    private final Set<EntityInstance> slow = new HashSet<>();
-
     private final Promise<Void> stopped = Promise.promise();
-    private Phase phase = Phase.OPEN;
     private long opening;
-    private long patienceNanos;
-    private long reopenedNanos;
-    private boolean stopping;
-    private Timers.Timer timer = () -> {};
+    private boolean lost;
 
-    private enum Phase {
-        OPEN,
-        PAUSED,
-        CLOSING,
-        LOST
-    }
+    /** Null until the partition begins to stop. */
+    private @Nullable Admission admission;
 
-    HostedPartition(Lease lease, InstancePool pool, LongSupplier openings) {
+    /** @param whileBlocked runs repeatedly while steps keep the partition from stopping */
+    HostedPartition(Lease lease, InstancePool pool, LongSupplier openings, Runnable whileBlocked) {
         this.lease = lease;
         this.pool = pool;
         this.openings = openings;
+        this.whileBlocked = whileBlocked;
         this.opening = openings.getAsLong();
     }
 
     /** Empty while the partition takes no messages. */
-    OptionalLong opening() {
+    Optional<Openings.Opening> opening(boolean forThisMember) {
         checkLease();
-        return phase == Phase.OPEN ? OptionalLong.of(opening) : OptionalLong.empty();
+        return isEnding()
+                ? Optional.empty()
+                : Optional.of(
+                        new Openings.Opening(opening, admission == null ? 0 : admission.leastDepth(forThisMember)));
+    }
+
+    /**
+     * Whether the partition takes a message that names this opening. Only senders check the depth,
+     * because a call takes the earlier messages of its sender and key along.
+     */
+    boolean takes(long named) {
+        checkLease();
+        return named == opening && !isEnding();
     }
 
     void offer(EntityMessage message) {
@@ -72,94 +72,75 @@ final class HostedPartition {
     /** Completes when all instances are closed, or the lease is lost. */
     Future<Void> stop() {
         checkLease();
-        if (!stopping) {
-            stopping = true;
-            after(PAUSE_DELAY, this::pause);
-            goOn();
+        if (admission == null) {
+            admission = new Admission(pool.ports.ticker().nanoTime());
+            endOpening();
+            tick(admission);
         }
         return stopped.future();
     }
 
     /** Ends the partition for good if its lease is not held. The news of that may still be on its way. */
     void checkLease() {
-        if (phase != Phase.LOST && !lease.isHeld()) {
-            phase = Phase.LOST;
+        if (!lost && !lease.isHeld()) {
+            lost = true;
             instances.values().forEach(EntityInstance::leaseLost);
-            sendBack();
-            instances.values().forEach(EntityInstance::wake);
+            endOpening();
             stopped.tryComplete();
-            goOn();
+            finishIfEmpty();
         }
     }
 
+    boolean isStopping() {
+        return admission != null;
+    }
+
+    /** Whether the partition takes no messages, and its instances are to be closed. */
     boolean isEnding() {
-        return phase == Phase.CLOSING || phase == Phase.LOST;
-    }
-
-    void busy(EntityInstance instance) {
-        busy.add(instance);
-    }
-
-    void rests(EntityInstance instance) {
-        busy.remove(instance);
+        return lost || (admission != null && (!admission.isOpen() || instances.isEmpty()));
     }
 
     void remove(String key) {
         instances.remove(key);
+        finishIfEmpty();
     }
 
-    void stepEnded(EntityInstance instance) {
-        if (!slow.isEmpty() && slow.remove(instance) && slow.isEmpty()) {
-            patienceNanos = Math.min(PATIENCE_LIMIT_NANOS, (pool.ports.ticker().nanoTime() - reopenedNanos) * 3 / 2);
-            after(PAUSE_DELAY, this::pause);
+    private void tick(Admission stopping) {
+        finishIfEmpty();
+        if (stopped.future().isComplete()) {
+            return;
         }
-        goOn();
-    }
-
-    private void pause() {
-        if (phase == Phase.OPEN) {
-            phase = Phase.PAUSED;
-            after(PAUSE_DELAY.plusNanos(patienceNanos), this::reopen);
-            sendBack();
-            goOn();
-        }
-    }
-
-    private void reopen() {
-        if (!stopped.future().isComplete()) {
-            phase = Phase.OPEN;
-            opening = openings.getAsLong();
-            slow.addAll(busy);
-            reopenedNanos = pool.ports.ticker().nanoTime();
+        long now = pool.ports.ticker().nanoTime();
+        boolean wasOpen = stopping.isOpen();
+        stopping.update(
+                instances.values().stream().flatMap(instance -> instance.step().stream()),
+                now - pool.closedForStopNanos < ADVANCE_NANOS,
+                now);
+        Timers.Timer unused = pool.ports.timers().after(TICK_INTERVAL, () -> tick(stopping));
+        if (stopping.isOpen()) {
+            whileBlocked.run();
+        } else if (wasOpen) {
+            endOpening();
         }
     }
 
-    private void sendBack() {
-        instances
-                .values()
-                .forEach(instance ->
-                        instance.failWaiting(all -> true, EntityMessage.Failure.MOVED, "its partition moves"));
+    private void endOpening() {
+        opening = openings.getAsLong();
+        instances.values().forEach(instance -> {
+            instance.failWaiting(all -> true, EntityMessage.Failure.MOVED, "its partition moves");
+            instance.wake();
+        });
     }
 
-    private void after(Duration delay, Runnable step) {
-        timer.cancel();
-        timer = pool.ports.timers().after(delay, step);
-    }
-
-    private void goOn() {
-        if (stopping && busy.isEmpty()) {
-            pause();
+    private void finishIfEmpty() {
+        if (!instances.isEmpty()) {
+            return;
         }
-        if (phase == Phase.PAUSED && busy.isEmpty()) {
-            phase = Phase.CLOSING;
-            instances.values().forEach(EntityInstance::wake);
-        }
-        if (phase == Phase.CLOSING && instances.isEmpty()) {
-            stopped.tryComplete();
-        }
-        if (phase == Phase.LOST && instances.isEmpty()) {
+        if (lost) {
             // A late renewal may have revived the lease, and nobody would serve these keys.
             Future<Void> unused = lease.release();
+        } else if (admission != null) {
+            stopped.tryComplete();
         }
     }
 }

@@ -1,44 +1,54 @@
 package dev.carabiner.internal.entities;
 
 import dev.carabiner.EntityOptions;
+import dev.carabiner.internal.base.trouble.TroubleLog;
 import dev.carabiner.internal.ports.Timers;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-/** Bounds the instances of one host and their mailboxes, in number and in time. Owned by the host's context. */
+/**
+ * What the instances of one host share. It bounds their mailboxes, and sweeps once a second: for
+ * idle instances, messages that have timed out, and steps that hang. Owned by the host's context.
+ */
 final class InstancePool {
     static final String EXPIRED = "the message waited at its host for longer than its time-out";
 
     private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(1);
+
     /** How many idle instances begin to close in one iteration of the event loop. */
     private static final int SWEEP_LIMIT = 1_000;
 
     final EntityHost.Ports ports;
-    private final EntityOptions options;
+    final Rooms rooms;
+    final TroubleLog log;
+    private final int maxWaiting;
     private final long idleNanos;
-    /** The one that has been idle for longest comes first. */
-    private final Set<EntityInstance> idle = new LinkedHashSet<>();
-
-    private final Set<EntityInstance> withoutRoom = new LinkedHashSet<>();
     private final Set<EntityInstance> withMail = new LinkedHashSet<>();
-    private final Set<EntityInstance> evicted = new HashSet<>();
-    private int live;
+
+    /** Those with a step in progress, the oldest step first. */
+    private final Set<EntityInstance> inStep = new LinkedHashSet<>();
+
     private int waiting;
     private boolean sweeping;
 
+    /** When an instance of a stopping partition last finished its close. */
+    long closedForStopNanos;
+
     InstancePool(EntityOptions options, EntityHost.Ports ports) {
-        this.options = options;
         this.ports = ports;
+        this.rooms = new Rooms(options.maxInstances());
+        this.log = new TroubleLog(ports.timers());
+        this.maxWaiting = options.maxWaiting();
         this.idleNanos = TimeUnit.NANOSECONDS.convert(options.idleTime());
+        this.closedForStopNanos = ports.ticker().nanoTime();
     }
 
     /** Counts a message that has to wait, or refuses it. */
     boolean admits(EntityInstance instance, EntityMessage message) {
-        if (waiting >= options.maxWaiting()) {
+        if (waiting >= maxWaiting) {
             message.fail(
                     EntityMessage.Failure.REFUSED,
                     "messages that wait at the host: " + waiting + " (expected: fewer than maxWaiting)");
@@ -59,40 +69,17 @@ final class InstancePool {
         }
     }
 
-    void busy(EntityInstance instance) {
-        idle.remove(instance);
+    void stepBegan(EntityInstance instance) {
+        inStep.add(instance);
     }
 
-    void idle(EntityInstance instance) {
-        instance.idleSinceNanos = ports.ticker().nanoTime();
-        idle.add(instance);
-        makeRoom();
+    void stepEnded(EntityInstance instance) {
+        inStep.remove(instance);
     }
 
-    void askForRoom(EntityInstance instance) {
-        withoutRoom.add(instance);
-        makeRoom();
-    }
-
-    void left(EntityInstance instance, int rooms) {
-        live -= rooms;
-        withoutRoom.remove(instance);
-        evicted.remove(instance);
-        makeRoom();
-    }
-
-    private void makeRoom() {
-        while (!withoutRoom.isEmpty() && live < options.maxInstances()) {
-            EntityInstance next = withoutRoom.iterator().next();
-            withoutRoom.remove(next);
-            live++;
-            next.gotRoom();
-        }
-        while (evicted.size() < withoutRoom.size() && !idle.isEmpty()) {
-            EntityInstance oldest = idle.iterator().next();
-            evicted.add(oldest);
-            oldest.evict();
-        }
+    boolean hasHungStep() {
+        return !inStep.isEmpty()
+                && inStep.iterator().next().isHung(ports.ticker().nanoTime());
     }
 
     private void sweepAfter(Duration delay) {
@@ -102,22 +89,20 @@ final class InstancePool {
 
     private void sweep() {
         long now = ports.ticker().nanoTime();
-        List<EntityInstance> old = idle.stream()
-                .takeWhile(instance -> now - instance.idleSinceNanos >= idleNanos)
-                .limit(SWEEP_LIMIT)
-                .toList();
+        List<EntityInstance> old = rooms.idleFor(idleNanos, now, SWEEP_LIMIT);
         old.forEach(EntityInstance::evict);
         if (old.size() == SWEEP_LIMIT) {
             sweepAfter(Timers.NEXT_ITERATION);
             return;
         }
-        // Otherwise one entity that hangs would use up the room for the messages of all, or for their instances.
+        // Otherwise one entity that hangs would use up the room for the messages of all.
         List.copyOf(withMail)
                 .forEach(instance -> instance.failWaiting(
                         message -> now - message.deadlineNanos() >= 0, EntityMessage.Failure.REFUSED, EXPIRED));
-        evicted.clear();
+        rooms.sweep();
+        inStep.stream().takeWhile(instance -> instance.isHung(now)).forEach(EntityInstance::reportHung);
         sweeping = false;
-        if (live + waiting > 0) {
+        if (waiting > 0 || !rooms.isEmpty()) {
             sweepAfter(SWEEP_INTERVAL);
         }
     }

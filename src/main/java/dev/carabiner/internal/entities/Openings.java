@@ -11,23 +11,42 @@ import java.util.Map;
  * @param count of all partitions
  * @param byPartition the opening of each one that is open
  */
-public record Openings(int count, Map<Integer, Long> byPartition) {
+public record Openings(int count, Map<Integer, Opening> byPartition) {
+    /**
+     * The time in which a partition takes messages.
+     *
+     * @param number differs from that of any other opening of this member
+     * @param leastDepth above 0 if the partition is stopping, and takes only calls that are so deep
+     */
+    public record Opening(long number, int leastDepth) {}
+
     /** Cuts the space of XXH3, whichever hash the ring uses. This never changes: tokens in users' stores depend on it. */
     public static int partitionOf(String key, int count) {
         return (int) (((RingHash.XXH3.hashOf(key) >>> 32) * count) >>> 32);
     }
 
     public static Openings from(Buffer bytes) {
-        Map<Integer, Long> byPartition = new HashMap<>();
+        Map<Integer, Opening> byPartition = new HashMap<>();
         for (int at = Integer.BYTES; at < bytes.length(); at += Integer.BYTES + Long.BYTES) {
-            byPartition.put(bytes.getInt(at), bytes.getLong(at + Integer.BYTES));
+            byPartition.put(
+                    (int) bytes.getShort(at + Short.BYTES),
+                    new Opening(bytes.getLong(at + Integer.BYTES), bytes.getShort(at)));
         }
         return new Openings(bytes.getInt(0), byPartition);
     }
 
+    /** Returns those for messages of any depth. Release 0.2.0 can read no others. */
+    public Openings unrestricted() {
+        Map<Integer, Opening> open = new HashMap<>(byPartition);
+        open.values().removeIf(opening -> opening.leastDepth() > 0);
+        return new Openings(count, open);
+    }
+
     public Buffer toBuffer() {
         Buffer bytes = Buffer.buffer().appendInt(count);
-        byPartition.forEach((partition, opening) -> bytes.appendInt(partition).appendLong(opening));
+        byPartition.forEach((partition, opening) -> bytes.appendShort((short) opening.leastDepth())
+                .appendShort(partition.shortValue())
+                .appendLong(opening.number()));
         return bytes;
     }
 }

@@ -1,13 +1,17 @@
 /**
  * Keeps one live instance for each key, on the member that holds the lease of the key's partition.
  *
- * <p>May use {@code dev.carabiner}, {@code ring}, {@code base.timing}, {@code ports} and Vert.x.
+ * <p>May use {@code dev.carabiner}, {@code ring}, {@code protocol}, {@code base.timing},
+ * {@code base.trouble}, {@code ports} and Vert.x.
  *
  * <p>Entry classes: {@link EntityHost} runs the instances, and {@link EntitySender} finds them. Each
  * belongs to one context. The package {@code keyed} carries their messages.
  *
  * <p>A host gives a partition a new <i>opening</i>, a number, whenever it begins to take messages for it.
  * Senders ask the members for their openings, and each message names one.
+ *
+ * <p>A <i>step</i> is one load, handler or close of an instance. A message from outside has the
+ * <i>depth</i> 0, and one that a step sends is one deeper than those that wait for the step.
  *
  * <p>Invariants:
  *

@@ -6,11 +6,14 @@ import dev.carabiner.KeyedMessage;
 import dev.carabiner.internal.base.timing.UserCode;
 import dev.carabiner.internal.entities.EntityHost;
 import dev.carabiner.internal.entities.EntityMessage;
+import dev.carabiner.internal.entities.Openings;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -20,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class EntityInbox {
     /** The failure code of a message that was not delivered, and that its sender must not send again. */
     static final int REFUSED = -ErrorCode.TOO_MANY.status();
+
+    /** The key of a question for the openings, if the sender knows that they may have a least depth. */
+    static final String ALL_OPENINGS = "depths";
 
     private static final DeliveryOptions DEFAULTS = new DeliveryOptions();
 
@@ -55,12 +61,18 @@ final class EntityInbox {
                 context,
                 () -> {
                     if (delivery.envelope().asksForOpenings()) {
-                        message.answer(Future.succeededFuture(host.openings().toBuffer()));
+                        message.answer(
+                                Future.succeededFuture(openingsFor(delivery).toBuffer()));
                     } else {
                         host.offer(message);
                     }
                 },
                 () -> message.fail(EntityMessage.Failure.MOVED, "its host has ended"));
+    }
+
+    private Openings openingsFor(KeyedDelivery question) {
+        Openings all = host.openings(question.content() instanceof KeyedContent.Given);
+        return question.key().equals(ALL_OPENINGS) ? all : all.unrestricted();
     }
 
     /** Holds back what the entity answers through its message, until the host has checked the lease. */
@@ -86,20 +98,22 @@ final class EntityInbox {
         }
 
         @Override
+        public int depth() {
+            return delivery.envelope().depth();
+        }
+
+        @Override
         public long deadlineNanos() {
             return deadlineNanos;
         }
 
         @Override
-        public Future<?> deliverTo(Entity entity) {
+        public Future<Object> deliverTo(Entity entity) {
             KeyedMessage<Object> message = forUsers.apply(delivery.answeredThrough(this));
-            Context own = Contexts.duplicate(context);
-            return Contexts.call(
-                    own,
-                    () -> UserCode.call("handle", () -> {
-                        delivery = KeyedTraces.received(own, address, delivery);
-                        return entity.handle(message);
-                    }));
+            return UserCode.call("handle", () -> {
+                delivery = KeyedTraces.received(Objects.requireNonNull(Vertx.currentContext()), address, delivery);
+                return entity.handle(message);
+            });
         }
 
         @Override

@@ -9,9 +9,12 @@ import dev.carabiner.Lease;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.PartitionHandler;
 import dev.carabiner.Partitions;
+import dev.carabiner.internal.base.trouble.HandlerCalls;
+import dev.carabiner.internal.base.trouble.TroubleLog;
 import dev.carabiner.internal.entities.EntityHost;
 import dev.carabiner.internal.entities.EntitySender;
 import dev.carabiner.internal.entities.Openings;
+import dev.carabiner.internal.entities.Step;
 import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.SystemTicker;
@@ -25,11 +28,13 @@ import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -76,23 +81,55 @@ public final class EntityMessaging implements Entities {
                 new EntityHost.Ports(
                         factory,
                         task -> Contexts.run(context, task, () -> {}),
+                        StepContexts.of(context),
+                        elsewhere -> refuseIfLastHost(context, elsewhere),
                         new ContextTimers(context),
                         new SystemTicker()));
         Runnable freeAddress = member.listen(address, new EntityInbox(member, address, context, host, forUsers)::offer);
         // A thread outside Vert.x may get another context at each call.
-        Hosting begun = new Hosting(context, Contexts.call(context, () -> join.apply(host)), freeAddress);
+        Hosting begun = new Hosting(context, host, Contexts.call(context, () -> join.apply(host)), freeAddress);
         hosting = Optional.of(begun);
         Contexts.onUndeploy(context, begun);
         Future<Void> unused = ready();
     }
 
-    private record Hosting(Context context, Partitions partitions, Runnable freeAddress) implements Closeable {
+    /** A step that waited for a host would keep the last one from closing, until its call timed out. */
+    private void refuseIfLastHost(Context context, Predicate<String> elsewhere) {
+        if (hosting.filter(here -> here.partitions().participants().isEmpty()).isPresent()) {
+            senderOf(context).refuseCallsOfSteps(elsewhere);
+        }
+    }
+
+    private record Hosting(Context context, EntityHost host, Partitions partitions, Runnable freeAddress)
+            implements Closeable {
         Future<Void> ready() {
             return partitions.ready().onFailure(refused -> ended());
         }
 
         Future<Void> close() {
             return partitions.close().onComplete(closed -> ended());
+        }
+
+        /**
+         * Closes for a caller that may be a step of this host, which the close would wait for.
+         *
+         * @param own that step, if the context of the caller tells it
+         */
+        Future<Void> closeFor(Optional<Step> own, Promise<Void> answer) {
+            close().onComplete(over -> answer.tryComplete());
+            Duration timeout = own.isPresent() ? HandlerCalls.OWN_CALL_TIMEOUT : TroubleLog.HUNG_TIMEOUT;
+            Runnable check = () -> {
+                if (own.map(step -> !step.hasEnded()).orElseGet(host::hasHungStep)) {
+                    answer.tryComplete();
+                }
+            };
+            Contexts.run(
+                    context,
+                    () -> {
+                        var unused = new ContextTimers(context).after(timeout, check);
+                    },
+                    () -> {});
+            return answer.future();
         }
 
         private void ended() {
@@ -113,7 +150,9 @@ public final class EntityMessaging implements Entities {
 
     @Override
     public Future<Void> close() {
-        return hosting.map(here -> here.close()).orElseGet(Future::succeededFuture);
+        return hosting.map(
+                        here -> here.closeFor(messaging.currentStep().filter(here.host()::runs), messaging.promise()))
+                .orElseGet(Future::succeededFuture);
     }
 
     @Override
@@ -151,15 +190,16 @@ public final class EntityMessaging implements Entities {
     }
 
     private Future<Message<Object>> submit(KeyedRequest request) {
+        Optional<Step> step = messaging.currentStep();
         return messaging.submit(request, translate, (context, traced, answer) -> senderOf(context)
-                .submit(new Outgoing(context, traced, answer), options.maxWaiting()));
+                .submit(new Outgoing(context, traced, step, answer), options.maxWaiting()));
     }
 
     private EntitySender senderOf(Context context) {
         Map<Object, Object> data = Contexts.data(context);
         Object sender = data.get(senderKey);
         if (sender == null) {
-            KeyedRequest question = new KeyedRequest(address, "", null, QUESTION, false, true);
+            KeyedRequest question = new KeyedRequest(address, EntityInbox.ALL_OPENINGS, null, QUESTION, false, true);
             sender = new EntitySender(new EntitySender.Ports(
                     member::view,
                     to -> member.transport(context)
@@ -176,11 +216,13 @@ public final class EntityMessaging implements Entities {
     private final class Outgoing implements EntitySender.Outgoing {
         private final Context context;
         private final KeyedRequest request;
+        private final Optional<Step> step;
         private final Completable<KeyedContent> answer;
 
-        Outgoing(Context context, KeyedRequest request, Completable<KeyedContent> answer) {
+        Outgoing(Context context, KeyedRequest request, Optional<Step> step, Completable<KeyedContent> answer) {
             this.context = context;
             this.request = request;
+            this.step = step;
             this.answer = answer;
         }
 
@@ -195,18 +237,25 @@ public final class EntityMessaging implements Entities {
         }
 
         @Override
-        public Future<EntitySender.Fate> sendTo(String memberId, long opening, long timeoutMillis) {
+        public Optional<Step> step() {
+            return step;
+        }
+
+        @Override
+        public Future<EntitySender.Fate> sendTo(String memberId, long opening, int depth, long timeoutMillis) {
             Promise<EntitySender.Fate> settled = Promise.promise();
             OrderedSender.Transport<KeyedContent> transport = member.transport(context);
             try {
-                transport.send(memberId, request, opening, timeoutMillis).onComplete((reply, failure) -> {
-                    if (failure == null) {
-                        settled.complete(EntitySender.Fate.DELIVERED);
-                        answer.succeed(reply);
-                    } else {
-                        failed(transport.meaning(failure, request, memberId), settled);
-                    }
-                });
+                transport
+                        .send(memberId, request.atDepth(depth), opening, timeoutMillis)
+                        .onComplete((reply, failure) -> {
+                            if (failure == null) {
+                                settled.complete(EntitySender.Fate.DELIVERED);
+                                answer.succeed(reply);
+                            } else {
+                                failed(transport.meaning(failure, request, memberId), settled);
+                            }
+                        });
             } catch (RuntimeException unsendable) { // The body has no codec, or is too large.
                 Contexts.run(
                         context,

@@ -72,13 +72,31 @@ interface KeyedContent {
         public Buffer finish(BinaryWriter out) {
             new Carried.Form(codec.systemCodecID(), codec.name()).appendTo(out, headers);
             Buffer message = out.toBuffer();
-            codec.encodeToWire(message, body);
+            try {
+                codec.encodeToWire(message, body);
+            } catch (Throwable thrown) {
+                throw unusable(thrown);
+            }
             return message;
         }
 
         @Override
         public KeyedContent handedOver() {
-            return new Given(codec, codec.transform(body), KeyedHeaders.copy(headers));
+            try {
+                return new Given(codec, codec.transform(body), KeyedHeaders.copy(headers));
+            } catch (Throwable thrown) {
+                throw unusable(thrown);
+            }
+        }
+
+        /** A codec may throw anything. That of JSON overflows the stack if a body contains itself. */
+        private RuntimeException unusable(Throwable thrown) {
+            return thrown instanceof RuntimeException unchecked
+                    ? unchecked
+                    : new IllegalArgumentException(
+                            "body: the codec " + codec.name() + " threw " + thrown
+                                    + " (expected: a body that it can carry)",
+                            thrown);
         }
     }
 

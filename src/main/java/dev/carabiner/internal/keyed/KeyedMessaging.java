@@ -3,6 +3,7 @@ package dev.carabiner.internal.keyed;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Member;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.entities.Step;
 import dev.carabiner.internal.ports.BulkBus;
 import dev.carabiner.internal.ports.SharedRing;
 import dev.carabiner.internal.vertx.Contexts;
@@ -199,6 +200,15 @@ public final class KeyedMessaging {
     /** Fails the messages that wait for a host, now and later. */
     public void left() {
         member.left();
+    }
+
+    /** Returns a promise that completes on the context of the caller, or anywhere if that has ended. */
+    <T> Promise<T> promise() {
+        return Contexts.promise(vertx.getOrCreateContext());
+    }
+
+    Optional<Step> currentStep() {
+        return StepContexts.current(vertx);
     }
 
     KeyedMember member() {

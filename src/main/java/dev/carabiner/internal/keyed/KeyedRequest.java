@@ -10,15 +10,36 @@ import org.jspecify.annotations.Nullable;
  * @param options the sender's headers, codec and time-out
  * @param send whether the sender wants an acknowledgement and no reply
  * @param forwarded whether the message came from another member
+ * @param depth see {@link KeyedEnvelope}
  */
 record KeyedRequest(
-        String address, String key, @Nullable Object body, DeliveryOptions options, boolean send, boolean forwarded) {
+        String address,
+        String key,
+        @Nullable Object body,
+        DeliveryOptions options,
+        boolean send,
+        boolean forwarded,
+        int depth) {
+    KeyedRequest(
+            String address,
+            String key,
+            @Nullable Object body,
+            DeliveryOptions options,
+            boolean send,
+            boolean forwarded) {
+        this(address, key, body, options, send, forwarded, 0);
+    }
+
+    KeyedRequest atDepth(int other) {
+        return other == depth ? this : new KeyedRequest(address, key, body, options, send, forwarded, other);
+    }
+
     long timeoutMillis() {
         return options.getSendTimeout();
     }
 
     KeyedEnvelope envelope(long version, long timeoutMillis) {
-        return new KeyedEnvelope(key, version, forwarded, send, timeoutMillis);
+        return new KeyedEnvelope(key, version, forwarded, send, timeoutMillis, depth);
     }
 
     /**

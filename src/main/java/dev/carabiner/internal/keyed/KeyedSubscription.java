@@ -148,7 +148,7 @@ final class KeyedSubscription {
         }
         try {
             handler.handle(delivery);
-        } catch (RuntimeException bug) {
+        } catch (Throwable bug) {
             delivery.fail(KeyedMessaging.HANDLER_THREW, "the handler threw " + bug);
             Contexts.report(context, bug);
             return;

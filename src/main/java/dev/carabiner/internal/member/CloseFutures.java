@@ -2,6 +2,7 @@ package dev.carabiner.internal.member;
 
 import dev.carabiner.internal.holder.LinkedLocks;
 import dev.carabiner.internal.holder.scope.CallerScopes;
+import dev.carabiner.internal.keyed.StepContexts;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.Verticles;
 import io.vertx.core.Context;
@@ -17,7 +18,9 @@ public final class CloseFutures {
     /** Returns the future to give to the caller of {@code close()}. Call this on its context. */
     public static Future<Void> forCaller(Vertx vertx, LinkedLocks locks, Future<Void> closed) {
         Context caller = Contexts.current(vertx);
-        if (locks.isCalledByWork() || (caller != null && Verticles.isStopping(caller))) {
+        if (locks.isCalledByWork()
+                || StepContexts.current(vertx).isPresent()
+                || (caller != null && Verticles.isStopping(caller))) {
             return Future.succeededFuture();
         }
         if (caller == null || !Contexts.isOfVerticle(caller) || closed.isComplete()) {

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(VertxExtension.class)
 final class KeyedFramesTest {
     private static final DeliveryOptions PLAIN = new DeliveryOptions();
-    private static final KeyedEnvelope ENVELOPE = new KeyedEnvelope("key \u00e4", 7, false, true, 30_000);
+    private static final KeyedEnvelope ENVELOPE = new KeyedEnvelope("key \u00e4", 7, false, true, 30_000, 2);
 
     private Vertx vertx;
     private BusCodecs codecs;
@@ -97,8 +97,10 @@ final class KeyedFramesTest {
         assertThat(request.content().body()).isEqualTo("body");
         assertThat(request.content().headers().getAll("Trace")).containsExactly("7", "8");
         KeyedFrames.Tag old = new KeyedFrames.Tag(9, Format.OLDEST);
-        assertThat(read(KeyedFrames.request(old, "address", ENVELOPE, KeyedContent.of(codecs, "body", options))).text)
-                .isEqualTo("request 9 in " + Format.OLDEST + " address");
+        Read older = read(KeyedFrames.request(old, "address", ENVELOPE, KeyedContent.of(codecs, "body", options)));
+        assertThat(older.text).isEqualTo("request 9 in " + Format.OLDEST + " address");
+        assertThat(older.envelope).isEqualTo(new KeyedEnvelope(ENVELOPE.key(), 7, false, true, 30_000, 0));
+        assertThat(older.content().body()).isEqualTo("body");
         assertThat(read(KeyedFrames.failure(tag(4), -503, "why")).text).isEqualTo("failure 4 -503 why");
         assertThat(read(KeyedFrames.failure(tag(5), 500, null)).text).isEqualTo("failure 5 500 null");
     }

@@ -42,12 +42,56 @@ final class SpreadMutants {
                     "a partition moves before its instances are closed",
                     "A key has one instance at a time.",
                     SIMULATION,
-                    edit("HostedPartition", "phase == Phase.CLOSING && instances.isEmpty()", "phase == Phase.CLOSING")),
+                    edit(
+                            "HostedPartition",
+                            "if (!instances.isEmpty()) {",
+                            "if (!instances.isEmpty() && admission == null) {")),
             Mutant.of(
                     "a partition that stops never opens again",
                     "Entities that call each other do not block a move.",
                     SIMULATION,
-                    edit("HostedPartition", "this::reopen", "() -> {}")),
+                    edit("Admission", "step.waitedNanos(nowNanos) >= BLOCKED_NANOS", "false")),
+            Mutant.of(
+                    "a stopping partition opens for any step",
+                    "A move goes one way.",
+                    SIMULATION,
+                    edit(
+                            "Admission",
+                            "OVERDUE_NANOS = Duration.ofSeconds(5)",
+                            "OVERDUE_NANOS = Duration.ofMillis(250)")),
+            Mutant.of(
+                    "a hung step keeps the other keys out",
+                    "The other keys of its partition are served.",
+                    SIMULATION,
+                    edit("Admission", "|| overrunNanos(step, closesAdvance, nowNanos) >= 0", "")),
+            Mutant.of(
+                    "a step that waits lends no room",
+                    "Calls between entities go on at maxInstances.",
+                    SIMULATION,
+                    edit("Rooms", "waitingSteps++;", "")),
+            Mutant.of(
+                    "a call of a step passes the messages of its verticle",
+                    "The messages of a context and key keep their order.",
+                    SIMULATION,
+                    edit(
+                            "EntitySender",
+                            "queue.waiting.headMap(last.number, true)",
+                            "queue.waiting.subMap(last.number, true, last.number, true)")),
+            Mutant.of(
+                    "a participant whose starts fail never rests",
+                    "A healthy participant runs all partitions.",
+                    SIMULATION,
+                    edit("PartitionShare", "participants > 1 && isResting(nowNanos)", "false")),
+            Mutant.of(
+                    "a process in a crash loop counts at once",
+                    "A healthy participant runs all partitions.",
+                    SIMULATION,
+                    edit("Probation", "active |= inARow && remembers(nowNanos);", "")),
+            Mutant.of(
+                    "a newcomer races the older participants",
+                    "A process in a crash loop does not pass partitions on to itself.",
+                    Mutant.failing("ProbationTest#newcomer_whenAnotherHasGone_yieldsOnlyIfAnOlderOneStays"),
+                    edit("Probation", "return nowNanos - yieldEndNanos < 0;", "return false;")),
             Mutant.of(
                     "a message that was overtaken is sent again",
                     "The messages of a sender and key keep their order.",

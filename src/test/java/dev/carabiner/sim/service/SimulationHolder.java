@@ -21,6 +21,7 @@ final class SimulationHolder implements HolderContext {
 
     private final SimScheduler scheduler;
     private final SimContext context;
+    private final String name;
     private final Caller own = new Caller() {
         @Override
         public <T> Promise<T> promise() {
@@ -31,8 +32,15 @@ final class SimulationHolder implements HolderContext {
     // Owned by the simulation, which has one thread.
     private Optional<Loop> calling = Optional.empty();
     private long leases;
+    private boolean crashed;
 
     SimulationHolder(SimScheduler scheduler, SimContext context) {
+        this(scheduler, context, context.name().replace('#', '.'));
+    }
+
+    /** @param name tells the lease ids of this holder from those of others on the same context */
+    SimulationHolder(SimScheduler scheduler, SimContext context, String name) {
+        this.name = name;
         this.scheduler = scheduler;
         this.context = context;
     }
@@ -57,9 +65,14 @@ final class SimulationHolder implements HolderContext {
             context.runAfter(scheduler.between(Duration.ZERO, most), () -> enter(task));
         }
 
+        /** Ends the process without notice, while its context goes on for others. */
+        void crash() {
+            crashed = true;
+        }
+
         private void enter(Runnable task) {
             calling = Optional.of(this);
-            task.run();
+            unlessCrashed(task).run();
             calling = Optional.empty();
         }
 
@@ -107,22 +120,30 @@ final class SimulationHolder implements HolderContext {
 
     @Override
     public LeaseId newLeaseId() {
-        return new LeaseId(context.name().replace('#', '.') + "-" + ++leases);
+        return new LeaseId(name + "-" + ++leases);
     }
 
     @Override
     public void run(Runnable task) {
-        context.run(task);
+        context.run(unlessCrashed(task));
+    }
+
+    private Runnable unlessCrashed(Runnable task) {
+        return () -> {
+            if (!crashed) {
+                task.run();
+            }
+        };
     }
 
     @Override
     public Timer after(Duration delay, Runnable task) {
-        return context.after(delay, task);
+        return context.after(delay, unlessCrashed(task));
     }
 
     @Override
     public Timer within(Duration delay, Runnable task) {
-        return context.within(delay, task);
+        return context.within(delay, unlessCrashed(task));
     }
 
     @Override

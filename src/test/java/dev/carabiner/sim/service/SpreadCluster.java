@@ -1,6 +1,7 @@
 package dev.carabiner.sim.service;
 
 import dev.carabiner.Lease;
+import dev.carabiner.internal.base.trace.RequestId;
 import dev.carabiner.internal.holder.LinkedLocks;
 import dev.carabiner.internal.holder.lease.LinkedLease;
 import dev.carabiner.internal.lock.LockPorts;
@@ -24,7 +25,10 @@ import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Members with the production holder, for the simulation of partitions and entities. */
 final class SpreadCluster {
@@ -42,9 +46,13 @@ final class SpreadCluster {
 
     // Owned by the simulation, which has one thread.
     final List<Host> running = new ArrayList<>();
+
+    /** How often the holders have asked for each operation. */
+    final Map<String, Long> requests = new TreeMap<>();
+
     private int started;
 
-    /** A member, and the context of its application. */
+    /** A member or a client of it, and the context of its application. */
     record Host(SimMembers.SimMember member, LockMember service, LinkedLocks locks, SimulationHolder.Loop loop) {
         SimContext context() {
             return member.context();
@@ -82,13 +90,36 @@ final class SpreadCluster {
         LockMember service = new LockMember(ports, member.membership(), SETTINGS);
         bus.listen(member.id(), service::onMessage);
         context.enter(service::start);
-        CoordinatorLink link = new CoordinatorLink(Principal.ANYBODY, BOUNDS, member::id, Optional.empty());
-        member.joined().onSuccess(joined -> link.joined(service, member.membership()));
-        SimulationHolder holder = new SimulationHolder(scheduler, context);
-        Host host =
-                new Host(member, service, new LinkedLocks(holder, link, member.name()), holder.loopOutsideVerticles());
+        Host host = hostOf(member, service, new SimulationHolder(scheduler, context));
         running.add(host);
         return host;
+    }
+
+    /** Starts a client of a member. */
+    Host connect(Host to) {
+        return hostOf(to.member(), to.service(), new SimulationHolder(scheduler, to.context(), "c" + started++));
+    }
+
+    private Host hostOf(SimMembers.SimMember member, LockMember service, SimulationHolder holder) {
+        CoordinatorLink link = new CoordinatorLink(Principal.ANYBODY, BOUNDS, member::id, Optional.of(new Counting()));
+        member.joined().onSuccess(joined -> link.joined(service, member.membership()));
+        return new Host(member, service, new LinkedLocks(holder, link, member.name()), holder.loopOutsideVerticles());
+    }
+
+    private final class Counting implements CoordinatorLink.Observer {
+        @Override
+        public <T> Future<T> observe(RequestId request, String op, Supplier<Future<T>> work) {
+            requests.merge(op, 1L, Long::sum);
+            return work.get();
+        }
+    }
+
+    long requestsOf(String op) {
+        return requests.getOrDefault(op, 0L);
+    }
+
+    boolean isRunning(Host host) {
+        return running.stream().anyMatch(one -> one.member().equals(host.member()));
     }
 
     Host any() {
@@ -132,7 +163,7 @@ final class SpreadCluster {
         return scheduler.chance(0.3) ? Future.succeededFuture() : after(host, scheduler.between(Duration.ZERO, most));
     }
 
-    private static Future<Void> after(Host host, Duration delay) {
+    static Future<Void> after(Host host, Duration delay) {
         Promise<Void> done = Promise.promise();
         host.context().runAfter(delay, done::complete);
         return done.future();

@@ -30,7 +30,12 @@ final class SpreadSimulation {
         this.cluster = new SpreadCluster(seed);
         this.scheduler = cluster.scheduler;
         this.work = new SpreadWork(cluster);
-        this.entities = new SpreadEntities(cluster);
+        boolean nests = scheduler.chance(0.5);
+        this.entities = new SpreadEntities(
+                cluster,
+                new EntityHabits(
+                        8, nests && scheduler.chance(0.5) ? 8 : 2, nests ? 2 : 1, Duration.ofMillis(40), false),
+                1 + scheduler.random().nextInt(6));
         this.count = 1 + scheduler.random().nextInt(13);
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks partitions and entities. {@code -Dcarabiner.spreads=N} runs N seeds from {@code -Dcarabiner.first=S} on. */
 class SpreadSimulationTest {
-    private static final int SEEDS = Integer.getInteger("carabiner.spreads", 60);
+    private static final int SEEDS = Integer.getInteger("carabiner.spreads", 96);
     private static final long FIRST = Long.getLong("carabiner.first", 1);
 
     @BeforeAll
@@ -40,18 +40,31 @@ class SpreadSimulationTest {
     /** Ends at the first violation, which suits the mutants. */
     @Test
     void seeds_thatCatchTheMutants_areClean() {
-        LongStream.of(1, 2, 4, 12, 18, 221)
+        LongStream.of(1, 2, 3, 4, 6, 7, 9, 11, 13)
                 .forEach(seed -> assertThat(failureOf(seed)).isEmpty());
     }
 
     @Test
     void seed_repeatsItsRun() {
-        assertThat(new SpreadSimulation(7).run()).isEqualTo(new SpreadSimulation(7).run());
+        LongStream.range(0, 16).forEach(seed -> assertThat(runSeed(seed)).isEqualTo(runSeed(seed)));
+    }
+
+    /** Even seeds run faults of the cluster. Odd ones run the stories of bad code, in turns. */
+    private static String runSeed(long seed) {
+        MoveSimulation.Story[] moves = MoveSimulation.Story.values();
+        RolloutSimulation.Story[] rollouts = RolloutSimulation.Story.values();
+        int story = (int) (seed / 2 % (moves.length + rollouts.length));
+        if (seed % 2 == 0) {
+            return new SpreadSimulation(seed).run();
+        }
+        return story < moves.length
+                ? new MoveSimulation(seed, moves[story]).run()
+                : new RolloutSimulation(seed, rollouts[story - moves.length]).run();
     }
 
     private static Optional<String> failureOf(long seed) {
         try (SimulationRun run = new SimulationRun()) {
-            String unused = run.watch(new SpreadSimulation(seed)::run);
+            String unused = run.watch(() -> runSeed(seed));
             return Optional.empty();
         } catch (LockSimulation.Violation violation) {
             System.out.println("spread simulation: seed " + seed + ", " + violation.getMessage());

@@ -1,5 +1,6 @@
 package dev.carabiner.sim.service;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
 import dev.carabiner.Participant;
@@ -33,7 +34,8 @@ final class SpreadWork {
         this.cluster = cluster;
     }
 
-    void join(Host host, int count) {
+    @CanIgnoreReturnValue
+    Worker join(Host host, int count) {
         cluster.scheduler.note(host + " takes part with " + count);
         Worker worker = new Worker(host, count);
         workers.add(worker);
@@ -47,12 +49,13 @@ final class SpreadWork {
             worker.joined.complete(joined);
             joined.ready().onFailure(refused -> worker.left = true);
         });
+        return worker;
     }
 
     /** Returns those that are meant to take part now. */
     List<Worker> present() {
         return workers.stream()
-                .filter(worker -> !worker.left && cluster.running.contains(worker.host))
+                .filter(worker -> !worker.left && cluster.isRunning(worker.host))
                 .toList();
     }
 
@@ -77,7 +80,9 @@ final class SpreadWork {
         private final Map<Integer, Lease> active = new TreeMap<>();
 
         private boolean left;
+        private boolean crashed;
         boolean broken;
+        Duration failureDelay = Duration.ZERO;
 
         Worker(Host host, int count) {
             this.host = host;
@@ -94,6 +99,17 @@ final class SpreadWork {
                     .map(Participant::holder)
                     .toList();
             return holders.size() == all && running().size() == (count - holders.indexOf(holder) + all - 1) / all;
+        }
+
+        void crash() {
+            left = true;
+            crashed = true;
+            host.loop().crash();
+        }
+
+        @Override
+        public String toString() {
+            return holder + " runs " + running().size();
         }
 
         void leave() {
@@ -113,7 +129,7 @@ final class SpreadWork {
                     "StartsUnderTheNewestLease",
                     lease);
             workers.forEach(other -> other.active.forEach((running, under) -> {
-                if (running == partition || other.count != count) {
+                if (!other.crashed && (running == partition || other.count != count)) {
                     cluster.check(
                             other.host.hasLost(under),
                             other.count == count ? "OneRunAtATime" : "OneCountAtATime",
@@ -121,6 +137,9 @@ final class SpreadWork {
                             under);
                 }
             }));
+            if (broken && !failureDelay.isZero()) {
+                return SpreadCluster.after(host, failureDelay).compose(late -> Future.failedFuture("no start"));
+            }
             if (broken || (troubled && cluster.scheduler.chance(0.1))) {
                 throw new IllegalStateException("no start");
             }
