@@ -65,6 +65,7 @@ export class Alarms {
   #set = new Set();
   #timer = null;
   #armedFor = Infinity;
+  #isFinished = false;
 
   constructor(clock) {
     this.#clock = clock;
@@ -76,6 +77,17 @@ export class Alarms {
     this.#set.add(alarm);
     this.#arm(alarm.at);
     return () => this.#set.delete(alarm);
+  }
+
+  /**
+   * The same for an action that is dropped when the client closes.
+   *
+   * @param {number} millis
+   * @param {() => void} action
+   * @returns {() => void}
+   */
+  afterUnlessFinished(millis, action) {
+    return this.#isFinished ? () => {} : this.after(millis, () => this.#isFinished || action());
   }
 
   /** Resolves like the promise, or with null after this time. */
@@ -91,6 +103,7 @@ export class Alarms {
 
   /** Runs all actions now, because a timer would keep a process alive. */
   finish() {
+    this.#isFinished = true;
     clearTimeout(this.#timer);
     const all = [...this.#set];
     this.#set.clear();

@@ -231,7 +231,10 @@ export interface Partitions {
   participants(): Participant[];
   /** Tells the listener of the participants once they are known, and after each change. Returns a function that ends this. */
   onChange(listener: (participants: Participant[]) => void): () => void;
-  /** Leaves the group. Resolves when the partitions here have stopped. */
+  /**
+   * Leaves the group. Resolves when the partitions here have stopped. The handler may await it, so it waits at most 30 s
+   * for a `start` or `stop` that is in progress, and 1 s for the one that calls it before its first `await`.
+   */
   close(): Promise<void>;
   [Symbol.asyncDispose](): Promise<void>;
 }

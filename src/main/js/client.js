@@ -139,7 +139,7 @@ export class Client {
    */
   close() {
     this.#closing ??= this.#close();
-    return this.#closing;
+    return this.#context.handlerCall ? Promise.resolve() : this.#closing; // The close waits for that handler.
   }
 
   /** @returns {Promise<void>} */

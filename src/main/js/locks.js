@@ -312,7 +312,7 @@ export class Locks {
   partitions(name, count, options, handler) {
     const given = { ttl: 10_000, ...optionsOf(pick(handler ? options : {}, ['ttl', 'holder', 'onClose'])), wait: 0 };
     const acquire = (lock, more) => this.#take(lock, { ...given, ...more });
-    return new Partitions(this.#context, acquire, { name, count, handler: handler ?? options });
+    return new Partitions(this.#context, acquire, { name, count, ttl: given.ttl, handler: handler ?? options });
   }
 
   /** The state of a lock: its holders and waiters. */

@@ -1,9 +1,12 @@
 /** One participant in a group of partitions. It follows the section "Partitions" on the page "WebSocket". */
 
 import { Backoff, badRequest, CarabinerError, DISPOSE, tell, unavailable, wrongType } from './base.js';
+import { HandlerCalls } from './calls.js';
 import { isPassing, releaseBriefly } from './lease.js';
+import { Probation } from './probation.js';
 import { PartitionRun } from './run.js';
 import { Share } from './share.js';
+import { TroubleLog } from './trouble.js';
 
 /** @typedef {import('./lease.js').Lease & import('./client.js').Lease} OwnLease */
 /** @typedef {import('./client.js').Participant} Participant */
@@ -19,6 +22,7 @@ import { Share } from './share.js';
  * @property {boolean} hasAbandonedWork
  * @property {boolean} closing
  * @property {boolean} closed
+ * @property {import('./calls.js').HandlerCall} [handlerCall]
  */
 
 const PARTITION_LIMIT = 4_096;
@@ -29,6 +33,9 @@ const LIMIT_BASE = 10_000;
 const ROUND_INTERVAL = 5_000;
 /** How long a lost event may hide a change of the group. */
 const GROUP_INTERVAL = 2_000;
+/** Longer than any move, and than any participant leaves a partition to the others. */
+const VACANCY_LIMIT = 20_000;
+const VACANCY_WARNING_INTERVAL = 60_000;
 
 /**
  * @param {string} name
@@ -59,11 +66,16 @@ export class Partitions {
   #prefix;
   #handler;
   #share;
+  #probation;
+  #log;
+  #calls;
   #backoff = new Backoff(50, 1_000);
   /** @type {Map<number, {run: PartitionRun, ended: Promise<void>}>} oldest first */
   #runs = new Map();
   /** @type {Participant[]} */
   #participants = [];
+  /** The tokens of those that count for the quota. */
+  #counted = '';
   /** @type {Set<(participants: Participant[]) => void>} */
   #listeners = new Set();
   /** @type {OwnLease | null} */
@@ -75,7 +87,8 @@ export class Partitions {
   /** @type {Error | null} */
   #end = null;
   #isRefused = false;
-  #restsUntil = 0;
+  #nextListAt = 0;
+  #nextVacancyWarningAt = -Infinity;
   /** @type {(value?: unknown) => void} Ends the pause after the present round. */
   #wake = () => {};
   /** @type {(outcome?: Promise<void>) => void} */
@@ -87,9 +100,9 @@ export class Partitions {
   /**
    * @param {PartitionContext} context
    * @param {(lock: string, options?: object) => Promise<OwnLease>} acquire does not wait
-   * @param {{name: string, count: number, handler: import('./client.js').PartitionHandler}} work
+   * @param {{name: string, count: number, ttl: number, handler: import('./client.js').PartitionHandler}} work
    */
-  constructor(context, acquire, { name, count, handler }) {
+  constructor(context, acquire, { name, count, ttl, handler }) {
     checkPartitions(name, count, handler);
     this.#context = context;
     this.#acquire = acquire;
@@ -98,6 +111,9 @@ export class Partitions {
     this.#prefix = `carabiner.partitions/${name}/`;
     this.#handler = handler;
     this.#share = new Share(count);
+    this.#probation = new Probation(ttl);
+    this.#log = new TroubleLog(context.alarms);
+    this.#calls = new HandlerCalls(context, this.#log);
     this.#ready.catch(() => {}); // A refusal is logged too.
     this.#closed = this.#takePart();
   }
@@ -132,10 +148,11 @@ export class Partitions {
 
   /** @returns {Promise<void>} */
   close() {
+    const closed = this.#calls.awaitFromCaller(this.#closed);
     this.#end ??= unavailable(`the partitions of ${this.#name} were closed`);
     this.#leave(); // The place goes first, so that the others take each partition as soon as it has stopped.
     this.#wake();
-    return this.#closed;
+    return closed;
   }
 
   /** @returns {Promise<void>} */
@@ -170,23 +187,59 @@ export class Partitions {
   async #round() {
     const place = this.#place ?? await this.#join();
     await this.#readGroup(place);
-    if (this.#admitted === place && this.#hasQuota() && this.#context.clock.now() < this.#restsUntil) {
+    if (this.#admitted === place && this.#hasQuota() && this.#context.clock.now() < this.#nextListAt) {
       return GROUP_INTERVAL;
     }
     const free = await this.#readFree(place);
     if (this.#place !== place || this.#end) {
       return this.#backoff.next();
     }
+    const now = this.#context.clock.now();
+    if (this.#admitted !== place && free.length > 0 && this.#participants[0].token !== place.token) {
+      this.#probation.beginToYield(now);
+    }
     this.#admitted = place;
     this.#isRefused = false;
     this.#settleReady();
-    const chosen = this.#share.choose(free, this.#kept().length, this.#context.clock.now());
-    this.#keepAtMost(this.#share.limit);
-    if (chosen.length > 0) {
-      await this.#take(chosen, place);
+    if (this.#probation.yields(now)) {
+      return this.#backoff.next();
     }
-    this.#restsUntil = free.length === 0 ? this.#context.clock.now() + ROUND_INTERVAL : 0;
+    const chosen = this.#share.choose(free, this.#kept().length, this.#runsAny(), now);
+    this.#keepAtMost(this.#share.limit);
+    this.#warnOfVacancies(chosen.length > 0 ? await this.#take(chosen, place) : undefined);
+    this.#nextListAt = free.length === 0 ? this.#context.clock.now() + ROUND_INTERVAL : 0;
     return this.#backoff.next();
+  }
+
+  /** @param {Error | undefined} refusal of a partition in this round */
+  #warnOfVacancies(refusal) {
+    const now = this.#context.clock.now();
+    const vacant = this.#share.freeFor(VACANCY_LIMIT, now).filter(partition => !this.#runs.has(partition));
+    if (vacant.length > 0 && this.#isWarningDue()) {
+      console.warn('%d of %d partitions run nowhere, such as %s: %s', vacant.length, this.#count,
+        this.#lockOf(vacant[0]), refusal?.message ?? 'no participant takes them');
+    }
+  }
+
+  /** @returns {boolean} whether to warn of vacancies. If so, the next minute begins */
+  #isWarningDue() {
+    const now = this.#context.clock.now();
+    const isDue = now >= this.#nextVacancyWarningAt;
+    this.#nextVacancyWarningAt = isDue ? now + VACANCY_WARNING_INTERVAL : this.#nextVacancyWarningAt;
+    return isDue;
+  }
+
+  /**
+   * @param {number} partition
+   * @returns {string}
+   */
+  #lockOf(partition) {
+    return `${this.#prefix}${partition}-of-${this.#count}`;
+  }
+
+  /** @returns {boolean} */
+  #runsAny() {
+    return this.#kept().some(run => run.isRunning);
   }
 
   /** @returns {boolean} */
@@ -226,10 +279,16 @@ export class Partitions {
     const rank = participants.findIndex(({ token }) => token === place.token);
     if (rank < 0) {
       place.lose('gone');
-    } else if (JSON.stringify(participants) !== JSON.stringify(this.#participants)) {
-      this.#participants = participants;
-      this.#share.regrouped(rank, participants.length);
+      return;
+    }
+    const counted = this.#probation.counted(holders.map(({ token }) => token), place.token, this.#context.clock.now());
+    if (String(counted) !== this.#counted) {
+      this.#counted = String(counted);
+      this.#share.regrouped(rank, counted.length);
       this.#keepAtMost(this.#share.limit);
+    }
+    if (JSON.stringify(participants) !== JSON.stringify(this.#participants)) {
+      this.#participants = participants;
       this.#backoff.reset();
       this.#listeners.forEach(listener => tell(listener, this.participants()));
     }
@@ -261,15 +320,21 @@ export class Partitions {
   /**
    * @param {number[]} chosen
    * @param {OwnLease} place
+   * @returns {Promise<Error | undefined>} why a partition was refused, unless another participant was quicker
    */
   async #take(chosen, place) {
-    const leases = await Promise.all(chosen.map(partition =>
-      this.#acquire(`${this.#prefix}${partition}-of-${this.#count}`).catch(() => null)));
+    /** @type {Error | undefined} */
+    let refusal;
+    const leases = await Promise.all(chosen.map(partition => this.#acquire(this.#lockOf(partition)).catch(failure => {
+      refusal = failure.code === 'held' ? refusal : failure;
+      return null;
+    })));
     // If the place has ended, a participant with another count may have looked before these were granted.
     const confirmed = await place.renew().then(() => true, () => false);
     await Promise.all(leases.map((lease, index) => lease && (confirmed && this.#place === place
       ? this.#run(chosen[index], lease)
       : releaseBriefly(this.#context, lease))));
+    return refusal;
   }
 
   /**
@@ -278,7 +343,7 @@ export class Partitions {
    */
   #run(partition, lease) {
     const { alarms, clock, works } = this.#context;
-    const run = new PartitionRun(alarms, this.#handler, partition, lease);
+    const run = new PartitionRun({ alarms, clock, calls: this.#calls }, this.#handler, partition, lease);
     const ended = Promise.resolve().then(() => run.run()).then(async outcome => {
       run.giveUp();
       if (outcome === 'not stopped') {
@@ -289,6 +354,9 @@ export class Partitions {
       }
       if (outcome !== 'stopped') {
         this.#share.failed(partition, clock.now());
+      }
+      if (outcome === 'not started' && !this.#runsAny()) {
+        this.#share.rest(clock.now());
       }
       works.delete(lease);
       this.#runs.delete(partition);
@@ -323,6 +391,9 @@ export class Partitions {
    * @returns {number} the pause before the next round
    */
   #failed(failure) {
+    if (failure.code === 'too_many' && !this.#place && this.#isWarningDue()) {
+      console.warn('cannot take part in the partitions of %s: %s', this.#name, failure.message);
+    }
     if (isPassing(failure) || failure.code === 'held') {
       return this.#backoff.next();
     }

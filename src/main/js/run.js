@@ -2,12 +2,21 @@
 
 /** How often in a row a method of the handler may fail. */
 const ATTEMPT_LIMIT = 6;
+/** A start that fails slowly is not tried again after this time. */
+const START_TIMEOUT = 20_000;
+
+/**
+ * @typedef {object} RunContext what the runs of one participant share
+ * @property {import('./base.js').Clock} clock
+ * @property {import('./base.js').Alarms} alarms
+ * @property {import('./calls.js').HandlerCalls} calls
+ */
 
 export class PartitionRun {
   /** Whether the participant still wants the partition, and has its lease. */
   isKept = true;
   isRunning = false;
-  #alarms;
+  #participant;
   #handler;
   #partition;
   /** @type {(value?: unknown) => void} */
@@ -15,13 +24,13 @@ export class PartitionRun {
   #givenUp = new Promise(resolve => (this.#wake = resolve));
 
   /**
-   * @param {import('./base.js').Alarms} alarms
+   * @param {RunContext} participant
    * @param {import('./client.js').PartitionHandler} handler
    * @param {number} partition
    * @param {import('./client.js').Lease} lease
    */
-  constructor(alarms, handler, partition, lease) {
-    this.#alarms = alarms;
+  constructor(participant, handler, partition, lease) {
+    this.#participant = participant;
     this.#handler = handler;
     this.#partition = partition;
     this.lease = lease;
@@ -47,7 +56,9 @@ export class PartitionRun {
       }
     };
     this.lease.signal.addEventListener('abort', () => this.giveUp());
-    this.isRunning = await this.#attempt('start', start, () => this.lease.held() && this.isKept);
+    const { clock } = this.#participant;
+    const lateAt = clock.now() + START_TIMEOUT;
+    this.isRunning = await this.#attempt('start', start, () => this.lease.held() && this.isKept && clock.now() < lateAt);
     if (!this.isRunning && !early) {
       return this.isKept ? 'not started' : 'stopped';
     }
@@ -65,16 +76,13 @@ export class PartitionRun {
   async #attempt(method, call, isWanted) {
     for (let failures = 0; failures < ATTEMPT_LIMIT; failures++) {
       if (failures > 0) {
-        await new Promise(resolve => this.#alarms.after(50 * 2 ** failures, resolve));
+        await new Promise(resolve => this.#participant.alarms.after(50 * 2 ** failures, resolve));
       }
       if (!isWanted()) {
         break;
       }
-      try {
-        await call();
+      if (await this.#participant.calls.make(this.lease.lock, method, call)) {
         return true;
-      } catch (failure) {
-        console.warn('partition %s did not %s', this.lease.lock, method, failure);
       }
     }
     return false;

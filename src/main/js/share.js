@@ -7,6 +7,8 @@ const RESTART_DELAY = 15_000;
 /** What is run above quota is offered again, ever more rarely: the others may have recovered. */
 const FIRST_OFFER_DELAY = 30_000;
 const LAST_OFFER_DELAY = 600_000;
+/** How long one whose starts fail takes only what the others leave: as long as the pauses between their offers. */
+const LAST_REST = 300_000;
 /** How many partitions are asked for at once. */
 const TAKE_LIMIT = 128;
 
@@ -17,6 +19,8 @@ export class Share {
   #adopted = 0;
   #offerAt = 0;
   #offerDelay = FIRST_OFFER_DELAY;
+  #restsUntil = -Infinity;
+  #nextRest = FIRST_OFFER_DELAY;
   /** @type {Map<number, number>} */
   #freeSince = new Map();
   /** @type {Map<number, number>} */
@@ -58,14 +62,40 @@ export class Share {
   }
 
   /**
+   * Begins a rest, because a start has failed and nothing runs here.
+   *
+   * @param {number} now
+   */
+  rest(now) {
+    if (now >= this.#restsUntil) {
+      this.#restsUntil = now + this.#nextRest;
+      this.#nextRest = Math.min(2 * this.#nextRest, LAST_REST);
+    }
+  }
+
+  /**
+   * @param {number} millis
+   * @param {number} now
+   * @returns {number[]} the partitions that have been free for so long, as of the last choice
+   */
+  freeFor(millis, now) {
+    return [...this.#freeSince].filter(([, since]) => now - since >= millis).map(([partition]) => partition);
+  }
+
+  /**
    * Chooses among the free partitions, and adapts the limit.
    *
    * @param {number[]} free
-   * @param {number} running
+   * @param {number} running how many partitions this participant has, including those that are starting
+   * @param {boolean} hasStarted whether one of them has started
    * @param {number} now
    * @returns {number[]}
    */
-  choose(free, running, now) {
+  choose(free, running, hasStarted, now) {
+    if (hasStarted) {
+      this.#restsUntil = -Infinity;
+      this.#nextRest = FIRST_OFFER_DELAY;
+    }
     this.#freeSince = new Map(free.map(partition => [partition, this.#freeSince.get(partition) ?? now]));
     this.#adopted = Math.max(0, Math.min(this.#adopted, running - this.quota));
     if (this.#adopted > 0 && now >= this.#offerAt) {
@@ -75,13 +105,22 @@ export class Share {
     }
     // Each participant begins at another place, so that few ask for the same partition.
     const first = Math.floor(this.#rank * free.length / this.#participants);
+    const timeFree = (/** @type {number} */ partition) => now - (this.#freeSince.get(partition) ?? now);
+    const isLeftToOthers = (/** @type {number} */ partition) =>
+      now - (this.#failedAt.get(partition) ?? -Infinity) < RESTART_DELAY ||
+      (now < this.#restsUntil && timeFree(partition) < RESTART_DELAY);
     const candidates = [...free.slice(first), ...free.slice(0, first)].filter(partition =>
-      this.#participants === 1 || now - (this.#failedAt.get(partition) ?? -Infinity) >= RESTART_DELAY);
+      this.#participants === 1 || !isLeftToOthers(partition));
     if (running < this.quota) {
       return candidates.slice(0, Math.min(this.quota - running, TAKE_LIMIT));
     }
-    const overdue = candidates.filter(partition => now - (this.#freeSince.get(partition) ?? now) >= ADOPTION_DELAY);
-    const chosen = overdue.slice(0, Math.min(Math.ceil(overdue.length / this.#participants), TAKE_LIMIT));
+    if (running > 0 && !hasStarted) {
+      return []; // Its own starts may yet fail.
+    }
+    const overdue = candidates.filter(partition => timeFree(partition) >= ADOPTION_DELAY);
+    // Each round may double what is adopted, in case few of many participants are healthy.
+    const most = Math.max(this.#adopted, Math.ceil(overdue.length / this.#participants));
+    const chosen = overdue.slice(0, Math.min(most, TAKE_LIMIT));
     if (this.#adopted === 0) {
       this.#offerAt = now + this.#offerDelay;
     }

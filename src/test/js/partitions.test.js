@@ -1,22 +1,27 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { HandlerCalls } from '../../main/js/calls.js';
 import { connect } from '../../main/js/client.js';
 import { PartitionRun } from '../../main/js/run.js';
 import { Share } from '../../main/js/share.js';
+import { TroubleLog } from '../../main/js/trouble.js';
 import { Members, settle, time } from './member.js';
 
 function runOf(handler) {
   const loss = new AbortController();
   const lease = { lock: 'p', signal: loss.signal, held: () => !loss.signal.aborted };
-  return { loss, run: new PartitionRun({ after: (_, action) => action() }, handler, 0, lease) };
+  const alarms = { after: (_, action) => action(), afterUnlessFinished: () => () => {} };
+  const calls = new HandlerCalls({ alarms }, new TroubleLog(alarms));
+  return { loss, run: new PartitionRun({ alarms, calls, clock: { now: () => 0 } }, handler, 0, lease) };
 }
 
 test('a handler that keeps failing is called six times', async t => {
-  const warn = t.mock.method(console, 'warn', () => {});
-  assert.equal(await runOf({ start: assert.fail, stop: assert.fail }).run.run(), 'not started');
-  const { run } = runOf({ start: () => run.giveUp(), stop: assert.fail });
+  t.mock.method(console, 'warn', () => {});
+  const fail = t.mock.fn(() => assert.fail());
+  assert.equal(await runOf({ start: fail, stop: fail }).run.run(), 'not started');
+  const { run } = runOf({ start: () => run.giveUp(), stop: fail });
   assert.equal(await run.run(), 'not stopped');
-  assert.equal(warn.mock.callCount(), 12);
+  assert.equal(fail.mock.callCount(), 12);
 });
 
 test('a loss during the start stops the work at once, and again afterwards', async () => {
@@ -35,11 +40,11 @@ test('a partition that stays free is adopted, unless it failed here, and is offe
   const share = new Share(6);
   share.regrouped(0, 2);
   share.failed(4, 0);
-  assert.deepEqual(share.choose([4, 5], 3, 0), []);
-  assert.deepEqual(share.choose([4, 5], 3, 5_000), [5]);
-  share.choose([], 4, 34_000);
+  assert.deepEqual(share.choose([4, 5], 3, true, 0), []);
+  assert.deepEqual(share.choose([4, 5], 3, true, 5_000), [5]);
+  share.choose([], 4, true, 34_000);
   assert.equal(share.limit, 4);
-  share.choose([], 4, 35_000);
+  share.choose([], 4, true, 35_000);
   assert.equal(share.limit, 3);
 });
 
