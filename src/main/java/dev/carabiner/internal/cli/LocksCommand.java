@@ -6,6 +6,7 @@ import dev.carabiner.internal.cli.terminal.Terminal;
 import dev.carabiner.internal.cli.terminal.TextTable;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
@@ -20,9 +21,15 @@ import picocli.CommandLine.Option;
         description = {"Lists the locks that are held or waited for, sorted by name.", ""})
 final class LocksCommand implements Callable<Integer> {
     private static final int PAGE = 500;
+    private static final String INTERNAL_PREFIX = "carabiner.";
 
     @Option(names = "--prefix", paramLabel = "P", description = "Lists only locks whose names start with this prefix.")
     private String prefix = "";
+
+    @Option(
+            names = "--no-internal",
+            description = "Leaves out Carabiner's own locks, whose names start with 'carabiner.'.")
+    private boolean withoutInternal;
 
     @Mixin
     private AskFlags flags = new AskFlags();
@@ -39,7 +46,10 @@ final class LocksCommand implements Callable<Integer> {
     }
 
     private int list(CarabinerClient client) throws InterruptedException, ExecutionException {
-        flags.show(terminal, read(client, prefix), this::show);
+        List<JsonObject> locks = Documents.each(read(client, prefix), "locks")
+                .filter(lock -> !(withoutInternal && lock.getString("lock").startsWith(INTERNAL_PREFIX)))
+                .toList();
+        flags.show(terminal, JsonObject.of("locks", new JsonArray(locks)), this::show);
         return ExitStatus.OK;
     }
 

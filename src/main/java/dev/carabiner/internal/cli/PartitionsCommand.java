@@ -24,7 +24,10 @@ import picocli.CommandLine.Parameters;
         name = "partitions",
         mixinStandardHelpOptions = true,
         versionProvider = ManifestVersion.class,
-        description = {"Shows who runs which partitions, and which run nowhere.", ""})
+        description = {
+            "Shows who runs which partitions, and which run nowhere. It shows leases, not running code: a partition whose start hangs is held too, and its holder logs that.",
+            ""
+        })
 final class PartitionsCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",

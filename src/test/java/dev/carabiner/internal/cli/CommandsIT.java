@@ -494,7 +494,12 @@ class CommandsIT {
 
     @Test
     void questions_areAnsweredForPeopleAndForPrograms() throws Exception {
-        try (Held ignored = hold("shown")) {
+        try (Held ignored = hold("shown");
+                Held ignoredToo = hold("carabiner.shards/own/1")) {
+            assertThat(output("locks")).anyMatch(line -> line.startsWith("carabiner.shards/own/1 "));
+            assertThat(output("locks", "--no-internal"))
+                    .anyMatch(line -> line.startsWith("shown "))
+                    .noneMatch(line -> line.startsWith("carabiner."));
             assertThat(output(this::runInAProcess, "members"))
                     .hasSize(2)
                     .element(1)

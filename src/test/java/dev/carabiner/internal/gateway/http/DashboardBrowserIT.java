@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -199,6 +200,26 @@ class DashboardBrowserIT {
                   const locks = names.map((lock, i) => ({ lock, waiting: 1, waiters: [{ waited: 9000 - i }] }));
                   return sumUp(locks, Date.now()).longestLock;
                 })""")).isEqualTo("elections");
+    }
+
+    @Test
+    void locksOfPartitions_areFoldedIntoTheirGroup_untilTheyAreSearched() throws Exception {
+        JsonArray locks = new JsonArray()
+                .add(ShopDocuments.lock(1)
+                        .put("lock", "carabiner.partitions/work/group")
+                        .put("limit", 10_128));
+        IntStream.range(0, 128)
+                .forEach(number -> locks.add(
+                        ShopDocuments.lock(number).put("lock", "carabiner.partitions/work/" + number + "-of-128")));
+        locks.add(ShopDocuments.lock(2));
+        member.script("lock.list", args -> JsonObject.of("locks", locks));
+        open();
+
+        browser.awaitText("locks", "+ 128");
+        assertThat(browser.text("locks")).contains("lock/00002").doesNotContain("-of-128");
+        browser.click("#locks .folded[href]");
+
+        browser.awaitText("locks", "0-of-128");
     }
 
     @Test

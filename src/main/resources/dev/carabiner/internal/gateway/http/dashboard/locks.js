@@ -3,6 +3,7 @@
 import { at, cell, make, mark, onSubmit, write } from './dom.js';
 import { keptFor } from './kept.js';
 import { lockSource } from './listing.js';
+import { foldPartitions } from './partitions.js';
 import { Rows } from './rows.js';
 import { momentOf, showStanding } from './source.js';
 import { age, count, duration, number } from './words.js';
@@ -133,7 +134,8 @@ export class Locks {
         lock =>
           holder === '' || lock.holders.some(one => has(one, holder)) || lock.waiters.some(one => has(one, holder)),
       );
-      this.#found = { value, holder, order: this.#order, locks: locks.sort(ORDERS[this.#order]) };
+      const shown = this.#part === '' && holder === '' ? foldPartitions(locks) : locks;
+      this.#found = { value, holder, order: this.#order, locks: shown.sort(ORDERS[this.#order]) };
     }
     return this.#found.locks;
   }
@@ -148,12 +150,13 @@ export class Locks {
       owner: cell('owner'),
       ownerShown: null,
       link: make('a', { title: lock }, lock),
+      folded: make('a', { class: 'folded', title: 'List the locks of its partitions' }),
     };
     const kept = make('span', { class: 'tag', title: 'Released, but taken until its minimum hold is over' }, 'kept');
     row.element = make(
       'div',
       { role: 'row', class: 'lock' },
-      cell('name', row.link),
+      cell('name', row.link, row.folded),
       cell('holder', kept, row.holder),
       row.age,
       cell('left', row.left, make('span', { class: 'bar', 'aria-hidden': 'true' }, row.fill)),
@@ -171,6 +174,8 @@ export class Locks {
     mark(row.element, 'data-kept', kept !== null);
     mark(row.element, 'aria-rowindex', index + 2);
     mark(row.link, 'href', address.linkTo({ lock: lock.lock }));
+    write(row.folded, lock.folded?.count ? `+ ${number(lock.folded.count)}` : '');
+    mark(row.folded, 'href', lock.folded?.count ? address.linkTo({ name: lock.folded.prefix }) : null);
     write(row.holder, described(lock));
     write(row.age, first ? age(now - lock.since) : '–');
     const left = first ? Math.max(0, (kept ?? first.remaining) - (now - this.#source.heardAt)) : 0;

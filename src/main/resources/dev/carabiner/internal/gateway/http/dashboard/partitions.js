@@ -39,6 +39,28 @@ function groupsIn(locks) {
 }
 
 /**
+ * Leaves out the locks of partitions whose group is listed, and tells each group how many it stands for.
+ *
+ * @template {{lock: string}} T
+ * @param {T[]} locks
+ * @returns {(T & {folded?: {prefix: string, count: number}})[]}
+ */
+export function foldPartitions(locks) {
+  const named = locks.map(item => ({ item, parts: NAME.exec(item.lock) ?? [] }));
+  const groups = new Map(named
+    .filter(({ parts: [, name, partition] }) => name && !partition)
+    .map(({ parts: [, name] }) => [name, { prefix: `${PREFIX}${name}/`, count: 0 }]));
+  return named.flatMap(({ item, parts: [, name, partition] }) => {
+    const folded = groups.get(name);
+    if (folded && partition) {
+      folded.count++;
+      return [];
+    }
+    return [folded ? { ...item, folded } : item];
+  });
+}
+
+/**
  * @param {number[]} partitions
  * @returns {string} such as `4 (0–2, 7)`
  */
