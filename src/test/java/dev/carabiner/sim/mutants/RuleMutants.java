@@ -166,6 +166,7 @@ final class RuleMutants {
             Mutant.of(
                     "tokens of short-lived leases are not burned",
                     "A batch in which a lease came and went has changed the shard.",
+                    Mutant.failing("LockRulesGrantTest#acquire_andReleaseInOneBatch_burnsTheToken"),
                     edit(
                             "Batch",
                             "ShardState next = changed",
