@@ -66,11 +66,6 @@ public final class Keyed {
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
     private static final int SHARD_LIMIT = 4096;
 
-    /**
-     * The prefix of the lock names of shards. It keeps them apart from the application's own locks:
-     * if an application locked {@code orders/3} for another purpose, shard 3 of {@code orders}
-     * would never run, or the application would wait for ever.
-     */
     private final Supplier<KeyedMessaging> messaging;
 
     private final LinkedLocks locks;

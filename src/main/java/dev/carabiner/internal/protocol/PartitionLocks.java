@@ -15,7 +15,11 @@ import org.jspecify.annotations.Nullable;
 public record PartitionLocks(String name, int count) {
     public static final String PREFIX = "carabiner.partitions/";
 
-    /** The beginning of the locks of work shards, which run as partitions do. */
+    /**
+     * The prefix of the lock names of work shards. It keeps them apart from the application's own
+     * locks: if an application locked {@code orders/3} for another purpose, shard 3 of
+     * {@code orders} would never run, or the application would wait for ever.
+     */
     public static final String SHARD_PREFIX = "carabiner.shards/";
 
     /** The limit of the group is this plus the count. */
