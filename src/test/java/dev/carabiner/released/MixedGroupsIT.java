@@ -56,6 +56,7 @@ final class MixedGroupsIT {
                     await(Carabiner.join(new VertxOptions(), CarabinerOptions.load(environment(1), Map.of())));
             try (ChildProcess script = startOldScript(markers)) {
                 script.awaitLine("ready"::equals, TestCluster.TIMEOUT);
+                awaitOneCluster(member);
                 shareBesideAFailingParticipant(member, markers);
                 moveEntitiesThatCallEachOther(member, old);
                 assertThat(Stream.concat(old.out().stream(), script.out().stream()))
@@ -64,6 +65,14 @@ final class MixedGroupsIT {
                 await(member.close());
             }
         }
+    }
+
+    /** Waits for a reply from the old member. On a busy machine, the new one may first form a group of its own. */
+    private static void awaitOneCluster(Carabiner member) {
+        Entities relays = member.keyed().entities("relays");
+        awaitUntil(
+                "the old host",
+                () -> await(relays.request("first", 0).transform(reply -> Future.succeededFuture(reply.succeeded()))));
     }
 
     private static void shareBesideAFailingParticipant(Carabiner member, Path markers) {
