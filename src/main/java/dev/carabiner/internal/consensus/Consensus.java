@@ -47,7 +47,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.IntSupplier;
 
 /**
  * One member's part in replicating the registers. It wires the other classes together, dispatches
@@ -127,12 +126,11 @@ public final class Consensus {
         QuorumLossPolicy quorum = new QuorumLossPolicy(self, plan, others);
         this.policy = new GenerationPolicy(
                 self, plan, peers, storage, generations, others, joining, quorum, rival, this::send, transitions);
-        IntSupplier format = () -> Math.min(peers.format(), Math.max(storage.format(), peers.writtenFormat()));
-        this.duties =
-                new LeaderDuties(self, plan, others, new AbsentVoters(plan, others, format), operations, this::send);
+        this.duties = new LeaderDuties(
+                self, plan, others, new AbsentVoters(plan, others, this::format), operations, this::send);
         this.transfer = new StateTransfer(generations, environment, this::send);
         this.floor = new TokenFloor(operations, environment.tokens(), environment.ticker());
-        this.resumption = new Resumption(plan, environment, floor, format);
+        this.resumption = new Resumption(plan, environment, floor, this::format);
         this.forwarded = new ForwardedCalls(duties, rival, resumption, this::send);
         VotingStatus votingStatus = votes ? VotingStatus.ELIGIBLE : VotingStatus.NON_VOTING;
         this.departure = new Departure(self, votingStatus, generations, operations, counters, others, storage);
@@ -463,7 +461,16 @@ public final class Consensus {
         List<String> voters =
                 present.members().filter(id -> !VoterIds.isDurable(id)).toList();
         storage.storeNames(others.sameNames().namesOf(voters), peers.writtenFormat());
-        storage.storeFormat(peers.writtenFormat());
+        storage.storeFormat(format());
+    }
+
+    /**
+     * Returns the format that the cluster is known to write. A member that joined a parked group
+     * has never been served, and can tell only from the registers in its seat.
+     */
+    private int format() {
+        int proven = seat.map(Seat::registers).map(AbsentVoters::provenFormat).orElse(0);
+        return Math.min(peers.format(), Math.max(proven, Math.max(storage.format(), peers.writtenFormat())));
     }
 
     private boolean isLeaderless(long now) {

@@ -71,6 +71,21 @@ final class AbsentVoterTest {
     }
 
     @Test
+    void voters_ofAParkedGroupThatANewMemberTookOver_getTheirSeats() {
+        ScriptedHosts cluster = shrunkFromFive();
+        cluster.at(1).get(0).disk.put(JournalFile.NAME, Optional.empty());
+        cluster.start(1);
+        cluster.runFor(2);
+        cluster.stop(0);
+        assertThat(voters(cluster)).containsExactly(cluster.voter(1));
+
+        cluster.start(2, 3);
+        cluster.serve();
+
+        assertThat(voters(cluster)).hasSize(5).contains(cluster.voter(0), cluster.voter(4));
+    }
+
+    @Test
     void voter_thatIsDrainedWhileTheGroupIsParked_getsNoSeat() {
         ScriptedHosts cluster = shrunkFromFive();
         cluster.start(4);

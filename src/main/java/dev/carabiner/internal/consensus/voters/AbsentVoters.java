@@ -24,6 +24,11 @@ public record AbsentVoters(VoterPlan plan, OtherMembers others, IntSupplier form
     /** The first format of the cluster whose seals name absent voters. */
     public static final int FIRST_FORMAT = 6;
 
+    /** Returns {@link #FIRST_FORMAT} if the registers name absent voters, and otherwise 0. */
+    public static int provenFormat(Registers registers) {
+        return GroupRegisters.absentVoters(registers).isEmpty() ? 0 : FIRST_FORMAT;
+    }
+
     /** Returns the seal that leads from the present generation to one with the chosen voters. */
     public Operation.Seal seal(Generation present, Registers registers, List<String> chosen, String preferredLeader) {
         if (format.getAsInt() < FIRST_FORMAT) {
