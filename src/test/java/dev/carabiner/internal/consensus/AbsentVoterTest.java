@@ -86,6 +86,12 @@ final class AbsentVoterTest {
     }
 
     @Test
+    void voters_thatStopBeforeTheyWereEverServed_getTheirSeats() {
+        // With this seed, all five members stop 34 ms after their first election.
+        assertThat(new OperatorSimulation(18_125).run().violations()).isEmpty();
+    }
+
+    @Test
     void voter_thatIsDrainedWhileTheGroupIsParked_getsNoSeat() {
         ScriptedHosts cluster = shrunkFromFive();
         cluster.start(4);

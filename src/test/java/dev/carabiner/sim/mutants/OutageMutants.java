@@ -27,7 +27,7 @@ final class OutageMutants {
                     "absent: a stop counts as a drain",
                     "A voter that stops means to come back.",
                     failing("AbsentVoterTest#voters_ofFive_thatStoppedOrCrashed_makeAQuorum"),
-                    edit("Departure", "storage.format() >= AbsentVoters.FIRST_FORMAT", "false")),
+                    edit("Departure", "others.knowAbsentVoters()", "false")),
             Mutant.of(
                     "absent: a lost directory gets its seat back",
                     "It cannot come back.",

@@ -9,7 +9,6 @@ import dev.carabiner.internal.consensus.state.OperationResult;
 import dev.carabiner.internal.consensus.state.VoterIds;
 import dev.carabiner.internal.consensus.storage.GenerationTracker;
 import dev.carabiner.internal.consensus.storage.Storage;
-import dev.carabiner.internal.consensus.voters.AbsentVoters;
 import dev.carabiner.internal.consensus.voters.OtherMembers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -57,11 +56,13 @@ public final class Departure {
         if (keepsSeat()) {
             return votingStatus == VotingStatus.LEAVING ? VotingStatus.STOPPING : VotingStatus.ELIGIBLE;
         }
-        // The leader tells by this whether an absent voter is drained: see AbsentVoters.
+        // The leader tells by this whether an absent voter is drained: see AbsentVoters. Nothing is
+        // stored, so this member need not know which format the cluster writes.
         if (votingStatus == VotingStatus.LEAVING
                 && mayReturn
                 && storage.isHealthy()
-                && storage.format() >= AbsentVoters.FIRST_FORMAT) {
+                && storage.isUpgraded()
+                && others.knowAbsentVoters()) {
             return VotingStatus.STOPPING;
         }
         return votingStatus == VotingStatus.ELIGIBLE && !storage.isHealthy() ? VotingStatus.NON_VOTING : votingStatus;
