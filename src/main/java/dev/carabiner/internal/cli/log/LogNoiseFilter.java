@@ -34,6 +34,9 @@ public final class LogNoiseFilter implements Filter {
             new Noise(
                     "com.hazelcast.spi.impl.eventservice.impl.operations.RegistrationOperation",
                     "ClusterTopologyChangedException"),
+            // Logged if Hazelcast's partition table arrives while this member joins or leaves.
+            // Hazelcast sends the table again at intervals.
+            new Noise("com.hazelcast.internal.partition.operation.PartitionStateOperation", "CallerNotMemberException"),
             // Logged for each WebSocket of a client that ends, also in order.
             new Noise("io.vertx.core.http.impl.HttpClientConnection", "Connection evicted"),
             // Logged for each attempt to connect that fails so; the command names the last one.
