@@ -242,7 +242,7 @@ final class ArchitectureTest {
 
     /** The internal packages that a client may load. All others belong to members. */
     private static final String[] SHARED_WITH_CLIENTS = Stream.of(
-                    "holder..", "protocol", "values", "base..", "vertx", "ports")
+                    "holder..", "protocol", "mapping", "values", "base..", "vertx", "ports")
             .map(name -> ROOT + ".internal." + name)
             .toArray(String[]::new);
 

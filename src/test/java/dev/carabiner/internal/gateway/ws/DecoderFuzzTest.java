@@ -14,12 +14,14 @@ import dev.carabiner.internal.gateway.http.HostOriginCheck;
 import dev.carabiner.internal.gateway.ws.BridgeFrames.Framing;
 import dev.carabiner.internal.gateway.ws.MessageAssembler.Unacceptable;
 import dev.carabiner.internal.lock.diagnosis.HistoryNoise;
+import dev.carabiner.internal.mapping.MappingNoise;
 import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.BeginAnewArgs;
 import dev.carabiner.internal.protocol.BreakArgs;
 import dev.carabiner.internal.protocol.CheckArgs;
 import dev.carabiner.internal.protocol.DiffArgs;
 import dev.carabiner.internal.protocol.DrainArgs;
+import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.protocol.HistoryArgs;
 import dev.carabiner.internal.protocol.LeaseArgs;
 import dev.carabiner.internal.protocol.ListArgs;
@@ -73,7 +75,8 @@ class DecoderFuzzTest {
         ARGUMENTS,
         FRAGMENTS,
         JOURNAL,
-        HISTORY
+        HISTORY,
+        MESSAGE
     }
 
     @Test
@@ -112,6 +115,7 @@ class DecoderFuzzTest {
                 case FRAGMENTS -> fragments(chance);
                 case JOURNAL -> JournalNoise.isRead(chance);
                 case HISTORY -> HistoryNoise.isRead(chance);
+                case MESSAGE -> MappingNoise.isRead(chance);
             };
         } catch (OperationFailure refused) {
             assertThat(refused.code()).isIn(REFUSALS);
@@ -212,6 +216,8 @@ class DecoderFuzzTest {
                     case LOCK_GET -> LockArgs.parse(args);
                     case LOCK_HISTORY -> HistoryArgs.parse(args);
                     case LOCK_DEADLOCKS -> NoArgs.parse(args);
+                    case ENTITY_REQUEST -> EntityArgs.parse(args);
+                    case ENTITY_HOSTS -> EntityArgs.parseName(args);
                     case LOCK_LIST, LOCK_NAMES -> ListArgs.parse(args);
                     case LOCK_CHECK -> CheckArgs.parse(args);
                     case LOCK_BREAK -> BreakArgs.parse(args);

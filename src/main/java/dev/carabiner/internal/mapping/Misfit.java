@@ -1,0 +1,42 @@
+package dev.carabiner.internal.mapping;
+
+import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.protocol.BadRequests;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** A value that does not fit its type. Each enclosing value adds its part to the path of the field. */
+final class Misfit extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient Function<String, OperationFailure> failure;
+    private String path = "";
+
+    private Misfit(Function<String, OperationFailure> failure) {
+        super(null, null, false, false);
+        this.failure = failure;
+    }
+
+    static Misfit of(@Nullable Object value, String expected) {
+        return new Misfit(
+                field -> value == null ? BadRequests.missing(field, expected) : BadRequests.of(field, value, expected));
+    }
+
+    static Misfit because(String what, String expected) {
+        return new Misfit(field -> BadRequests.because(field, what, expected));
+    }
+
+    Misfit inField(String name) {
+        path = "." + BadRequests.printable(name) + path;
+        return this;
+    }
+
+    Misfit atIndex(int index) {
+        path = "[" + index + "]" + path;
+        return this;
+    }
+
+    OperationFailure toFailure(String root) {
+        return failure.apply(root + path);
+    }
+}

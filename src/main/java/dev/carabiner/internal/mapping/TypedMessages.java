@@ -1,0 +1,79 @@
+package dev.carabiner.internal.mapping;
+
+import dev.carabiner.ErrorCode;
+import dev.carabiner.KeyedException;
+import dev.carabiner.OperationFailure;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The JSON forms of the messages and replies of one type of entities. Immutable.
+ *
+ * @param <M> the type of the messages
+ * @param <R> the type of the replies
+ */
+public final class TypedMessages<M, R> {
+    // Callers may ask for the entities of a type with each request.
+    private static final ClassValue<JsonMapping<?>> MESSAGES = cache("message");
+    private static final ClassValue<JsonMapping<?>> REPLIES = cache("reply");
+
+    private final Class<M> messageType;
+    private final JsonMapping<M> messages;
+    private final JsonMapping<R> replies;
+
+    private TypedMessages(Class<M> messageType, JsonMapping<M> messages, JsonMapping<R> replies) {
+        this.messageType = messageType;
+        this.messages = messages;
+        this.replies = replies;
+    }
+
+    /** @throws IllegalArgumentException if a type cannot be carried */
+    @SuppressWarnings("unchecked") // Each mapping is stored under its own class.
+    public static <M, R> TypedMessages<M, R> of(Class<M> messages, Class<R> replies) {
+        return new TypedMessages<>(
+                messages, (JsonMapping<M>) MESSAGES.get(messages), (JsonMapping<R>) REPLIES.get(replies));
+    }
+
+    /** Returns the same forms, which know only these messages, also where one contains another. */
+    public TypedMessages<M, R> only(Class<? extends M> branch) {
+        Predicate<Class<?>> known = leaf -> branch.isAssignableFrom(leaf) || !messageType.isAssignableFrom(leaf);
+        return new TypedMessages<>(messageType, JsonMapping.of("message", messageType, known), replies);
+    }
+
+    private static ClassValue<JsonMapping<?>> cache(String field) {
+        return new ClassValue<>() {
+            @Override
+            protected JsonMapping<?> computeValue(Class<?> type) {
+                return JsonMapping.of(field, type);
+            }
+        };
+    }
+
+    /** @throws IllegalArgumentException if a component is null or out of range */
+    public Object write(M message) {
+        return Objects.requireNonNull(messages.write(message));
+    }
+
+    /** @throws OperationFailure {@code bad_request} */
+    public M read(@Nullable Object json) {
+        return Objects.requireNonNull(messages.read(json));
+    }
+
+    public @Nullable Object writeReply(@Nullable R reply) {
+        return replies.write(reply);
+    }
+
+    /** @throws KeyedException if the host has a type of replies that this sender cannot read */
+    @SuppressWarnings("NullAway") // Null is the one value of Void.
+    public R readReply(@Nullable Object json) {
+        try {
+            return replies.read(json);
+        } catch (OperationFailure unreadable) {
+            throw new KeyedException(
+                    KeyedException.Reason.HANDLER,
+                    ErrorCode.INTERNAL.status(),
+                    "the message was handled, but its reply cannot be read: " + unreadable.getMessage());
+        }
+    }
+}

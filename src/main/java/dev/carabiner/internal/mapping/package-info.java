@@ -1,0 +1,22 @@
+/**
+ * Maps records and sealed interfaces to JSON values and back, from their declared types alone.
+ *
+ * <p>May use {@code dev.carabiner}, {@code protocol} and the JSON of Vert.x.
+ *
+ * <p>Entry class: {@link JsonMapping}. Jackson's databind would do this too, but it is no
+ * dependency of Vert.x Core, and needs annotations for sealed interfaces.
+ *
+ * <p>Invariants:
+ *
+ * <ul>
+ *   <li>The field {@code type} is only a key in a table. No class is loaded by a name from JSON.
+ *   <li>Values are nested at most 64 levels deep, in both directions.
+ *   <li>Unknown fields are ignored, and a missing one is an empty {@code Optional}.
+ * </ul>
+ */
+@NullMarked
+@CheckReturnValue
+package dev.carabiner.internal.mapping;
+
+import com.google.errorprone.annotations.CheckReturnValue;
+import org.jspecify.annotations.NullMarked;

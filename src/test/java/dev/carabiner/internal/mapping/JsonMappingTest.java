@@ -1,0 +1,143 @@
+package dev.carabiner.internal.mapping;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.carabiner.ErrorCode;
+import dev.carabiner.OperationFailure;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class JsonMappingTest {
+    private static final JsonMapping<SampleMessage> MAPPING = SampleMessage.MAPPING;
+
+    private static Object json(String text) {
+        return Json.decodeValue(text.replace('\'', '"'));
+    }
+
+    @Test
+    void anyValue_throughText_isReadAsWritten() {
+        LongStream.range(0, 2_000).forEach(seed -> {
+            SampleMessage value = SampleMessage.any(new Random(seed), 4);
+
+            assertThat(MAPPING.read(Json.decodeValue(Json.encode(MAPPING.write(value)))))
+                    .as("seed %d", seed)
+                    .isEqualTo(value);
+        });
+    }
+
+    @Test
+    void anyValue_withUnknownFields_isReadWithoutThem() {
+        LongStream.range(0, 500).forEach(seed -> {
+            SampleMessage value = SampleMessage.any(new Random(seed), 2);
+            JsonObject written = new JsonObject(Json.encode(MAPPING.write(value)));
+
+            assertThat(MAPPING.read(written.put("later", List.of(1))))
+                    .as("seed %d", seed)
+                    .isEqualTo(value);
+        });
+    }
+
+    @Test
+    void caseOfASealedInterface_isAnObjectWithItsName_andWithoutEmptyOptionals() {
+        SampleMessage deposit = new SampleMessage.Deposit(10, Optional.empty());
+
+        assertThat(MAPPING.write(deposit)).hasToString("{\"type\":\"Deposit\",\"amount\":10}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            7                                                  | message
+            {}                                                 | message.type
+            {'type':'java.util.ArrayList'}                     | message.type
+            {'type':'Deposit'}                                 | message.amount
+            {'type':'Deposit','amount':'10'}                   | message.amount
+            {'type':'Deposit','amount':1.5}                    | message.amount
+            {'type':'Deposit','amount':99999999999999999999}   | message.amount
+            {'type':'Deposit','amount':-1}                     | message
+            {'type':'Deposit','amount':1,'note':7}             | message.note
+            {'type':'Batch','all':[{'type':'Ping'},null]}      | message.all[1]
+            {'type':'Batch','all':[],'fees':{'a':'1e9999'}}    | message.fees.a
+            {'type':'Batch','all':[],'fees':{'a':0.1}}         | message.fees.a
+            {'type':'Plain','count':2147483648}                | message.count
+            {'type':'Plain','count':1,'id':'1-1-1-1-1'}        | message.id
+            """)
+    void badInput_isRefusedWithItsField(String text, String field) {
+        assertThatThrownBy(() -> MAPPING.read(json(text))).isInstanceOfSatisfying(OperationFailure.class, failure -> {
+            assertThat(failure.code()).isEqualTo(ErrorCode.BAD_REQUEST);
+            assertThat(failure.details().getString("field")).isEqualTo(field);
+            assertThat(failure).hasMessageStartingWith(field + ": ").hasMessageContaining("(expected: ");
+        });
+    }
+
+    @Test
+    void nesting_beyond64Levels_isRefusedInBothDirections() {
+        SampleMessage value = new SampleMessage.Ping();
+        for (int i = 0; i < 31; i++) {
+            value = new SampleMessage.Batch(List.of(value), Map.of());
+        }
+        Object deepest = MAPPING.write(value);
+        SampleMessage deeper = new SampleMessage.Batch(List.of(value), Map.of());
+
+        assertThat(MAPPING.read(deepest)).isEqualTo(value);
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> MAPPING.write(deeper))
+                .withMessageContaining("64 levels");
+        assertThatThrownBy(() -> MAPPING.read(json("{'type':'Batch','fees':{},'all':[" + deepest + "]}")))
+                .hasMessageContaining("64 levels");
+    }
+
+    @Test
+    @SuppressWarnings("NullAway")
+    void write_ofNull_namesTheComponent() {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> MAPPING.write(new SampleMessage.Deposit(1, null)))
+                .withMessageStartingWith("message.note: ");
+    }
+
+    @Test
+    void closedCase_isRefusedAlsoInsideAnOpenOne() {
+        JsonMapping<SampleMessage> open =
+                JsonMapping.of("message", SampleMessage.class, leaf -> !leaf.equals(SampleMessage.Ping.class));
+
+        assertThatThrownBy(() -> open.read(json("{'type':'Batch','all':[{'type':'Ping'}],'fees':{}}")))
+                .hasMessageStartingWith("message.all[0].type: ")
+                .hasMessageEndingWith("(expected: one of [Deposit, Batch, Plain])");
+    }
+
+    @Test
+    void typeThatCannotBeCarried_isRefusedWithItsComponent() {
+        record Loose(Object anything) {}
+        record Unordered(List<Set<String>> tags) {}
+        record ByTime(Map<Instant, BigDecimal> prices) {}
+        record Twice(Optional<Optional<String>> maybe) {}
+        record Generic<T>(T value) {}
+        Map.of(
+                        Loose.class, "Loose.anything",
+                        Unordered.class, "Unordered.tags",
+                        ByTime.class, "ByTime.prices",
+                        Twice.class, "Twice.maybe",
+                        Generic.class, "Generic.value",
+                        Typed.class, "Named.type",
+                        Runnable.class, "message")
+                .forEach((type, where) -> assertThatIllegalArgumentException()
+                        .isThrownBy(() -> JsonMapping.of("message", type))
+                        .withMessageStartingWith(where + ": "));
+    }
+
+    private sealed interface Typed {}
+
+    private record Named(String type) implements Typed {}
+}
