@@ -266,3 +266,15 @@ tests:
         exp_samples:
           - {labels: '{alertname="CarabinerDeadlock", severity="critical", job="a"}', value: 1}
           - {labels: '{alertname="CarabinerLongWait", severity="warning", job="a", instance="1"}', value: 1}
+
+  - name: an entity whose handler hangs
+    interval: 1m
+    input_series:
+      - {series: 'carabiner_build_info{job="a", instance="1"}', values: 1x60}
+      - {series: 'carabiner_entity_oldest_step_seconds{job="a", instance="1", entity="accounts"}', values: 0 20 80 140 0}
+    promql_expr_test:
+      - {expr: *firing, eval_time: 1m, exp_samples: []}
+      - expr: *firing
+        eval_time: 3m
+        exp_samples:
+          - {labels: '{alertname="CarabinerEntityStuck", severity="warning", job="a", instance="1", entity="accounts"}', value: 1}

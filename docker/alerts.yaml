@@ -67,6 +67,12 @@ groups:
         annotations:
           summary: 'The disk of the voter {{ $labels.voter }} is slow'
           description: The cluster works around one slow disk, but every grant waits for it if another voter fails. Repair the disk, or move the member.
+      - alert: CarabinerEntityStuck
+        expr: carabiner_entity_oldest_step_seconds > 60
+        labels: {severity: warning}
+        annotations:
+          summary: 'An entity of {{ $labels.entity }} at {{ $labels.instance }} has not finished a step for over a minute'
+          description: Its key is not served, and its partition cannot move. The log of that member names the key and the step.
       - alert: CarabinerVoterWithoutDirectory
         # carabiner_journal_bytes is NaN without a data directory, so a cluster that has none stays quiet.
         expr: max by (job) ((carabiner_raft_members - carabiner_raft_members_durable) and carabiner_journal_bytes >= 0) > 0

@@ -30,7 +30,8 @@
       <item name="Event bus" href="event-bus.html"/>
       <item name="Command line" href="cli.html"/>
       <item name="Ring" href="ring.html"/>
-      <item name="Partitions and entities" href="keyed.html"/>
+      <item name="Partitions and keyed messages" href="keyed.html"/>
+      <item name="Entities" href="entities.html"/>
     </menu>
     <menu name="Run">
       <item name="Running a cluster" href="running.html"/>

@@ -303,6 +303,12 @@ export class Client {
    * from what the listener was told. Returns a function that ends this.
    */
   watch(topics: readonly string[], listener: (event: string, data: Record<string, any>) => void): () => void;
+  /**
+   * Sends a message to an entity that a member hosts and has opened to clients, and resolves with its reply. `wait` is in
+   * milliseconds, 30,000 by default. The client never sends the message twice. It rejects with `conflict` if the entity
+   * refuses, with `unavailable` if the message was not delivered, and with `internal` if it may have had an effect.
+   */
+  request<Reply = unknown>(entity: string, key: string, message: unknown, options?: { wait?: number }): Promise<Reply>;
   /** Tells the listener of each change of `state`. Returns a function that ends this. */
   onState(listener: (change: { state: State; error: CarabinerError | null }) => void): () => void;
   /**

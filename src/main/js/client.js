@@ -114,6 +114,20 @@ export class Client {
     }
   }
 
+  /**
+   * Sends a message to an entity, never twice, and resolves with its reply.
+   *
+   * @param {string} entity
+   * @param {string} key
+   * @param {unknown} message
+   * @param {{wait?: number}} [options]
+   * @returns {Promise<any>}
+   */
+  async request(entity, key, message, { wait } = {}) {
+    const { reply } = await this.#link.call('entity.request', { entity, key, message, wait });
+    return reply;
+  }
+
   election(name) {
     return new Election(this, this.#watches, name);
   }

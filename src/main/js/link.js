@@ -26,6 +26,8 @@ const OVERLAP = 1_000;
 export const MOVED = 4000;
 /** How many requests may be in flight, waits included. */
 const UNANSWERED_LIMIT = 20_000;
+/** The operations that take a `wait`, each with its default. */
+const DEFAULT_WAITS = { __proto__: null, 'lock.acquire': 0, 'entity.request': 30_000 };
 
 /**
  * Operations that may be sent again although a member may have carried them out. Not `lock.renewAll`: the next member
@@ -33,7 +35,7 @@ const UNANSWERED_LIMIT = 20_000;
  */
 const REPEATABLE = new Set(['lock.acquire', 'lock.renew', 'lock.release', 'lock.downgrade', 'lock.cancel', 'lock.get',
   'lock.list', 'lock.names', 'lock.history', 'lock.deadlocks',
-  'lock.check', 'ring.get', 'ring.owner', 'ring.diff', 'members.list', 'cluster.get', 'watch.start',
+  'lock.check', 'entity.hosts', 'ring.get', 'ring.owner', 'ring.diff', 'members.list', 'cluster.get', 'watch.start',
   'watch.stop']);
 
 /** Operations that go first and get as much room again, so that waits never keep a lease from being renewed or ended. */
@@ -199,7 +201,7 @@ export class Link {
   call(op, args = {}) {
     return new Promise((resolve, reject) => {
       if (this.#ended) {
-        reject(this.#ended);
+        failUnanswered({ op, sentAt: null, reject }, this.#ended);
         return;
       }
       const limit = UPKEEP.has(op) ? 2 * UNANSWERED_LIMIT : UNANSWERED_LIMIT;
@@ -207,7 +209,7 @@ export class Link {
         reject(new CarabinerError('too_many', `${op}: ${this.#calls.size} requests in flight (expected: under ${limit})`));
         return;
       }
-      const wait = op === 'lock.acquire' ? args.wait ?? 0 : 0;
+      const wait = op in DEFAULT_WAITS ? args.wait ?? DEFAULT_WAITS[op] : 0;
       const after = op === 'lock.release' ? args.after ?? 0 : 0;
       // A copy, because repeats must be the same. What cannot be written as JSON fails here, and not later.
       const copy = JSON.parse(JSON.stringify(args));
@@ -352,7 +354,7 @@ export class Link {
     const { code = 'internal', message = 'no reason given', details } = error ?? {};
     const stated = { ...detailsInMessage(code, message), ...details };
     const failure = new CarabinerError(code, message, call?.repeated ? { ...stated, repeated: true } : stated);
-    if (failure.code !== 'unavailable' || isTooOld(failure)) {
+    if (failure.code !== 'unavailable' || isTooOld(failure) || call?.op === 'entity.request') {
       this.#refusals = 0;
     } else if (this.#refusals++ === 0) {
       this.#firstRefusalAt = this.#clock.now();
@@ -530,7 +532,7 @@ export class Link {
     for (const [id, call] of [...this.#calls]) {
       if (call.op === 'auth' || (call.sentAt !== null && !isRepeatable(call))) {
         this.#forget(id);
-        call.reject(unavailable(`${call.op} may or may not have been executed: ${why.message}`));
+        failUnanswered(call, unavailable(`${call.op} may or may not have been executed: ${why.message}`));
       }
     }
     if (this.#asking) {
@@ -564,7 +566,7 @@ export class Link {
       const unwanted = call.op === 'lock.acquire' && this.outageLeft(call.at + call.wait) === 0;
       if (unwanted || now - call.at > call.wait + GIVE_UP_TIMEOUT) {
         this.#forget(id);
-        call.reject(unavailable('no member responded in time'));
+        failUnanswered(call, unavailable('no member responded in time'));
       }
     }
   }
@@ -614,7 +616,7 @@ export class Link {
     for (const [id, call] of [...this.#calls].filter(([each]) => this.#window?.holdsBack(each))) {
       if (call.op === 'lock.acquire') {
         this.#forget(id);
-        call.reject(unavailable('the connection is ending'));
+        failUnanswered(call, unavailable('the connection is ending'));
       } else if ('leaseId' in call.args) {
         this.#window.sendNow(id);
       }
@@ -638,7 +640,7 @@ export class Link {
     this.#cancelAuth();
     const calls = [...this.#calls.values()];
     this.#calls.clear();
-    calls.forEach(call => call.reject(failure));
+    calls.forEach(call => failUnanswered(call, failure));
     for (const socket of [this.#socket, this.#left]) {
       if (socket) {
         closeEarly(socket, code);
@@ -679,5 +681,21 @@ function closeEarly(socket, code = 1000) {
     socket.close(code);
   } catch {
     socket.onopen = () => socket.close(code);
+  }
+}
+
+/**
+ * Fails a call that has no answer. For a message to an entity, `unavailable` means that it was not delivered.
+ *
+ * @param {{op: string, sentAt: number | null, reject: (failure: CarabinerError) => void}} call
+ * @param {CarabinerError} failure
+ */
+function failUnanswered({ op, sentAt, reject }, failure) {
+  if (op !== 'entity.request') {
+    reject(failure);
+  } else if (sentAt === null) {
+    reject(new CarabinerError(failure.code, failure.message, { ...failure.details, delivered: false }));
+  } else {
+    reject(new CarabinerError('internal', `the message may or may not have been handled: ${failure.message}`));
   }
 }

@@ -29,6 +29,9 @@ async function hold(client, task, report) {
   }
   const lost = new Promise(resolve => lease.signal.addEventListener('abort', () => resolve(true)));
   await report(`held?token=${lease.token}`);
+  if (task.entity) {
+    client.request(task.entity, 'key', 1).catch(() => {});
+  }
   if (task.pause) {
     sleep(task.pause);
   }

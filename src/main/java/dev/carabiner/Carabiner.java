@@ -144,7 +144,7 @@ public final class Carabiner {
             observation.close();
             closed.succeed();
         });
-        MemberService service = MemberService.of(vertx, observation.locks());
+        MemberService service = MemberService.of(vertx, observation.locks(), observation.entities());
         Readiness readiness = () -> Future.succeededFuture(new Readiness.Verdict(service.reasonsNotReady()));
         GatewayInstrumentation instrumentation = observation.watch(service::stats);
         return Gateways.open(vertx, service.operations(), readiness, gatewaySettings(options, tls), instrumentation)

@@ -7,6 +7,7 @@ import dev.carabiner.internal.holder.recipes.ShardLoops;
 import dev.carabiner.internal.keyed.EntityMessaging;
 import dev.carabiner.internal.keyed.KeyedDelivery;
 import dev.carabiner.internal.keyed.KeyedMessaging;
+import dev.carabiner.internal.keyed.TypedMessaging;
 import dev.carabiner.internal.protocol.PartitionLocks;
 import dev.carabiner.internal.values.LockName;
 import dev.carabiner.internal.vertx.ContextTimers;
@@ -24,6 +25,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -161,12 +163,10 @@ public final class Keyed {
      */
     public Entities entities(
             String name, EntityOptions options, BiFunction<String, Lease, Future<? extends Entity>> factory) {
-        PartitionLocks names = PartitionLocks.ofEntities(name, options.partitions());
+        Function<PartitionHandler, Partitions> join = joining(name, options);
         Objects.requireNonNull(factory, "factory: null (expected: a function that loads an entity)");
-        LockOptions leases = LockOptions.defaults().withTtl(options.ttl());
         EntityMessaging entities = new EntityMessaging(messaging.get(), name, options, Keyed::toKeyedException);
-        entities.host(factory, delivery -> new KeyedMessage<>(new Delivered(delivery)), host -> locks.groups()
-                .join(names, leases, host));
+        entities.host(factory, delivery -> new KeyedMessage<>(new Delivered(delivery)), join);
         return entities;
     }
 
@@ -179,6 +179,39 @@ public final class Keyed {
     public Entities entities(String name) {
         PartitionLocks unused = PartitionLocks.ofEntities(name, 1); // Checks the name.
         return new EntityMessaging(messaging.get(), name, EntityOptions.defaults(), Keyed::toKeyedException);
+    }
+
+    /**
+     * Hosts typed entities, and sends to them, as {@link #entities(String, EntityOptions, BiFunction)}
+     * does for untyped ones.
+     *
+     * @param factory loads the state of a key. It should raise the key's fencing token in your store
+     *     to {@link EntityContext#token}, and each write should check it. If it fails, the messages
+     *     that wait for this key fail with {@code UNAVAILABLE}, or with its {@link EntityRefusal}
+     * @throws IllegalStateException if this member hosts entities of this name already
+     */
+    public <M, R> TypedEntities<M, R> entities(
+            EntityType<M, R> type,
+            EntityOptions options,
+            Function<EntityContext, Future<? extends TypedEntity<M, R>>> factory) {
+        TypedMessaging<M, R> entities = typed(type, options);
+        entities.host(factory, type.formsOfClients(), joining(type.name(), options));
+        return entities;
+    }
+
+    /** Sends to the entities of this type, and hosts none. */
+    public <M, R> TypedEntities<M, R> entities(EntityType<M, R> type) {
+        return typed(type, EntityOptions.defaults());
+    }
+
+    private <M, R> TypedMessaging<M, R> typed(EntityType<M, R> type, EntityOptions options) {
+        return new TypedMessaging<>(
+                type.forms(), new EntityMessaging(messaging.get(), type.name(), options, Keyed::toKeyedException));
+    }
+
+    private Function<PartitionHandler, Partitions> joining(String name, EntityOptions options) {
+        PartitionLocks names = PartitionLocks.ofEntities(name, options.partitions());
+        return host -> locks.groups().join(names, LockOptions.defaults().withTtl(options.ttl()), host);
     }
 
     /**

@@ -29,6 +29,11 @@ public final class KeyedException extends RuntimeException {
         HANDLER
     }
 
+    /** Creates a failure without a ring version, for example in a test. */
+    public KeyedException(Reason reason, int failureCode, String message) {
+        this(reason, failureCode, message, 0);
+    }
+
     KeyedException(Reason reason, int failureCode, String message, long ringVersion) {
         super(message, null, false, false);
         this.reason = reason;

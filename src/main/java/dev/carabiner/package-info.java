@@ -2,10 +2,10 @@
  * The API for applications: {@link Carabiner}, one member of a cluster, and the types that
  * it returns.
  *
- * <p>May use {@code cluster}, {@code values}, {@code config}, {@code ring}, {@code hazelcast},
- * {@code ports}, {@code gateway}, {@code gateway.http}, {@code gateway.server}, {@code holder},
- * {@code holder.recipes}, {@code observe}, {@code keyed}, {@code member}, {@code vertx} and
- * {@code protocol}.
+ * <p>May use {@code mapping}, {@code entities}, {@code entities.typed}, {@code cluster},
+ * {@code values}, {@code config}, {@code ring}, {@code hazelcast}, {@code ports}, {@code gateway},
+ * {@code gateway.http}, {@code gateway.server}, {@code holder}, {@code holder.recipes},
+ * {@code observe}, {@code keyed}, {@code member}, {@code vertx} and {@code protocol}.
  *
  * <p>The package has two halves. Interfaces, values and failures, such as {@link Lease},
  * {@link Member} and {@link OperationFailure}, use nothing internal, so every other package may use

@@ -1,13 +1,16 @@
 package dev.carabiner.client;
 
 import dev.carabiner.BlockingLocks;
+import dev.carabiner.EntityType;
 import dev.carabiner.ErrorCode;
+import dev.carabiner.KeyedException;
 import dev.carabiner.LockException;
 import dev.carabiner.internal.holder.LinkedLocks;
 import dev.carabiner.internal.holder.blocking.BlockedThreads;
 import dev.carabiner.internal.vertx.LibraryVersions;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -76,6 +79,26 @@ public final class BlockingClient implements AutoCloseable {
     /** The locks of the cluster. Each call returns the same object. */
     public BlockingLocks locks() {
         return client.locks().blocking();
+    }
+
+    /**
+     * Sends a message to an entity, as {@link CarabinerClient#entities} does, and waits up to 30 s
+     * for its reply.
+     *
+     * @throws KeyedException which says whether the message was delivered
+     * @throws InterruptedException if the thread is interrupted. The message may still be delivered
+     */
+    public <M, R> R request(EntityType<M, R> type, String key, M message) throws InterruptedException {
+        BlockedThreads.requireMayBlock("CarabinerClient.entities");
+        try {
+            return client.entities(type)
+                    .request(key, message)
+                    .toCompletionStage()
+                    .toCompletableFuture()
+                    .get();
+        } catch (ExecutionException failed) {
+            throw failed.getCause() instanceof KeyedException known ? known : new IllegalStateException(failed);
+        }
     }
 
     /**

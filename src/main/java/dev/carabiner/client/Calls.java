@@ -59,8 +59,8 @@ final class Calls {
         if (!request.cancels() && alike >= limit) {
             throw tooMany("calls", alike, limit);
         }
-        if (request.acquires() && acquires >= acquireLimit) {
-            throw tooMany("calls of lock.acquire", acquires, acquireLimit);
+        if (request.mayWait() && acquires >= acquireLimit) {
+            throw tooMany("calls of " + request.op(), acquires, acquireLimit);
         }
         return addUnbounded(request);
     }
@@ -70,7 +70,7 @@ final class Calls {
         pending.put(++lastId, request);
         byWaitEnd.put(new WaitEnd(request.waitEndNanos(), lastId), request);
         window.add(lastId, request);
-        acquires += request.acquires() ? 1 : 0;
+        acquires += request.mayWait() ? 1 : 0;
         cancels += request.cancels() ? 1 : 0;
         renewals += request.renews() ? 1 : 0;
         return lastId;
@@ -87,7 +87,7 @@ final class Calls {
         removed.ifPresent(request -> {
             byWaitEnd.remove(new WaitEnd(request.waitEndNanos(), id));
             window.remove(id);
-            acquires -= request.acquires() ? 1 : 0;
+            acquires -= request.mayWait() ? 1 : 0;
             cancels -= request.cancels() ? 1 : 0;
             renewals -= request.renews() ? 1 : 0;
         });

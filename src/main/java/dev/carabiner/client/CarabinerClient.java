@@ -2,10 +2,12 @@ package dev.carabiner.client;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.carabiner.Election;
+import dev.carabiner.EntityType;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Locks;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.Registration;
+import dev.carabiner.TypedEntities;
 import dev.carabiner.internal.holder.LinkedLocks;
 import dev.carabiner.internal.holder.lease.JsonLink;
 import dev.carabiner.internal.holder.lease.OwnContext;
@@ -170,6 +172,15 @@ public final class CarabinerClient {
     }
 
     /**
+     * Sends to the entities of this type. A member must host them, and have opened them to clients.
+     * The client never sends a message twice: if its socket ends first, the request fails with the
+     * reason {@code TIMEOUT}. A timeout is at most 10 minutes.
+     */
+    public <M, R> TypedEntities<M, R> entities(EntityType<M, R> type) {
+        return new RemoteEntities<>(link, type);
+    }
+
+    /**
      * Calls any operation of the cluster, such as {@code lock.get}, {@code ring.owner} or
      * {@code watch.start}, with the same arguments as on the other gateways.
      *
@@ -178,6 +189,7 @@ public final class CarabinerClient {
      * without a {@code leaseId} or {@code tokens}: a retry could affect a member that has restarted
      * meanwhile, or the lock's next holder. Nor does it retry operations that it does not know.
      * These calls fail with {@code unavailable}, although they may have been carried out.
+     * {@code entity.request} is never retried either, and fails with {@code internal} then.
      *
      * <p>The client adds a {@code leaseId} to a {@code lock.acquire} that has none.
      * {@code onClose: release} takes effect at {@link #close} and when the process ends, as long as

@@ -1,9 +1,11 @@
 package dev.carabiner.client;
 
+import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.holder.lease.LockLink;
 import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.BadRequests;
+import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RenewalsAndReleases;
 import io.vertx.core.json.JsonArray;
@@ -85,7 +87,10 @@ final class Request {
         if (!hasCallersLeaseId) {
             args.put("leaseId", UUID.randomUUID().toString());
         }
-        this.waitMillis = acquires ? millisOf(args, WAIT) : 0;
+        if (isForEntity() && args.getValue(WAIT) == null) {
+            args.put(WAIT, EntityArgs.DEFAULT_WAIT.toMillis());
+        }
+        this.waitMillis = acquires || isForEntity() ? millisOf(args, WAIT) : 0;
         this.afterMillis = op.equals(Op.LOCK_RELEASE.label()) ? millisOf(args, AFTER) : 0;
     }
 
@@ -100,6 +105,15 @@ final class Request {
 
     boolean acquires() {
         return op.equals(Op.LOCK_ACQUIRE.label());
+    }
+
+    boolean isForEntity() {
+        return op.equals(Op.ENTITY_REQUEST.label());
+    }
+
+    /** Whether the call may wait for long. Such calls must leave room for releases. */
+    boolean mayWait() {
+        return acquires() || isForEntity();
     }
 
     boolean renews() {
@@ -135,10 +149,12 @@ final class Request {
     /**
      * Whether the client may retry this call although a member may have carried it out. Most
      * operations name a lease or only read. But a retried break of "the current leases" could end a
-     * later lease, and a retried drain could stop the member's next incarnation.
+     * later lease, and a retried drain could stop the member's next incarnation. An entity would
+     * handle a retried message twice.
      */
     boolean isRetryable() {
         return KNOWN.contains(op)
+                && !isForEntity()
                 && !op.equals(Op.MEMBERS_DRAIN.label())
                 && !op.equals(Op.CLUSTER_BEGIN_ANEW.label())
                 && (!op.equals(Op.LOCK_BREAK.label()) || args.containsKey("leaseId") || args.containsKey("tokens"));
@@ -234,13 +250,20 @@ final class Request {
         outcome.succeeded(result);
     }
 
+    /** Fails without a response. For a message to an entity, the failure says whether it may have arrived. */
     void fail(OperationFailure failure) {
-        outcome.failed(failure);
+        String why = String.valueOf(failure.getMessage());
+        if (isForEntity() && isSent()) {
+            outcome.failed(EntityArgs.outcomeUnknown(why));
+        } else {
+            outcome.failed(
+                    isForEntity() && failure.code() == ErrorCode.UNAVAILABLE ? EntityArgs.notDelivered(why) : failure);
+        }
     }
 
     /** Fails with a member's error. Marks a retry, since an earlier attempt may have had effect. */
     void refuse(OperationFailure failure) {
-        fail(
+        outcome.failed(
                 retried
                         ? new OperationFailure(
                                 failure.code(),

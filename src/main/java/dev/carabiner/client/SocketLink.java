@@ -399,8 +399,12 @@ final class SocketLink {
 
         @Override
         public Boolean failure(ServerMessage.Failure message) {
-            message.id().flatMap(calls::remove).ifPresent(call -> call.refuse(message.failure()));
-            return message.failure().code() == ErrorCode.UNAVAILABLE && !LockFailures.isFormatTooOld(message.failure());
+            Optional<Request> call = message.id().flatMap(calls::remove);
+            call.ifPresent(refused -> refused.refuse(message.failure()));
+            // An entity that does not load says nothing about this member.
+            return call.filter(Request::isForEntity).isEmpty()
+                    && message.failure().code() == ErrorCode.UNAVAILABLE
+                    && !LockFailures.isFormatTooOld(message.failure());
         }
 
         @Override

@@ -1,9 +1,9 @@
 /**
  * The client: gives applications outside the cluster access to its locks, over a WebSocket.
  *
- * <p>May use {@code dev.carabiner}, {@code base.timing}, {@code holder},
- * {@code holder.blocking}, {@code holder.lease}, {@code vertx} and {@code protocol}. It
- * knows nothing of how members work.
+ * <p>May use {@code mapping}, {@code dev.carabiner}, {@code base.timing}, {@code holder},
+ * {@code holder.blocking}, {@code holder.lease}, {@code vertx} and {@code protocol}. It knows
+ * nothing of how members work.
  *
  * <p>Entry class: {@link CarabinerClient}. {@link SocketLink} keeps the calls,
  * {@link Connection} the current socket, {@link AddressRotation} the order in which the client

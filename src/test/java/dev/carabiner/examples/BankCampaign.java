@@ -73,7 +73,7 @@ class BankCampaign {
                     await(Carabiner.join(new VertxOptions(), CarabinerOptions.load(environment(4), Map.of())));
             try {
                 Pool db = Postgres.connect(sender.vertx(), server.port);
-                await(db.query(Bank.TABLE).execute().<Void>mapEmpty());
+                await(db.query(Bank.TABLES).execute().<Void>mapEmpty());
                 play(sender, () -> startHost(folder, server));
                 Map<String, Long> balances = new HashMap<>();
                 await(db.query("SELECT id, balance FROM account").execute())
@@ -148,9 +148,9 @@ class BankCampaign {
         }
         String id = "account-" + ThreadLocalRandom.current().nextInt(ACCOUNTS);
         Future<?> reply = sender.keyed()
-                .entities("accounts")
-                .request(id, 1L)
-                .onSuccess(balance -> replies.add(id + " " + balance.body()))
+                .entities(Bank.ACCOUNTS)
+                .request(id, new Bank.Deposit(UUID.randomUUID(), 1))
+                .onSuccess(balance -> replies.add(id + " " + balance))
                 .onSuccess(balance -> confirmed.merge(id, 1L, Long::sum))
                 .onFailure(failure -> {
                     KeyedException.Reason reason = ((KeyedException) failure).reason();

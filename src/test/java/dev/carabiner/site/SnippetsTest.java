@@ -62,7 +62,9 @@ class SnippetsTest {
         "testing, NightlyReportIT",
         "java, CronOnOneMember",
         "keyed, ShardedCounter",
-        "keyed, Bank",
+        "entities, Bank",
+        "entities, Visits",
+        "entities, Reminders",
         "run-once, HourlyReport"
     })
     void example_thatTheBuildRuns_isShownUnchanged(String page, String type) throws IOException {

@@ -3,9 +3,11 @@ package dev.carabiner.internal.access;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.BadRequests;
+import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.protocol.ListArgs;
 import dev.carabiner.internal.protocol.LockArgs;
 import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.protocol.PartitionLocks;
 import dev.carabiner.internal.protocol.Topic;
 import dev.carabiner.internal.protocol.WatchArgs;
 import io.vertx.core.json.JsonObject;
@@ -61,6 +63,13 @@ public final class Access {
                 WatchArgs.parse(args).topics().stream()
                         .map(topic -> topic.match(Watching.NEEDS))
                         .toList();
+            case ENTITY_REQUEST -> {
+                EntityArgs request = EntityArgs.parse(args);
+                yield List.of(new Need(Right.ENTITY_SEND, request.entity() + "/" + request.key()));
+            }
+            // The locks of the partitions tell who hosts the entities.
+            case ENTITY_HOSTS ->
+                List.of(new Need(Right.LOCK_READ, PartitionLocks.prefixOfEntities(EntityArgs.parseName(args))));
             case WATCH_STOP -> List.of(); // Reveals nothing.
         };
     }

@@ -5,6 +5,8 @@ public enum Right {
     LOCK_READ("lock:read"),
     LOCK_WRITE("lock:write"),
     RING_READ("ring:read"),
+    /** On the names of entities, each followed by a slash and a key. */
+    ENTITY_SEND("entity:send"),
     /** Every operation, and on every subject's leases. */
     ADMIN("admin");
 
@@ -19,8 +21,8 @@ public enum Right {
         return label;
     }
 
-    /** Returns whether the right can be limited to some lock names. */
+    /** Returns whether the right can be limited to some names. */
     boolean isOnNames() {
-        return this == LOCK_READ || this == LOCK_WRITE;
+        return this == LOCK_READ || this == LOCK_WRITE || this == ENTITY_SEND;
     }
 }

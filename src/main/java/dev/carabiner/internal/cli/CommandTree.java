@@ -109,6 +109,7 @@ final class CommandTree implements Callable<Integer> {
         commands.put("deadlocks", DeadlocksCommand::new);
         commands.put("break", BreakCommand::new);
         commands.put("partitions", PartitionsCommand::new);
+        commands.put("request", RequestCommand::new);
         commands.put("members", MembersCommand::new);
         commands.put("drain", DrainCommand::new);
         commands.put("cluster", ClusterCommand::new);

@@ -80,7 +80,7 @@ final class Admission {
 
     /** Returns for how long a step has been overdue; negative if it is not. */
     private long overrunNanos(Step step, boolean closesAdvance, long nowNanos) {
-        boolean isQueued = closesAdvance && step.method.equals("close");
+        boolean isQueued = closesAdvance && step.kind == Step.Kind.CLOSE;
         return nowNanos - step.beganNanos - (isQueued ? OVERDUE_LIMIT_NANOS : overdueNanos);
     }
 

@@ -9,8 +9,8 @@ import dev.carabiner.internal.ports.Timers;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Runs the entities of one name, for the partitions that fall to this member. Owned by one context. */
@@ -28,10 +28,11 @@ public final class EntityHost implements PartitionHandler {
      *     test for the keys that this host does not have
      */
     public record Ports(
-            BiFunction<String, Lease, Future<? extends Entity>> factory,
+            Function<InstanceScope, Future<? extends Entity>> factory,
             Consumer<Runnable> context,
             Step.Runner steps,
             Consumer<Predicate<String>> whileBlocked,
+            EntityObserver.Host observer,
             Timers timers,
             Ticker ticker) {}
 
@@ -47,6 +48,7 @@ public final class EntityHost implements PartitionHandler {
                 .whileBlocked()
                 .accept(this::isElsewhere));
         partitions.put(number, partition);
+        pool.partitionsAre(partitions.size());
         lease.lost().onComplete(lost -> pool.ports.context().accept(partition::checkLease));
         return Future.succeededFuture();
     }
@@ -56,7 +58,10 @@ public final class EntityHost implements PartitionHandler {
         HostedPartition partition = partitions.get(number);
         return partition == null
                 ? Future.succeededFuture()
-                : partition.stop().onComplete(stopped -> partitions.remove(number, partition));
+                : partition.stop().onComplete(stopped -> {
+                    partitions.remove(number, partition);
+                    pool.partitionsAre(partitions.size());
+                });
     }
 
     /** Whether an entity of this host takes the step. May be called from any thread. */

@@ -1,13 +1,17 @@
 package dev.carabiner.internal.entities;
 
 import dev.carabiner.Entity;
+import dev.carabiner.EntityRefusal;
+import dev.carabiner.Lease;
 import dev.carabiner.internal.base.timing.UserCode;
 import dev.carabiner.internal.base.trouble.TroubleLog;
 import dev.carabiner.internal.protocol.BadRequests;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -16,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One key at its host, from its first message to its close. It takes one step at a time: load, handle a
- * message, close. Owned by the host's context.
+ * message, run a timer, close. Owned by the host's context.
  */
 final class EntityInstance {
 
@@ -24,9 +28,10 @@ final class EntityInstance {
     private final InstancePool pool;
     private final String key;
     /** Null while it is empty, as most are. */
-    private @Nullable Deque<EntityMessage> mailbox;
+    private @Nullable Deque<Mail> mailbox;
 
     private @Nullable Entity entity;
+    private @Nullable InstanceScope scope;
     private @Nullable EntityMessage handling;
     private @Nullable Step step;
     private Rooms.Room room = Rooms.Room.NONE;
@@ -35,6 +40,10 @@ final class EntityInstance {
     private int depth;
 
     private boolean evicted;
+
+    /** Whether the loaded instance has had a message. One that ends during its load still gets one. */
+    private boolean hasHandled;
+
     /** Whether a step is in progress, or is about to be taken. */
     private boolean busy;
 
@@ -48,16 +57,38 @@ final class EntityInstance {
 
     void offer(EntityMessage message) {
         depth = Math.max(depth, Math.min(message.depth(), Step.DEPTH_LIMIT));
-        if (!busy && entity != null) {
+        if (!busy && entity != null && !mustClose()) {
             becomeBusy();
             handle(entity, message);
             return;
         }
         if (pool.admits(this, message)) {
-            mailbox = mailbox == null ? new ArrayDeque<>(2) : mailbox;
-            mailbox.add(message);
+            enqueue(message);
         }
         wake();
+    }
+
+    /** A timer does not keep an idle instance alive. */
+    void timerIsDue(InstanceScope.Task task) {
+        if (!busy && pool.isIdleForLong(this)) {
+            evict();
+        } else {
+            pool.added(this);
+            enqueue(task);
+            wake();
+        }
+    }
+
+    String key() {
+        return key;
+    }
+
+    Lease lease() {
+        return partition.lease;
+    }
+
+    EntityHost.Ports ports() {
+        return pool.ports;
     }
 
     /** Runs the next step as a separate task, so user code never runs in the middle of a change. */
@@ -81,10 +112,7 @@ final class EntityInstance {
     /** Takes the messages that match out of the mailbox, and fails them. */
     void failWaiting(Predicate<EntityMessage> which, EntityMessage.Failure how, String why) {
         if (mailbox != null) {
-            List<EntityMessage> failed = mailbox.stream().filter(which).toList();
-            mailbox.removeIf(which);
-            taken(mailbox, failed.size());
-            failed.forEach(message -> message.fail(how, why));
+            takeOut(EntityMessage.class, which).forEach(message -> message.fail(how, why));
             wake();
         }
     }
@@ -109,7 +137,7 @@ final class EntityInstance {
 
     void reportHung() {
         if (step != null && step.markReported()) {
-            warn("an entity has not finished its " + step.method + " after 30 s", null);
+            warn("an entity has not finished its " + step.kind.label() + " after 30 s", null);
         }
     }
 
@@ -118,9 +146,25 @@ final class EntityInstance {
         pool.log.warn(what + ", in partition {}", subject, cause);
     }
 
-    private void taken(Deque<EntityMessage> from, int messages) {
+    private void enqueue(Mail mail) {
+        mailbox = mailbox == null ? new ArrayDeque<>(2) : mailbox;
+        mailbox.add(mail);
+    }
+
+    private <T extends Mail> List<T> takeOut(Class<T> kind, Predicate<T> which) {
+        Deque<Mail> waiting = mailbox;
+        List<T> taken = new ArrayList<>();
+        if (waiting != null) {
+            waiting.removeIf(
+                    mail -> kind.isInstance(mail) && which.test(kind.cast(mail)) && taken.add(kind.cast(mail)));
+            taken(waiting, taken.size());
+        }
+        return taken;
+    }
+
+    private void taken(Deque<Mail> from, int count) {
         mailbox = from.isEmpty() ? null : from;
-        pool.taken(this, messages, from.size());
+        pool.taken(this, count, from.size());
     }
 
     private void becomeBusy() {
@@ -128,16 +172,28 @@ final class EntityInstance {
         pool.rooms.busy(this);
     }
 
+    /** Whether the loaded instance is to be closed before its next step. */
+    private boolean mustClose() {
+        return evicted
+                || partition.isEnding()
+                || (mailbox == null && room == Rooms.Room.LENT)
+                || (scope != null && scope.isEnding() && (hasHandled || mailbox == null));
+    }
+
     private void next() {
         partition.checkLease();
         Entity loaded = entity;
-        Deque<EntityMessage> waiting = mailbox;
-        if (loaded != null && (evicted || partition.isEnding() || (waiting == null && room == Rooms.Room.LENT))) {
+        Deque<Mail> waiting = mailbox;
+        if (loaded != null && mustClose()) {
             close(loaded);
         } else if (loaded != null && waiting != null) {
-            EntityMessage first = waiting.remove();
+            Mail first = waiting.remove();
             taken(waiting, 1);
-            handle(loaded, first);
+            if (first instanceof EntityMessage message) {
+                handle(loaded, message);
+            } else {
+                runTimer((InstanceScope.Task) first);
+            }
         } else if (waiting != null && room != Rooms.Room.NONE) {
             load();
         } else {
@@ -150,7 +206,6 @@ final class EntityInstance {
         if (entity != null) {
             // The close for a stop keeps the depth, so that its calls admit no shallower ones.
             depth = partition.isStopping() ? depth : 0;
-            idleSinceNanos = pool.ports.ticker().nanoTime();
             pool.rooms.idle(this);
         } else if (mailbox != null) {
             pool.rooms.ask(this, depth);
@@ -161,7 +216,7 @@ final class EntityInstance {
     }
 
     private void goOn() {
-        if (mailbox == null && room != Rooms.Room.LENT && !partition.isEnding()) {
+        if (mailbox == null && !mustClose()) {
             rest();
         } else {
             pool.ports.context().accept(this::next);
@@ -169,16 +224,28 @@ final class EntityInstance {
     }
 
     private void load() {
+        InstanceScope begun = new InstanceScope(this);
+        scope = begun;
+        hasHandled = false;
         Supplier<Future<Entity>> factory =
-                () -> UserCode.call("the factory", () -> pool.ports.factory().apply(key, partition.lease));
-        takeStep("load", factory, loading -> {
+                () -> UserCode.call("the factory", () -> pool.ports.factory().apply(begun));
+        takeStep(Step.Kind.LOAD, factory, loading -> {
             entity = loading.result();
             if (entity == null) {
-                Object cause = loading.failed() ? loading.cause() : "the factory gave null (expected: an Entity)";
-                warn("an entity did not load", loading.cause());
-                failWaiting(all -> true, EntityMessage.Failure.REFUSED, "the entity did not load: " + cause);
+                endScope();
+                failLoad(loading);
             }
         });
+    }
+
+    private void failLoad(Future<Entity> loading) {
+        if (loading.cause() instanceof EntityRefusal) {
+            takeOut(EntityMessage.class, all -> true).forEach(message -> message.answer(loading));
+        } else {
+            Object cause = loading.failed() ? loading.cause() : "the factory gave null (expected: an Entity)";
+            warn("an entity did not load", loading.cause());
+            failWaiting(all -> true, EntityMessage.Failure.REFUSED, EntityFailures.NOT_LOADED + ": " + cause);
+        }
     }
 
     private void handle(Entity loaded, EntityMessage message) {
@@ -188,10 +255,9 @@ final class EntityInstance {
             return;
         }
         handling = message;
-        takeStep("handle", () -> message.deliverTo(loaded), outcome -> {
-            if (outcome.failed()) {
-                warn("an entity failed to handle a message", outcome.cause());
-            }
+        hasHandled = true;
+        takeStep(Step.Kind.HANDLE, () -> message.deliverTo(loaded), outcome -> {
+            warnIfFailed("an entity failed to handle a message", outcome);
             partition.checkLease();
             if (handling != null) {
                 handling = null;
@@ -200,11 +266,18 @@ final class EntityInstance {
         });
     }
 
+    private void runTimer(InstanceScope.Task task) {
+        if (task.take()) {
+            takeStep(Step.Kind.TIMER, task::run, outcome -> warnIfFailed("the timer of an entity failed", outcome));
+        } else {
+            goOn();
+        }
+    }
+
     private void close(Entity loaded) {
-        takeStep("close", () -> UserCode.<Object>call("close", loaded::close), closing -> {
-            if (closing.failed()) {
-                warn("an entity did not close", closing.cause());
-            }
+        endScope();
+        takeStep(Step.Kind.CLOSE, () -> UserCode.<Object>call("close", loaded::close), closing -> {
+            warnIfFailed("an entity did not close", closing);
             if (partition.isEnding()) {
                 pool.closedForStopNanos = pool.ports.ticker().nanoTime();
             }
@@ -214,22 +287,44 @@ final class EntityInstance {
         });
     }
 
+    private void endScope() {
+        Objects.requireNonNull(scope).close();
+        scope = null;
+        List<InstanceScope.Task> unused = takeOut(InstanceScope.Task.class, all -> true);
+    }
+
     private void leaveRoom() {
         Rooms.Room had = room;
         room = Rooms.Room.NONE;
         pool.rooms.left(this, had);
     }
 
+    private void warnIfFailed(String what, Future<?> step) {
+        if (outcomeOf(step) == EntityObserver.Outcome.FAILED) {
+            warn(what, step.cause());
+        }
+    }
+
+    private static EntityObserver.Outcome outcomeOf(Future<?> step) {
+        if (step.succeeded()) {
+            return EntityObserver.Outcome.OK;
+        }
+        return step.cause() instanceof EntityRefusal ? EntityObserver.Outcome.REFUSED : EntityObserver.Outcome.FAILED;
+    }
+
     /** Runs code of the entity, passes on its outcome, and goes on with the next step. */
-    private <T> void takeStep(String method, Supplier<Future<T>> code, Consumer<Future<T>> then) {
-        Step begun = new Step(method, depth, pool.ports.ticker().nanoTime(), pool.rooms);
+    private <T> void takeStep(Step.Kind kind, Supplier<Future<T>> code, Consumer<Future<T>> then) {
+        Step begun = new Step(kind, depth, pool.ports.ticker().nanoTime(), pool.rooms);
         step = begun;
         pool.stepBegan(this);
         Future<T> outcome = pool.ports.steps().run(begun, code);
         Runnable end = () -> {
+            long now = pool.ports.ticker().nanoTime();
+            idleSinceNanos = kind == Step.Kind.TIMER ? idleSinceNanos : now;
             step = null;
             begun.end();
             pool.stepEnded(this);
+            pool.ports.observer().stepEnded(kind, outcomeOf(outcome), now - begun.beganNanos);
             then.accept(outcome);
             goOn();
         };

@@ -5,7 +5,7 @@ import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 
 /** A message at its host, which answers or refuses it once. A port. */
-public interface EntityMessage {
+public non-sealed interface EntityMessage extends Mail {
     /** Why the sender gets no answer of the entity. */
     enum Failure {
         /** Not delivered. The sender looks for the key's host, and sends the message there. */

@@ -6,6 +6,7 @@ import dev.carabiner.internal.ports.Timers;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -32,6 +33,7 @@ final class InstancePool {
     private final Set<EntityInstance> inStep = new LinkedHashSet<>();
 
     private int waiting;
+    private int partitions;
     private boolean sweeping;
 
     /** When an instance of a stopping partition last finished its close. */
@@ -54,12 +56,34 @@ final class InstancePool {
                     "messages that wait at the host: " + waiting + " (expected: fewer than maxWaiting)");
             return false;
         }
+        added(instance);
+        return true;
+    }
+
+    /** Counts mail that has to wait. */
+    void added(EntityInstance instance) {
         waiting++;
         withMail.add(instance);
         if (!sweeping) {
             sweepAfter(SWEEP_INTERVAL);
         }
-        return true;
+    }
+
+    boolean isIdleForLong(EntityInstance instance) {
+        return ports.ticker().nanoTime() - instance.idleSinceNanos >= idleNanos;
+    }
+
+    void partitionsAre(int count) {
+        partitions = count;
+        publishLevels();
+    }
+
+    private void publishLevels() {
+        OptionalLong oldest = inStep.stream()
+                .flatMap(instance -> instance.step().stream())
+                .mapToLong(step -> step.beganNanos)
+                .findFirst();
+        ports.observer().levels(new EntityObserver.Levels(rooms.occupied(), partitions, waiting, oldest));
     }
 
     void taken(EntityInstance instance, int messages, int left) {
@@ -101,8 +125,9 @@ final class InstancePool {
                         message -> now - message.deadlineNanos() >= 0, EntityMessage.Failure.REFUSED, EXPIRED));
         rooms.sweep();
         inStep.stream().takeWhile(instance -> instance.isHung(now)).forEach(EntityInstance::reportHung);
+        publishLevels();
         sweeping = false;
-        if (waiting > 0 || !rooms.isEmpty()) {
+        if (waiting > 0 || rooms.occupied() > 0) {
             sweepAfter(SWEEP_INTERVAL);
         }
     }

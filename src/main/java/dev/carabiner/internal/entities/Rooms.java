@@ -60,8 +60,8 @@ final class Rooms {
         this.limit = limit;
     }
 
-    boolean isEmpty() {
-        return own == 0 && loans.isEmpty();
+    int occupied() {
+        return own + loans.size();
     }
 
     void busy(EntityInstance instance) {

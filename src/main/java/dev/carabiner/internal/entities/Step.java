@@ -1,6 +1,7 @@
 package dev.carabiner.internal.entities;
 
 import io.vertx.core.Future;
+import java.util.Locale;
 import java.util.function.Supplier;
 
 /**
@@ -11,8 +12,7 @@ public final class Step {
     /** Calls that are nested more deeply count as this deep. */
     static final int DEPTH_LIMIT = 16;
 
-    /** {@code load}, {@code handle} or {@code close}. */
-    final String method;
+    final Kind kind;
 
     final long beganNanos;
     private final Rooms rooms;
@@ -22,6 +22,18 @@ public final class Step {
     private boolean ended;
     private boolean reported;
 
+    /** What a step does. */
+    public enum Kind {
+        LOAD,
+        HANDLE,
+        TIMER,
+        CLOSE;
+
+        public String label() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
     /** Runs the code of steps, so that a sender can tell which step is calling it. A port. */
     public interface Runner {
         /** Runs code that never throws, at once. */
@@ -29,8 +41,8 @@ public final class Step {
     }
 
     /** @param depth that of the deepest message that waits for the step */
-    Step(String method, int depth, long beganNanos, Rooms rooms) {
-        this.method = method;
+    Step(Kind kind, int depth, long beganNanos, Rooms rooms) {
+        this.kind = kind;
         this.depth = depth;
         this.beganNanos = beganNanos;
         this.rooms = rooms;

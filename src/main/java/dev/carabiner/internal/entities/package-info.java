@@ -10,7 +10,7 @@
  * <p>A host gives a partition a new <i>opening</i>, a number, whenever it begins to take messages for it.
  * Senders ask the members for their openings, and each message names one.
  *
- * <p>A <i>step</i> is one load, handler or close of an instance. A message from outside has the
+ * <p>A <i>step</i> is one load, handler, timer or close of an instance. A message from outside has the
  * <i>depth</i> 0, and one that a step sends is one deeper than those that wait for the step.
  *
  * <p>Invariants:

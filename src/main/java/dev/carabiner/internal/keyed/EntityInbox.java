@@ -2,8 +2,9 @@ package dev.carabiner.internal.keyed;
 
 import dev.carabiner.Entity;
 import dev.carabiner.ErrorCode;
-import dev.carabiner.KeyedMessage;
+import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.timing.UserCode;
+import dev.carabiner.internal.entities.EntityFailures;
 import dev.carabiner.internal.entities.EntityHost;
 import dev.carabiner.internal.entities.EntityMessage;
 import dev.carabiner.internal.entities.Openings;
@@ -16,7 +17,6 @@ import io.vertx.core.eventbus.DeliveryOptions;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Brings the messages for the entities of one name to the context of their host, and the answers back. */
@@ -33,21 +33,28 @@ final class EntityInbox {
     private final String address;
     private final Context context;
     private final EntityHost host;
-    private final Function<KeyedDelivery, KeyedMessage<Object>> forUsers;
+    private final Reader reader;
     /** Bounds all messages that are not answered. */
     private final ByteBudget unanswered = new ByteBudget();
 
-    EntityInbox(
-            KeyedMember member,
-            String address,
-            Context context,
-            EntityHost host,
-            Function<KeyedDelivery, KeyedMessage<Object>> forUsers) {
+    /** Reads a message before an instance is loaded for it. */
+    interface Reader {
+        /** @throws OperationFailure {@code bad_request} */
+        Call read(KeyedDelivery delivery);
+    }
+
+    /** A message that was read. */
+    interface Call {
+        /** @param answerable the message, through which the entity may answer */
+        Future<?> deliverTo(Entity entity, KeyedDelivery answerable);
+    }
+
+    EntityInbox(KeyedMember member, String address, Context context, EntityHost host, Reader reader) {
         this.member = member;
         this.address = address;
         this.context = context;
         this.host = host;
-        this.forUsers = forUsers;
+        this.reader = reader;
     }
 
     /** Accepts a message on any thread, and keeps the order of those from one thread. */
@@ -64,7 +71,7 @@ final class EntityInbox {
                         message.answer(
                                 Future.succeededFuture(openingsFor(delivery).toBuffer()));
                     } else {
-                        host.offer(message);
+                        message.readAndOffer();
                     }
                 },
                 () -> message.fail(EntityMessage.Failure.MOVED, "its host has ended"));
@@ -78,6 +85,7 @@ final class EntityInbox {
     /** Holds back what the entity answers through its message, until the host has checked the lease. */
     private final class Arrived implements EntityMessage, ReturnPath {
         private KeyedDelivery delivery;
+        private @Nullable Call call;
         private final long deadlineNanos;
         private final AtomicReference<@Nullable Runnable> answered = new AtomicReference<>();
 
@@ -85,6 +93,17 @@ final class EntityInbox {
             this.delivery = delivery;
             this.deadlineNanos = member.nanoTime()
                     + TimeUnit.MILLISECONDS.toNanos(delivery.envelope().timeoutMillis());
+        }
+
+        void readAndOffer() {
+            try {
+                call = reader.read(delivery);
+            } catch (RuntimeException unreadable) {
+                unanswered.free(delivery.content().bytes());
+                delivery.fail(ErrorCode.BAD_REQUEST.status(), String.valueOf(unreadable.getMessage()));
+                return;
+            }
+            host.offer(this);
         }
 
         @Override
@@ -109,10 +128,10 @@ final class EntityInbox {
 
         @Override
         public Future<Object> deliverTo(Entity entity) {
-            KeyedMessage<Object> message = forUsers.apply(delivery.answeredThrough(this));
+            KeyedDelivery answerable = delivery.answeredThrough(this);
             return UserCode.call("handle", () -> {
                 delivery = KeyedTraces.received(Objects.requireNonNull(Vertx.currentContext()), address, delivery);
-                return entity.handle(message);
+                return Objects.requireNonNull(call).deliverTo(entity, answerable);
             });
         }
 
@@ -135,7 +154,7 @@ final class EntityInbox {
                 if (explicit != null) {
                     explicit.run();
                 } else if (outcome.failed()) {
-                    delivery.fail(KeyedMessaging.HANDLER_THREW, "the entity failed with " + outcome.cause());
+                    delivery.fail(EntityFailures.codeOf(outcome.cause()), EntityFailures.textOf(outcome.cause()));
                 } else if (delivery.envelope().send()) {
                     delivery.confirm();
                 } else {

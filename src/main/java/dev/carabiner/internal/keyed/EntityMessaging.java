@@ -13,8 +13,10 @@ import dev.carabiner.internal.base.trouble.HandlerCalls;
 import dev.carabiner.internal.base.trouble.TroubleLog;
 import dev.carabiner.internal.entities.EntityHost;
 import dev.carabiner.internal.entities.EntitySender;
+import dev.carabiner.internal.entities.InstanceScope;
 import dev.carabiner.internal.entities.Openings;
 import dev.carabiner.internal.entities.Step;
+import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
 import dev.carabiner.internal.vertx.SystemTicker;
@@ -27,11 +29,13 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -40,11 +44,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Connects the entities of one name to this member's keyed messages. May be used from any context. */
 public final class EntityMessaging implements Entities {
-    private static final int KEY_LIMIT = 1_024;
+
     private static final DeliveryOptions QUESTION = new DeliveryOptions().setSendTimeout(5_000);
 
     private final KeyedMessaging messaging;
     private final KeyedMember member;
+    private final String name;
     private final String address;
     private final SenderKey senderKey;
     private final EntityOptions options;
@@ -57,12 +62,33 @@ public final class EntityMessaging implements Entities {
     /** @param translate translates a failure for the users */
     public EntityMessaging(
             KeyedMessaging messaging, String name, EntityOptions options, UnaryOperator<Throwable> translate) {
+        this(messaging, name, EntityAddresses.forMembers(name), options, translate);
+    }
+
+    private EntityMessaging(
+            KeyedMessaging messaging,
+            String name,
+            String address,
+            EntityOptions options,
+            UnaryOperator<Throwable> translate) {
         this.messaging = messaging;
         this.member = messaging.member();
-        this.address = "carabiner.entities/" + name;
+        this.name = name;
+        this.address = address;
         this.senderKey = new SenderKey(member, address);
         this.options = options;
         this.translate = translate;
+    }
+
+    /** Sends the messages of clients. Its failures are not translated. */
+    static EntityMessaging forClients(KeyedMessaging messaging, String name) {
+        return new EntityMessaging(
+                messaging, name, EntityAddresses.forClients(name), EntityOptions.defaults(), UnaryOperator.identity());
+    }
+
+    /** Drops the routes of a context that has no message in flight. */
+    void forgetSender(Context context) {
+        Contexts.data(context).remove(senderKey);
     }
 
     /**
@@ -75,7 +101,18 @@ public final class EntityMessaging implements Entities {
             BiFunction<String, Lease, Future<? extends Entity>> factory,
             Function<KeyedDelivery, KeyedMessage<Object>> forUsers,
             Function<PartitionHandler, Partitions> join) {
+        EntityInbox.Reader untyped = delivery -> (entity, answerable) -> entity.handle(forUsers.apply(answerable));
+        host(scope -> factory.apply(scope.key(), scope.lease()), untyped, Optional.empty(), join);
+    }
+
+    /** @param ofClients empty if clients cannot reach these entities */
+    void host(
+            Function<InstanceScope, Future<? extends Entity>> factory,
+            EntityInbox.Reader ofMembers,
+            Optional<EntityInbox.Reader> ofClients,
+            Function<PartitionHandler, Partitions> join) {
         Context context = messaging.context();
+        LastLevels levels = new LastLevels(messaging.entityObserver().of(name), ofClients.isPresent());
         EntityHost host = new EntityHost(
                 options,
                 new EntityHost.Ports(
@@ -83,9 +120,18 @@ public final class EntityMessaging implements Entities {
                         task -> Contexts.run(context, task, () -> {}),
                         StepContexts.of(context),
                         elsewhere -> refuseIfLastHost(context, elsewhere),
+                        levels,
                         new ContextTimers(context),
                         new SystemTicker()));
-        Runnable freeAddress = member.listen(address, new EntityInbox(member, address, context, host, forUsers)::offer);
+        // Freed in reverse, because the next host on this member begins with the first.
+        Deque<Runnable> frees = new ArrayDeque<>();
+        BiConsumer<String, EntityInbox.Reader> listen = (at, reader) ->
+                frees.push(member.listen(at, new EntityInbox(member, at, context, host, reader)::offer));
+        listen.accept(address, ofMembers);
+        ofClients.ifPresent(reader -> listen.accept(EntityAddresses.forClients(name), reader));
+        frees.push(member.listen(EntityAddresses.forLevels(name), levels::answer));
+
+        Runnable freeAddress = () -> frees.forEach(Runnable::run);
         // A thread outside Vert.x may get another context at each call.
         Hosting begun = new Hosting(context, host, Contexts.call(context, () -> join.apply(host)), freeAddress);
         hosting = Optional.of(begun);
@@ -158,35 +204,15 @@ public final class EntityMessaging implements Entities {
     @Override
     @SuppressWarnings("unchecked") // As on the event bus: sender and handler agree on what the reply is.
     public <R> Future<Message<R>> request(String key, @Nullable Object body, DeliveryOptions delivery) {
-        return (Future<Message<R>>) (Future<?>)
-                submit(KeyedMessaging.newRequest(address, checked(key), body, new DeliveryOptions(delivery), false));
+        return (Future<Message<R>>) (Future<?>) submit(KeyedMessaging.newRequest(
+                address, EntityArgs.requireKey(key), body, new DeliveryOptions(delivery), false));
     }
 
     @Override
     public Future<Void> send(String key, @Nullable Object body, DeliveryOptions delivery) {
-        return submit(KeyedMessaging.newRequest(address, checked(key), body, new DeliveryOptions(delivery), true))
+        return submit(KeyedMessaging.newRequest(
+                        address, EntityArgs.requireKey(key), body, new DeliveryOptions(delivery), true))
                 .mapEmpty();
-    }
-
-    private static String checked(@Nullable String key) {
-        if (key == null || key.length() > KEY_LIMIT) {
-            throw new IllegalArgumentException("key: " + (key == null ? "null" : key.length() + " characters")
-                    + " (expected: a text of at most " + KEY_LIMIT + " characters)");
-        }
-        // Another member would read such a key as another one.
-        if (!isUnicode(key)) {
-            throw new IllegalArgumentException("key: an unpaired surrogate (expected: valid Unicode)");
-        }
-        return key;
-    }
-
-    private static boolean isUnicode(String text) {
-        for (int at = 0; at < text.length(); at++) {
-            if (Character.isSurrogate(text.charAt(at))) {
-                return StandardCharsets.UTF_8.newEncoder().canEncode(text);
-            }
-        }
-        return true;
     }
 
     private Future<Message<Object>> submit(KeyedRequest request) {

@@ -3,6 +3,7 @@ package dev.carabiner.internal.keyed;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.Member;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.entities.EntityObserver;
 import dev.carabiner.internal.entities.Step;
 import dev.carabiner.internal.ports.BulkBus;
 import dev.carabiner.internal.ports.SharedRing;
@@ -42,6 +43,7 @@ public final class KeyedMessaging {
     private final Vertx vertx;
     private final SharedRing ring;
     private final KeyedMember member;
+    private final EntityObserver entityObserver;
     /**
      * The contexts that send for threads outside of Vert.x, by the event loop that Vert.x gives to
      * each thread.
@@ -49,8 +51,9 @@ public final class KeyedMessaging {
     private final Map<Object, Context> outside = new ConcurrentHashMap<>();
 
     /** @param bus carries messages to other members; this object takes all that arrive on it */
-    public KeyedMessaging(Vertx vertx, String memberId, SharedRing ring, BulkBus bus) {
+    public KeyedMessaging(Vertx vertx, String memberId, SharedRing ring, BulkBus bus, EntityObserver entityObserver) {
         this.vertx = vertx;
+        this.entityObserver = entityObserver;
         this.ring = ring;
         this.member = new KeyedMember(vertx, memberId, ring, bus);
     }
@@ -209,6 +212,10 @@ public final class KeyedMessaging {
 
     Optional<Step> currentStep() {
         return StepContexts.current(vertx);
+    }
+
+    EntityObserver entityObserver() {
+        return entityObserver;
     }
 
     KeyedMember member() {

@@ -7,9 +7,11 @@ import dev.carabiner.internal.access.Caller;
 import dev.carabiner.internal.access.Subject;
 import dev.carabiner.internal.base.binary.Format;
 import dev.carabiner.internal.consensus.host.VertxRegisters;
+import dev.carabiner.internal.entities.EntityObserver;
 import dev.carabiner.internal.hazelcast.ClusterMember;
 import dev.carabiner.internal.holder.LinkedLocks;
 import dev.carabiner.internal.holder.lease.OwnContext;
+import dev.carabiner.internal.keyed.EntityRequests;
 import dev.carabiner.internal.keyed.KeyedMessaging;
 import dev.carabiner.internal.lock.LockObserver;
 import dev.carabiner.internal.lock.service.LockVerticle;
@@ -55,6 +57,7 @@ public final class MemberService {
     private final CarabinerOptions options;
     private final MemberSettings settings;
     private final LockObserver observer;
+    private final EntityObserver entityObserver;
     private final ShutdownSequence shutdown;
     private final long startedMillis = System.currentTimeMillis();
     private final JoinProgress progress;
@@ -71,10 +74,11 @@ public final class MemberService {
     private volatile Runnable drained = () -> {};
     private volatile Supplier<Future<Void>> beforeLeaving = Future::succeededFuture;
 
-    private MemberService(Vertx vertx, ClusterMember cluster, LockObserver observer) {
+    private MemberService(Vertx vertx, ClusterMember cluster, LockObserver observer, EntityObserver entityObserver) {
         this.vertx = vertx;
         this.cluster = cluster;
         this.observer = observer;
+        this.entityObserver = entityObserver;
         this.options = cluster.options();
         this.settings = new MemberSettings(options);
         this.progress = new JoinProgress(vertx, cluster);
@@ -105,8 +109,8 @@ public final class MemberService {
      * @throws IllegalArgumentException if Vert.x is not clustered, or not by Carabiner's
      *     cluster manager
      */
-    public static MemberService of(Vertx vertx, LockObserver observer) {
-        MemberService service = withoutGateways(vertx, observer);
+    public static MemberService of(Vertx vertx, LockObserver observer, EntityObserver entityObserver) {
+        MemberService service = new MemberService(vertx, ClusterMember.of(vertx), observer, entityObserver);
         service.cluster.lockProvider(
                 new QueueingLockProvider(service.vertx, service::sharedDataLocks, service::progress, service::depart));
         return service;
@@ -114,11 +118,7 @@ public final class MemberService {
 
     /** Creates the services of a member that serves only {@code getLock}. */
     static MemberService withoutGateways(Vertx vertx) {
-        return withoutGateways(vertx, LockObserver.NONE);
-    }
-
-    private static MemberService withoutGateways(Vertx vertx, LockObserver observer) {
-        return new MemberService(vertx, ClusterMember.of(vertx), observer);
+        return new MemberService(vertx, ClusterMember.of(vertx), LockObserver.NONE, EntityObserver.NONE);
     }
 
     /**
@@ -261,7 +261,8 @@ public final class MemberService {
                         leave,
                         new MemberHealth(memberId, cluster::raftStatus, ring, new SystemTicker()));
                 // Before this member stands in the ring, since others send to it from then on.
-                KeyedMessaging messaging = new KeyedMessaging(vertx, memberId, ring, new MeshBulkBus(cluster.mesh()));
+                KeyedMessaging messaging =
+                        new KeyedMessaging(vertx, memberId, ring, new MeshBulkBus(cluster.mesh()), entityObserver);
                 Context listenerContext = Contexts.create(vertx);
                 Runnable forget = cluster.registers()
                         .onChange(() -> listenerContext.runOnContext(now -> membership.membersChanged()));
@@ -293,7 +294,8 @@ public final class MemberService {
                 settings.bounds(),
                 voters,
                 here.drain(),
-                messaging.hotKeys()));
+                messaging.hotKeys(),
+                new EntityRequests(vertx, messaging)));
         sharedDataLocks.complete(here.sharedDataLocks());
     }
 

@@ -1,8 +1,8 @@
 /**
  * A member as a whole: it joins, serves and leaves.
  *
- * <p>May use {@code dev.carabiner}, {@code config}, {@code ring}, {@code lock.rules},
- * {@code protocol}, {@code access}, {@code holder}, {@code holder.scope},
+ * <p>May use {@code entities}, {@code dev.carabiner}, {@code config}, {@code ring},
+ * {@code lock.rules}, {@code protocol}, {@code access}, {@code holder}, {@code holder.scope},
  * {@code holder.lease}, {@code vertx}, {@code ports}, {@code membership}, {@code hazelcast},
  * {@code consensus.host}, {@code mesh}, {@code base.trace}, {@code lock}, {@code lock.coordinator},
  * {@code lock.service}, {@code operations}, {@code lock.shareddata}, {@code keyed} and Vert.x.

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.observe;
 
+import dev.carabiner.internal.entities.EntityObserver;
 import dev.carabiner.internal.gateway.GatewayGauges;
 import dev.carabiner.internal.gateway.GatewayInstrumentation;
 import dev.carabiner.internal.gateway.GatewayObserver;
@@ -24,6 +25,7 @@ public final class Observation {
     private final PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
     private final LockMeters locks = new LockMeters(registry);
     private final GatewayMeters gateways = new GatewayMeters(registry);
+    private final EntityMeters entities = new EntityMeters(registry);
     private final MemberGauges levels = new MemberGauges(registry);
     private final JournalMeters journal = new JournalMeters(registry);
     private final ProcessMeters process = new ProcessMeters(registry);
@@ -43,6 +45,11 @@ public final class Observation {
     /** Counts what the lock service does. */
     public LockObserver locks() {
         return locks;
+    }
+
+    /** Counts what entities do. */
+    public EntityObserver entities() {
+        return entities;
     }
 
     /** Counts requests and answers at the gateways. */

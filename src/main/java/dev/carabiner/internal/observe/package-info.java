@@ -2,8 +2,8 @@
  * Counts what a member does, and exports the metrics for Prometheus. No other package
  * uses Micrometer.
  *
- * <p>May use {@code dev.carabiner}, {@code lock.rules}, {@code protocol}, {@code lock},
- * {@code lock.service}, {@code ports}, {@code member} and {@code gateway}.
+ * <p>May use {@code entities}, {@code dev.carabiner}, {@code lock.rules}, {@code protocol},
+ * {@code lock}, {@code lock.service}, {@code ports}, {@code member} and {@code gateway}.
  *
  * <p>Entry class: {@link Observation}, one for each member. The observed code does not depend on
  * it: {@code lock} and {@code gateway} declare {@code LockObserver}, {@code GatewayObserver} and

@@ -9,6 +9,7 @@ import dev.carabiner.internal.base.trace.RequestIds;
 import dev.carabiner.internal.hotkeys.HotDocuments;
 import dev.carabiner.internal.hotkeys.HotKeys;
 import dev.carabiner.internal.hotkeys.RecentKeys;
+import dev.carabiner.internal.keyed.EntityRequests;
 import dev.carabiner.internal.keyed.HotKeyed;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockMember;
@@ -25,6 +26,7 @@ import dev.carabiner.internal.protocol.ClusterDocument;
 import dev.carabiner.internal.protocol.DiffArgs;
 import dev.carabiner.internal.protocol.Downgraded;
 import dev.carabiner.internal.protocol.DrainArgs;
+import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.protocol.Granted;
 import dev.carabiner.internal.protocol.HistoryArgs;
 import dev.carabiner.internal.protocol.LeaseArgs;
@@ -83,6 +85,7 @@ public final class MemberOperations implements Operations {
     private final MemberDrain drain;
     private final RequestIds requestIds = new RequestIds();
     private final HotKeyed hotKeys;
+    private final EntityRequests entities;
     private final CallIntake intake;
 
     public MemberOperations(
@@ -93,7 +96,8 @@ public final class MemberOperations implements Operations {
             LockBounds bounds,
             ClusterOperations cluster,
             MemberDrain drain,
-            HotKeyed hotKeys) {
+            HotKeyed hotKeys,
+            EntityRequests entities) {
         this.vertx = vertx;
         this.coordination = coordination;
         this.locks = locks;
@@ -104,6 +108,7 @@ public final class MemberOperations implements Operations {
         this.cluster = cluster;
         this.drain = drain;
         this.hotKeys = hotKeys;
+        this.entities = entities;
         this.intake = new CallIntake(
                 new ContextTimers(coordination), locks.coordinator().capacity()::refuse);
     }
@@ -177,7 +182,8 @@ public final class MemberOperations implements Operations {
 
     private static OperationFailure asFailure(RequestId request, String op, Throwable cause) {
         if (cause instanceof OperationFailure failure) {
-            return failure;
+            boolean isUndelivered = failure.code() == ErrorCode.UNAVAILABLE && op.equals(Op.ENTITY_REQUEST.label());
+            return isUndelivered ? EntityArgs.notDelivered(String.valueOf(failure.getMessage())) : failure;
         }
         LOG.log(Level.ERROR, "request " + request + ": " + op + " failed", cause);
         return new OperationFailure(ErrorCode.INTERNAL, "an internal error in the member; see its log");
@@ -248,6 +254,9 @@ public final class MemberOperations implements Operations {
             case LOCK_GET -> session.watch().get(LockArgs.parse(args).lock(), reader);
             case LOCK_CHECK -> lockOperations.check(CheckArgs.parse(args)).map(Checked::toJson);
             case LOCK_BREAK -> lockOperations.breakLeases(BreakArgs.parse(args)).map(Broken::toJson);
+            case ENTITY_REQUEST ->
+                entities.request(EntityArgs.parse(args), session.caller().subject());
+            case ENTITY_HOSTS -> entities.hosts(EntityArgs.parseName(args));
             case RING_GET -> withoutArgs(args, () -> ringGet(session));
             case RING_OWNER -> ringOwner(OwnerArgs.parse(args));
             case RING_DIFF -> ringDiff(DiffArgs.parse(args));

@@ -30,7 +30,9 @@ public enum Op {
     CLUSTER_GET("cluster.get"),
     CLUSTER_BEGIN_ANEW("cluster.beginAnew"),
     WATCH_START("watch.start"),
-    WATCH_STOP("watch.stop");
+    WATCH_STOP("watch.stop"),
+    ENTITY_REQUEST("entity.request"),
+    ENTITY_HOSTS("entity.hosts");
 
     private static final Map<String, Op> BY_LABEL =
             Arrays.stream(values()).collect(Collectors.toUnmodifiableMap(Op::label, Function.identity()));

@@ -56,6 +56,11 @@ public record PartitionLocks(String name, int count) {
         return new PartitionLocks(ENTITIES + checked(name), count);
     }
 
+    /** Returns the beginning of the names of all locks of these entities. */
+    public static String prefixOfEntities(String name) {
+        return PREFIX + ENTITIES + name + "/";
+    }
+
     private static String checked(@Nullable String name) {
         if (name == null
                 || name.isEmpty()

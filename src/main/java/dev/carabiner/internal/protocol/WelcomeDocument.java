@@ -20,8 +20,13 @@ public record WelcomeDocument(
     public static final String OWNER = "owner";
 
     /** The features that older releases lack. A client uses one only if it is announced. */
-    public static final List<String> FEATURES =
-            List.of(Op.LOCK_RENEW_ALL.label(), Op.LOCK_NAMES.label(), AcquireArgs.HOLDING, OWNER);
+    public static final List<String> FEATURES = List.of(
+            Op.LOCK_RENEW_ALL.label(),
+            Op.LOCK_NAMES.label(),
+            AcquireArgs.HOLDING,
+            OWNER,
+            Op.ENTITY_REQUEST.label(),
+            Op.ENTITY_HOSTS.label());
 
     public WelcomeDocument {
         voters = List.copyOf(voters);

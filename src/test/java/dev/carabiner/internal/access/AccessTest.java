@@ -57,6 +57,7 @@ class AccessTest {
                 "cluster.get   | {}                                | ring:read",
                 "watch.start   | {'topics':['ring','members']}     | ring:read",
                 "lock.break    | {'lock':'a','reason':'r'}         | admin",
+                "entity.request | {'entity':'a','key':'b','message':1} | entity:send",
                 "lock.deadlocks | {}                               | admin",
                 "members.drain | {'name':'node-1'}                 | admin",
                 "cluster.beginAnew | {'member':'node-1'}           | admin",
@@ -67,12 +68,24 @@ class AccessTest {
         assertThat(refusal("lock:read,lock:write", op, args)).isPresent();
     }
 
+    @Test
+    void check_messageToAnEntity_needsAPrefixOfItsNameAndKey() {
+        String alice = "{'entity':'accounts','key':'alice','message':1}";
+
+        assertThat(refusal("entity:send:accounts/", "entity.request", alice)).isEmpty();
+        assertThat(refusal("entity:send:accounts/bob", "entity.request", alice)).isPresent();
+    }
+
     @ParameterizedTest
     @EnumSource(Op.class)
     void check_nothingGranted_letsNothingThroughButWhatShowsNothing(Op op) {
         JsonObject args = new JsonObject().put("lock", "a");
         if (op == Op.WATCH_START) {
             args = new JsonObject("{\"topics\":[\"lock:a\"]}");
+        } else if (op == Op.ENTITY_REQUEST) {
+            args = JsonObject.of("entity", "a", "key", "b", "message", 1);
+        } else if (op == Op.ENTITY_HOSTS) {
+            args = JsonObject.of("entity", "a");
         } else if (op == Op.LOCK_LIST || op == Op.LOCK_NAMES) {
             args = new JsonObject();
         }

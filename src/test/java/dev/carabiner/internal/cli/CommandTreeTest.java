@@ -60,6 +60,7 @@ class CommandTreeTest {
                         "deadlocks",
                         "break",
                         "partitions",
+                        "request",
                         "members",
                         "drain",
                         "cluster",

@@ -13,12 +13,12 @@ final class AdmissionTest {
     private final Admission admission = new Admission(0);
     private boolean closesAdvance;
 
-    private static Step step(String method, int depth, long beganMillis) {
-        return new Step(method, depth, beganMillis * MILLI, new Rooms(1));
+    private static Step step(Step.Kind kind, int depth, long beganMillis) {
+        return new Step(kind, depth, beganMillis * MILLI, new Rooms(1));
     }
 
     private static Step calling(int depth, long beganMillis) {
-        Step step = step("handle", depth, beganMillis);
+        Step step = step(Step.Kind.HANDLE, depth, beganMillis);
         step.callBegan(beganMillis * MILLI);
         return step;
     }
@@ -54,9 +54,9 @@ final class AdmissionTest {
 
     @Test
     void overrun_lengthensTheNextWait() {
-        Step slow = step("handle", 0, 0);
+        Step slow = step(Step.Kind.HANDLE, 0, 0);
         assertThat(at(5_000, slow)).containsExactly(0, 1);
-        Step next = step("handle", 0, 6_000);
+        Step next = step(Step.Kind.HANDLE, 0, 6_000);
         slow.end();
 
         assertThat(at(7_000, next)).isEqualTo(CLOSED);
@@ -66,7 +66,7 @@ final class AdmissionTest {
 
     @Test
     void close_whileOtherClosesAdvance_isNotOverdue() {
-        Step close = step("close", 0, 0);
+        Step close = step(Step.Kind.CLOSE, 0, 0);
         closesAdvance = true;
 
         assertThat(at(14_000, close)).isEqualTo(CLOSED);

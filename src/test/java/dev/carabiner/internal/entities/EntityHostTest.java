@@ -38,7 +38,7 @@ final class EntityHostTest implements Ticker, Step.Runner {
 
     @Override
     public <T> Future<T> run(Step step, Supplier<Future<T>> code) {
-        return step.method.equals(hanging) ? Promise.<T>promise().future() : code.get();
+        return step.kind.label().equals(hanging) ? Promise.<T>promise().future() : code.get();
     }
 
     @ParameterizedTest
@@ -54,7 +54,13 @@ final class EntityHostTest implements Ticker, Step.Runner {
         EntityHost host = new EntityHost(
                 EntityOptions.defaults().withPartitions(1).withIdleTime(Duration.ofMillis(1)),
                 new EntityHost.Ports(
-                        (key, under) -> Future.succeededFuture(entity), time::run, this, keys -> {}, time, this));
+                        scope -> Future.succeededFuture(entity),
+                        time::run,
+                        this,
+                        keys -> {},
+                        EntityObserver.Host.NONE,
+                        time,
+                        this));
         var unused = host.start(0, lease.result());
         long opening =
                 Objects.requireNonNull(host.openings(true).byPartition().get(0)).number();

@@ -2,6 +2,7 @@ package dev.carabiner.internal.keyed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.entities.EntityObserver;
 import dev.carabiner.internal.ports.ManualRing;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.ports.SharedRing;
@@ -42,7 +43,7 @@ final class PretendedMember {
     PretendedMember(Vertx vertx, String id, PretendedNetwork network) {
         this.vertx = (VertxInternal) vertx;
         this.id = id;
-        this.messaging = new KeyedMessaging(this.vertx, id, ring, network.end(id));
+        this.messaging = new KeyedMessaging(this.vertx, id, ring, network.end(id), EntityObserver.NONE);
         this.sender = this.vertx.createEventLoopContext();
     }
 

@@ -9,6 +9,7 @@ import dev.carabiner.PartitionHandler;
 import dev.carabiner.Partitions;
 import dev.carabiner.internal.entities.EntityHost;
 import dev.carabiner.internal.entities.EntityMessage;
+import dev.carabiner.internal.entities.EntityObserver;
 import dev.carabiner.internal.entities.EntitySender;
 import dev.carabiner.internal.entities.Openings;
 import dev.carabiner.internal.entities.Step;
@@ -78,10 +79,11 @@ final class SpreadEntities {
         EntityHost entities = new EntityHost(
                 options,
                 new EntityHost.Ports(
-                        (key, lease) -> load(host, key, lease),
+                        scope -> load(host, scope.key(), scope.lease()),
                         host.loop()::run,
                         this::runStep,
                         elsewhere -> {},
+                        EntityObserver.Host.NONE,
                         host.context(),
                         host.context()));
         sites.put(host.member().id(), new Site(host, entities, sender(host), sender(host)));

@@ -106,7 +106,7 @@ public final class EventBusGateway {
     /** Checks only a wait that is a whole number; the operation refuses any other value. */
     private static void refuseOverlongWait(String op, JsonObject args, @Nullable String stated) {
         long timeout = stated == null ? DEFAULT_TIMEOUT_MILLIS : millis(stated);
-        long wait = op.equals(Op.LOCK_ACQUIRE.label())
+        long wait = op.equals(Op.LOCK_ACQUIRE.label()) || op.equals(Op.ENTITY_REQUEST.label())
                 ? WholeNumber.of(args.getValue("wait")).orElse(0L)
                 : 0;
         if (wait >= timeout) {

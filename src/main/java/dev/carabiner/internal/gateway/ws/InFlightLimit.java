@@ -7,8 +7,8 @@ import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RenewalsAndReleases;
 
 /**
- * Bounds the requests in flight on one socket. A wait may take an hour, so waits have their own
- * limit, beyond which they are refused. All other requests complete within seconds, so a client
+ * Bounds the requests in flight on one socket. A wait may take an hour, and so may an
+ * entity take long. Those have their own limit, beyond which they are refused. All other requests complete within seconds, so a client
  * that sends too many is only slowed down. Owned by the event loop of its socket.
  */
 final class InFlightLimit {
@@ -52,9 +52,10 @@ final class InFlightLimit {
     }
 
     private static boolean isWait(Subprotocol.Request request) {
-        return request.op().equals(Op.LOCK_ACQUIRE.label())
-                && request.args().getValue("wait") instanceof Number wait
-                && wait.doubleValue() > 0;
+        return request.op().equals(Op.ENTITY_REQUEST.label())
+                || (request.op().equals(Op.LOCK_ACQUIRE.label())
+                        && request.args().getValue("wait") instanceof Number wait
+                        && wait.doubleValue() > 0);
     }
 
     private Runnable beginWait() {

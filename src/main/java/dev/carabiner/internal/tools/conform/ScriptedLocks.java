@@ -4,6 +4,7 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.BadRequests;
+import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.protocol.LeaseArgs;
 import dev.carabiner.internal.protocol.LockArgs;
 import dev.carabiner.internal.protocol.LockBounds;
@@ -85,6 +86,9 @@ final class ScriptedLocks {
                 WatchArgs.parse(args).topics().forEach(topic -> topics.remove(topic.label()));
                 yield Future.succeededFuture(new JsonObject().put("watching", new JsonArray(List.copyOf(topics))));
             }
+            case ENTITY_REQUEST ->
+                Future.succeededFuture(
+                        JsonObject.of("reply", EntityArgs.parse(args).message()));
             default ->
                 throw new OperationFailure(
                         ErrorCode.UNSUPPORTED, op.label() + ": not served here (expected: an operation on one lock)");

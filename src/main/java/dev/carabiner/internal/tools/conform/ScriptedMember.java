@@ -203,6 +203,7 @@ final class ScriptedMember extends VerticleBase {
                 .put("hold", task.hold());
         task.pause().ifPresent(millis -> document.put("pause", millis));
         task.close().ifPresent(after -> document.put("close", after));
+        task.entity().ifPresent(name -> document.put("entity", name));
         return document;
     }
 }

@@ -44,6 +44,8 @@ tags:
     description: The consistent-hash ring, which assigns each key to a member.
   - name: members
     description: The members of the cluster.
+  - name: entities
+    description: The live instances of keys, which members host.
   - name: upkeep
     description: For probes, scrapers and tools.
 
@@ -802,6 +804,111 @@ paths:
         '500': {$ref: '#/components/responses/Internal'}
         '503': {$ref: '#/components/responses/Unavailable'}
 
+  /v1/entities/{entity}:
+    get:
+      operationId: entity.hosts
+      tags: [entities]
+      summary: Lists the hosts of entities, with their instances and waiting messages
+      description: The figures are up to a second old. A host that does not respond within 2 s is left out.
+      security: [{}, {token: ['lock:read']}]
+      parameters:
+        - {name: entity, in: path, required: true, schema: {$ref: '#/components/schemas/EntityName'}, example: accounts}
+      responses:
+        '200':
+          description: The hosts. The list is empty if there is none.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: true
+                required: [entity, hosts]
+                properties:
+                  entity: {$ref: '#/components/schemas/EntityName'}
+                  hosts:
+                    type: array
+                    items:
+                      type: object
+                      additionalProperties: true
+                      required: [member, partitions, instances, waiting, open]
+                      properties:
+                        member: {$ref: '#/components/schemas/MemberName'}
+                        partitions: {type: integer, minimum: 0}
+                        instances: {type: integer, minimum: 0}
+                        waiting: {type: integer, minimum: 0, description: The messages that wait for their instances.}
+                        open: {type: boolean, description: Whether this host takes messages from clients.}
+              examples:
+                hosts:
+                  value: {entity: accounts, hosts: [{member: node-1, partitions: 128, instances: 40, waiting: 0, open: true}]}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
+  /v1/entities/{entity}/{key}:
+    post:
+      operationId: entity.request
+      tags: [entities]
+      summary: Sends a message to an entity, and returns its reply
+      description: |
+        A member must host the entities, and have opened this message to clients. **Not safe to retry,** except after
+        `unavailable` or `too_many` from a member: those mean that the message was not delivered. `conflict` is a refusal by
+        the entity. After `internal`, the message may have had an effect. A proxy may answer 503 to a message that has
+        arrived, and proxies and HTTP libraries may repeat a POST by themselves.
+      security: [{}, {token: ['entity:send']}]
+      parameters:
+        - {name: entity, in: path, required: true, schema: {$ref: '#/components/schemas/EntityName'}, example: accounts}
+        - name: key
+          in: path
+          required: true
+          description: The key of the entity, percent-encoded.
+          schema: {type: string, title: the key of an entity, maxLength: 1024}
+          example: alice
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema:
+              type: object
+              additionalProperties: false
+              required: [message]
+              properties:
+                message:
+                  title: a JSON value
+                  description: The message. For a sealed interface, an object whose `type` names the record.
+                wait:
+                  type: integer
+                  title: milliseconds
+                  minimum: 1
+                  maximum: 600000
+                  default: 30000
+                  description: How long to wait for a host, and for the reply.
+            examples:
+              deposit: {value: {message: {type: Deposit, amount: 10}}}
+      responses:
+        '200':
+          description: The entity has handled the message.
+          content:
+            application/json:
+              schema:
+                type: object
+                additionalProperties: true
+                required: [reply]
+                properties:
+                  reply: {description: The reply. It is null if the entity has none.}
+              examples:
+                balance: {value: {reply: 110}}
+        '400': {$ref: '#/components/responses/BadRequest'}
+        '401': {$ref: '#/components/responses/Unauthenticated'}
+        '403': {$ref: '#/components/responses/Forbidden'}
+        '409': {$ref: '#/components/responses/HeldOrConflict'}
+        '413': {$ref: '#/components/responses/TooLarge'}
+        '415': {$ref: '#/components/responses/Unsupported'}
+        '429': {$ref: '#/components/responses/TooMany'}
+        '500': {$ref: '#/components/responses/Internal'}
+        '503': {$ref: '#/components/responses/Unavailable'}
+
   /v1/members:
     get:
       operationId: members.list
@@ -1172,6 +1279,11 @@ components:
       minLength: 1
       maxLength: 512
       pattern: '^(?!\.\.?(?![\s\S]))[^\u0000-\u001f\u007f-\u009f]+(?![\s\S])'
+    EntityName:
+      type: string
+      title: the name of entities
+      minLength: 1
+      maxLength: 450
     LeaseId:
       type: string
       title: 1 to 128 printable characters
@@ -1776,6 +1888,9 @@ components:
                 max: {type: integer, format: int64, description: 'If that field is an integer out of range, its upper bound.'}
                 op: {type: string, description: 'With `forbidden` for a missing scope, the operation.'}
                 scope: {type: string, description: 'With `forbidden`, the scope that the caller lacks.'}
+                delivered:
+                  type: boolean
+                  description: For `entity.request`, whether the message has arrived. With `unavailable`, it never has.
                 retryAfter:
                   type: integer
                   description: |
@@ -1851,7 +1966,7 @@ components:
     HeldOrConflict:
       description: |
         `held`: another client holds the lock, and `wait` was 0. `conflict`: `mode`, `limit` or `leaseId` conflict with the
-        current use of the lock, or, for a drain, no other active member could take over.
+        current use of the lock, or, for a drain, no other active member could take over, or an entity refuses its message.
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Error'}
@@ -1933,7 +2048,7 @@ components:
               value:
                 error: {code: too_many, message: 'wait: 1000 requests are already waiting (expected: below 1000)', details: {}}
     Internal:
-      description: '`internal`: the member has a bug. See its log.'
+      description: '`internal`: the member has a bug; see its log. Or an entity has failed, or the fate of its message is unknown.'
       content:
         application/json:
           schema: {$ref: '#/components/schemas/Error'}

@@ -13,6 +13,7 @@ import dev.carabiner.internal.protocol.BreakArgs;
 import dev.carabiner.internal.protocol.CheckArgs;
 import dev.carabiner.internal.protocol.DiffArgs;
 import dev.carabiner.internal.protocol.DrainArgs;
+import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.protocol.HistoryArgs;
 import dev.carabiner.internal.protocol.LeaseArgs;
 import dev.carabiner.internal.protocol.ListArgs;
@@ -87,6 +88,8 @@ class ContractTest {
                         case LOCK_GET -> LockArgs.parse(args);
                         case LOCK_HISTORY -> HistoryArgs.parse(args);
                         case LOCK_DEADLOCKS -> NoArgs.parse(args);
+                        case ENTITY_REQUEST -> EntityArgs.parse(args);
+                        case ENTITY_HOSTS -> EntityArgs.parseName(args);
                         case LOCK_LIST, LOCK_NAMES -> ListArgs.parse(args);
                         case LOCK_CHECK -> CheckArgs.parse(args);
                         case LOCK_BREAK -> BreakArgs.parse(args);

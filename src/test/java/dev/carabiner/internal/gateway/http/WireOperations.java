@@ -147,6 +147,8 @@ public final class WireOperations implements Operations {
             case LOCK_NAMES -> new NamesPage(List.of("orders/42"), Optional.of("orders/42")).toJson();
             case LOCK_HISTORY ->
                 JsonObject.of("lock", "orders/42", "leases", JsonArray.of(), "incomplete", JsonArray.of());
+            case ENTITY_REQUEST -> JsonObject.of("reply", 110);
+            case ENTITY_HOSTS -> JsonObject.of("entity", "accounts", "hosts", JsonArray.of());
             case LOCK_DEADLOCKS -> JsonObject.of("deadlocks", JsonArray.of(), "silent", JsonArray.of());
             case LOCK_LIST -> new LockPage(List.of(lock(), free()), Optional.of("orders/43")).toJson();
             case LOCK_CHECK -> new Checked(LOCK, TOKEN, true, TOKEN).toJson();

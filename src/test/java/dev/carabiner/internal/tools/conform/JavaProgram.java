@@ -1,5 +1,6 @@
 package dev.carabiner.internal.tools.conform;
 
+import dev.carabiner.EntityType;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
 import dev.carabiner.client.CarabinerClient;
@@ -71,6 +72,11 @@ final class JavaProgram {
             return;
         }
         report("held?token=" + lease.token());
+        if (task.containsKey("entity")) {
+            client.entities(EntityType.of(task.getString("entity"), Integer.class, Integer.class))
+                    .request("key", 1)
+                    .onFailure(unknown -> {});
+        }
         try {
             if (task.containsKey("pause")) {
                 pause(vertx, task.getLong("pause"));

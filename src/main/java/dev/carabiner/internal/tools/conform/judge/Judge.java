@@ -19,6 +19,7 @@ public final class Judge {
         HoldingRules.judge(transcript, findings);
         SocketRules.judge(transcript, findings);
         WatchRule.judge(transcript, findings);
+        judgeMessages(transcript, findings);
         if (!transcript.ends().isEmpty() && !findings.haveBreach()) {
             judgeEnd(transcript, findings);
         }
@@ -40,5 +41,19 @@ public final class Judge {
                                 ? "nothing"
                                 : reports.stream().map(one -> one.what().word()).collect(Collectors.joining(", ")))
                         + " (expected at the end: " + expected + ")");
+    }
+
+    /** A task sends at most one message to an entity. */
+    private static void judgeMessages(Transcript transcript, Findings findings) {
+        long sent = transcript.all(Entry.Asked.class).stream()
+                .filter(asked -> asked.op().equals("entity.request"))
+                .count();
+        if (sent > 0) {
+            findings.check(
+                    Rule.L2,
+                    sent == 1,
+                    () -> "the client sent a message to an entity " + sent
+                            + " times (expected: once, because it may have arrived)");
+        }
     }
 }

@@ -10,4 +10,15 @@ import java.util.Optional;
  * @param close after which time to close the client, whatever it has got; empty: when the lock
  *     is released
  */
-public record Task(String lock, long ttl, long maxWait, long hold, Optional<Long> pause, Optional<Long> close) {}
+public record Task(
+        String lock,
+        long ttl,
+        long maxWait,
+        long hold,
+        Optional<Long> pause,
+        Optional<Long> close,
+        Optional<String> entity) {
+    public Task(String lock, long ttl, long maxWait, long hold, Optional<Long> pause, Optional<Long> close) {
+        this(lock, ttl, maxWait, hold, pause, close, Optional.empty());
+    }
+}

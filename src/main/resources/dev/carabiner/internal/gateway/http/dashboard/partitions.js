@@ -1,14 +1,16 @@
 // Who runs which partitions, and which run nowhere. All of it can be read from the locks.
 
 import { Items, make, write } from './dom.js';
+import { Hosts } from './hosts.js';
 import { showStanding } from './source.js';
 import { count, number } from './words.js';
 
 /** @typedef {{lock: string, limit?: number, holders: {holder: string}[]}} Listed */
-/** @typedef {{title: string, count: number, byHolder: Map<string, number[]>}} Group */
+/** @typedef {{name: string, title: string, count: number, byHolder: Map<string, number[]>}} Group */
 /** @typedef {{key: string, kind: string, name: string, text: string}} Line */
 
 const PREFIX = 'carabiner.partitions/';
+const ENTITIES = 'entities/';
 const NAME = /^carabiner\.partitions\/(.+)\/(?:group|(\d+)-of-(\d+))$/s;
 /** The limit of a group's semaphore is this plus the count. */
 const LIMIT_BASE = 10_000;
@@ -26,7 +28,7 @@ function groupsIn(locks) {
     const all = of ? Number(of) : limit - LIMIT_BASE;
     if (name && all >= 1 && all <= COUNT_LIMIT) {
       const title = `${name}: ${count(all, 'partition')}`;
-      const group = groups.get(title) ?? { title, count: all, byHolder: new Map() };
+      const group = groups.get(title) ?? { name, title, count: all, byHolder: new Map() };
       groups.set(title, group);
       for (const { holder } of holders) {
         const running = group.byHolder.get(holder) ?? [];
@@ -76,15 +78,17 @@ function ranges(partitions) {
 /**
  * @param {Group} group
  * @param {boolean} isWhole whether all of its locks are listed
+ * @param {Hosts} hosts
  * @returns {Line[]}
  */
-function linesOf({ title, count: all, byHolder }, isWhole) {
+function linesOf({ name: group, title, count: all, byHolder }, isWhole, hosts) {
   const held = new Set([...byHolder.values()].flat());
   const free = [...Array(all).keys()].filter(partition => !held.has(partition));
   return [
     ['title', title, ''],
     ...(free.length > 0 ? [['free', isWhole ? 'Running nowhere' : 'Not listed', ranges(free)]] : []),
     ...[...byHolder].sort().map(([holder, running]) => ['runs', holder || 'no name', ranges(running)]),
+    ...(group.startsWith(ENTITIES) ? hosts.of(group.slice(ENTITIES.length)) : []).map(line => ['host', ...line]),
   ].map(([kind, name, text]) => ({ key: `${title}\n${kind}\n${name}`, kind, name, text }));
 }
 
@@ -93,6 +97,9 @@ export class Partitions {
   #panel = /** @type {HTMLElement} */ (document.getElementById('partitions-panel'));
   /** @type {unknown} */
   #shown = null;
+  #hosts;
+  /** @type {unknown} */
+  #hostsShown = null;
   #lines = new Items(this.#panel.querySelector('.body'), {
     key: (/** @type {Line} */ line) => line.key,
     create: (/** @type {Line} */ { kind, name }) => ({
@@ -105,15 +112,19 @@ export class Partitions {
   /** @param {{locks: import('./source.js').Source, session: import('./session.js').Session}} page */
   constructor(page) {
     this.#page = page;
+    this.#hosts = new Hosts(page.session);
   }
 
   show() {
     const listing = /** @type {{locks: Listed[], more: boolean} | null} */ (this.#page.locks.value);
-    if (listing !== this.#shown) {
+    if (listing !== this.#shown || this.#hosts.version !== this.#hostsShown) {
       this.#shown = listing;
+      this.#hostsShown = this.#hosts.version;
       const last = listing?.locks.at(-1)?.lock ?? '';
       const isWhole = !listing?.more || !last.startsWith(PREFIX);
-      const lines = groupsIn(listing?.locks ?? []).flatMap(group => linesOf(group, isWhole));
+      const groups = groupsIn(listing?.locks ?? []);
+      this.#hosts.follow(groups.flatMap(({ name }) => (name.startsWith(ENTITIES) ? [name.slice(ENTITIES.length)] : [])));
+      const lines = groups.flatMap(group => linesOf(group, isWhole, this.#hosts));
       this.#lines.show(lines);
       this.#panel.hidden = lines.length === 0;
     }

@@ -1,0 +1,73 @@
+package dev.carabiner.internal.cli;
+
+import dev.carabiner.internal.cli.terminal.Terminal;
+import dev.carabiner.internal.gateway.StrictJson;
+import dev.carabiner.internal.protocol.EntityArgs;
+import dev.carabiner.internal.protocol.Op;
+import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code carabiner request}: sends one message to an entity. */
+@Command(
+        name = "request",
+        mixinStandardHelpOptions = true,
+        versionProvider = ManifestVersion.class,
+        description = {
+            "Sends one message to an entity that is open to clients, and prints its reply as JSON.",
+            "It never sends the message twice.",
+            ""
+        })
+final class RequestCommand implements Callable<Integer> {
+    @Parameters(index = "0", paramLabel = "ENTITY", description = "The name of the entities, such as accounts.")
+    private String entity = "";
+
+    @Parameters(index = "1", paramLabel = "KEY", description = "The key of the entity, such as alice.")
+    private String key = "";
+
+    @Parameters(
+            index = "2",
+            paramLabel = "JSON",
+            description = "The message, such as '{\"type\":\"Deposit\",\"amount\":10}'.")
+    private String message = "";
+
+    @Option(names = "--wait", paramLabel = "TIME", description = "How long to wait for the reply. Default: 30s.")
+    private Duration maxWait = EntityArgs.DEFAULT_WAIT;
+
+    @Mixin
+    private AskFlags flags = new AskFlags();
+
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    private CommandSpec spec;
+
+    private final Terminal terminal;
+
+    RequestCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        JsonObject args = JsonObject.of("entity", entity, "key", key, "message", json(), "wait", maxWait.toMillis());
+        return flags.ask(terminal, Op.ENTITY_REQUEST.label(), args, answer -> terminal.out()
+                .printJson(Json.encode(answer.getValue("reply"))));
+    }
+
+    private Object json() {
+        try {
+            return StrictJson.read(message)
+                    .orElseThrow(() -> new ParameterException(spec.commandLine(), "JSON: null (expected: a message)"));
+        } catch (StrictJson.Malformed malformed) {
+            throw new ParameterException(spec.commandLine(), "JSON: " + malformed.getMessage());
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package dev.carabiner.internal.keyed;
+
+import dev.carabiner.Entity;
+import dev.carabiner.EntityContext;
+import dev.carabiner.PartitionHandler;
+import dev.carabiner.Partitions;
+import dev.carabiner.TypedEntities;
+import dev.carabiner.TypedEntity;
+import dev.carabiner.internal.entities.typed.TypedInstance;
+import dev.carabiner.internal.mapping.TypedMessages;
+import dev.carabiner.internal.protocol.EntityArgs;
+import io.vertx.core.Future;
+import io.vertx.core.eventbus.DeliveryOptions;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Typed entities at a member, on top of the untyped ones. May be used from any context.
+ *
+ * @param <M> the type of the messages
+ * @param <R> the type of the replies
+ */
+public final class TypedMessaging<M, R> implements TypedEntities<M, R> {
+
+    private final TypedMessages<M, R> messages;
+    private final EntityMessaging entities;
+
+    public TypedMessaging(TypedMessages<M, R> messages, EntityMessaging entities) {
+        this.messages = messages;
+        this.entities = entities;
+    }
+
+    /** Hosts entities on the context of the caller, as {@link EntityMessaging#host} does. */
+    public void host(
+            Function<EntityContext, Future<? extends TypedEntity<M, R>>> factory,
+            Optional<TypedMessages<M, R>> ofClients,
+            Function<PartitionHandler, Partitions> join) {
+        EntityInbox.Reader ofMembers = delivery -> {
+            Function<Entity, Future<Object>> call = TypedInstance.read(messages, delivery.body(), Optional.empty());
+            return (entity, answerable) -> call.apply(entity);
+        };
+
+        entities.host(TypedInstance.factory(factory), ofMembers, ofClients.map(TypedMessaging::readerOfClients), join);
+    }
+
+    private static <M, R> EntityInbox.Reader readerOfClients(TypedMessages<M, R> open) {
+        return delivery -> {
+            ClientMessage message = ClientMessage.decode(delivery.body());
+            Function<Entity, Future<Object>> call =
+                    TypedInstance.read(open, message.json(), Optional.of(message.caller()));
+            return (entity, answerable) -> call.apply(entity).map(ClientMessage::encodeReply);
+        };
+    }
+
+    @Override
+    public Future<R> request(String key, M message, Duration timeout) {
+        DeliveryOptions delivery = new DeliveryOptions().setSendTimeout(EntityArgs.requireMillis(timeout));
+        return entities.request(key, messages.write(message), delivery).map(reply -> messages.readReply(reply.body()));
+    }
+
+    @Override
+    public Future<Void> ready() {
+        return entities.ready();
+    }
+
+    @Override
+    public Future<Void> close() {
+        return entities.close();
+    }
+}
