@@ -141,8 +141,10 @@ public final class ProcessLog {
         return Optional.ofNullable(LEVELS.get(word));
     }
 
+    /** Libraries log warnings and errors at most, and follow only a level above that. */
     private static void setLevel(Level level) {
         Ours.LOGGER.setLevel(level);
+        Logger.getLogger("").setLevel(level.intValue() > Level.WARNING.intValue() ? level : Level.WARNING);
     }
 
     /**
