@@ -7,6 +7,7 @@ import { Probation } from './probation.js';
 import { PartitionRun } from './run.js';
 import { Share } from './share.js';
 import { TroubleLog } from './trouble.js';
+import { VACANCY_LIMIT, VacancyAlarm } from './vacancy.js';
 
 /** @typedef {import('./lease.js').Lease & import('./client.js').Lease} OwnLease */
 /** @typedef {import('./client.js').Participant} Participant */
@@ -33,9 +34,9 @@ const LIMIT_BASE = 10_000;
 const ROUND_INTERVAL = 5_000;
 /** How long a lost event may hide a change of the group. */
 const GROUP_INTERVAL = 2_000;
-/** Longer than any move, and than any participant leaves a partition to the others. */
-const VACANCY_LIMIT = 20_000;
-const VACANCY_WARNING_INTERVAL = 60_000;
+/** A group that is several times this size stretches both intervals by that factor, up to a limit. */
+const SMALL_GROUP = 40;
+const STRETCH_LIMIT = 5;
 
 /**
  * @param {string} name
@@ -69,6 +70,7 @@ export class Partitions {
   #probation;
   #log;
   #calls;
+  #alarm;
   #backoff = new Backoff(50, 1_000);
   /** @type {Map<number, {run: PartitionRun, ended: Promise<void>}>} oldest first */
   #runs = new Map();
@@ -88,7 +90,6 @@ export class Partitions {
   #end = null;
   #isRefused = false;
   #nextListAt = 0;
-  #nextVacancyWarningAt = -Infinity;
   /** @type {(value?: unknown) => void} Ends the pause after the present round. */
   #wake = () => {};
   /** @type {(outcome?: Promise<void>) => void} */
@@ -114,6 +115,7 @@ export class Partitions {
     this.#probation = new Probation(ttl);
     this.#log = new TroubleLog(context.alarms);
     this.#calls = new HandlerCalls(context, this.#log);
+    this.#alarm = new VacancyAlarm(context.clock, name, count);
     this.#ready.catch(() => {}); // A refusal is logged too.
     this.#closed = this.#takePart();
   }
@@ -188,7 +190,7 @@ export class Partitions {
     const place = this.#place ?? await this.#join();
     await this.#readGroup(place);
     if (this.#admitted === place && this.#hasQuota() && this.#context.clock.now() < this.#nextListAt) {
-      return GROUP_INTERVAL;
+      return this.#stretched(GROUP_INTERVAL);
     }
     const free = await this.#readFree(place);
     if (this.#place !== place || this.#end) {
@@ -206,27 +208,19 @@ export class Partitions {
     }
     const chosen = this.#share.choose(free, this.#kept().length, this.#runsAny(), now);
     this.#keepAtMost(this.#share.limit);
-    this.#warnOfVacancies(chosen.length > 0 ? await this.#take(chosen, place) : undefined);
-    this.#nextListAt = free.length === 0 ? this.#context.clock.now() + ROUND_INTERVAL : 0;
+    const refusal = chosen.length > 0 ? await this.#take(chosen, place) : undefined;
+    const vacant = this.#share.freeFor(VACANCY_LIMIT, this.#context.clock.now()).filter(each => !this.#runs.has(each));
+    this.#alarm.check(vacant.map(each => this.#lockOf(each)), refusal);
+    this.#nextListAt = free.length === 0 ? this.#context.clock.now() + this.#stretched(ROUND_INTERVAL) : 0;
     return this.#backoff.next();
   }
 
-  /** @param {Error | undefined} refusal of a partition in this round */
-  #warnOfVacancies(refusal) {
-    const now = this.#context.clock.now();
-    const vacant = this.#share.freeFor(VACANCY_LIMIT, now).filter(partition => !this.#runs.has(partition));
-    if (vacant.length > 0 && this.#isWarningDue()) {
-      console.warn('%d of %d partitions run nowhere, such as %s: %s', vacant.length, this.#count,
-        this.#lockOf(vacant[0]), refusal?.message ?? 'no participant takes them');
-    }
-  }
-
-  /** @returns {boolean} whether to warn of vacancies. If so, the next minute begins */
-  #isWarningDue() {
-    const now = this.#context.clock.now();
-    const isDue = now >= this.#nextVacancyWarningAt;
-    this.#nextVacancyWarningAt = isDue ? now + VACANCY_WARNING_INTERVAL : this.#nextVacancyWarningAt;
-    return isDue;
+  /**
+   * @param {number} pause between two reads at rest
+   * @returns {number} that pause, longer in a large group, where the members' work would grow with the square of its size
+   */
+  #stretched(pause) {
+    return pause * Math.max(1, Math.min(Math.floor(this.#participants.length / SMALL_GROUP), STRETCH_LIMIT));
   }
 
   /**
@@ -391,8 +385,8 @@ export class Partitions {
    * @returns {number} the pause before the next round
    */
   #failed(failure) {
-    if (failure.code === 'too_many' && !this.#place && this.#isWarningDue()) {
-      console.warn('cannot take part in the partitions of %s: %s', this.#name, failure.message);
+    if (failure.code === 'too_many' && !this.#place) {
+      this.#alarm.placeRefused(failure);
     }
     if (isPassing(failure) || failure.code === 'held') {
       return this.#backoff.next();

@@ -107,9 +107,14 @@ final class LeaderWatch {
                         read(this::get);
                     } else {
                         timer = Optional.of(
-                                context.after(leader.succeeded() ? kind.pollInterval : RETRY_DELAY, this::subscribe));
+                                context.after(leader.succeeded() ? pollInterval() : RETRY_DELAY, this::subscribe));
                     }
                 }));
+    }
+
+    private Duration pollInterval() {
+        return PollPace.stretched(
+                kind.pollInterval, lastNotified.map(List::size).orElse(0));
     }
 
     private void notifyIfChanged(List<Leader> leader) {

@@ -235,8 +235,11 @@ final class Participation {
             List<Integer> chosen = share.choose(free, runs.retained(), runs.runsAny(), now);
             runs.retainAtMost(share.limit());
             alarm.check(share.freeFor(VacancyAlarm.VACANCY_LIMIT, now), now);
+            if (!chosen.isEmpty()) {
+                return take(chosen, own);
+            }
             boolean idle = free.isEmpty() && runs.retained() >= share.quota();
-            return chosen.isEmpty() ? Future.succeededFuture(idle ? POLL_INTERVAL : backoff.next()) : take(chosen, own);
+            return Future.succeededFuture(idle ? PollPace.stretched(POLL_INTERVAL, group.size()) : backoff.next());
         });
     }
 
