@@ -1,5 +1,6 @@
 package dev.carabiner.internal.tools.bench;
 
+import dev.carabiner.internal.tools.bench.driver.EchoTarget;
 import dev.carabiner.internal.tools.bench.driver.Order;
 import dev.carabiner.internal.tools.bench.report.Figure;
 import dev.carabiner.internal.tools.bench.report.Sample;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
 
-/** Measures requests to entities on three hosts, beside keyed requests and a peer, and then their heap. */
+/** Measures requests to entities on three hosts, beside typed ones, keyed requests and a peer, and then their heap. */
 record EntityBench(Stage stage) {
     private static final int INSTANCES_A_MEMBER = 100_000;
 
@@ -19,9 +20,10 @@ record EntityBench(Stage stage) {
         stage.play(
                 "requests to 3,000 keys on three members, 64 in flight",
                 stage.rounds().warmUp().multipliedBy(2),
-                side("entities", Setup.CARABINER, false),
-                side("keyed", Setup.CARABINER, true),
-                side(Setup.PEKKO.label(), Setup.PEKKO, false));
+                side("entities", Setup.CARABINER, EchoTarget.ENTITIES),
+                side("typed entities", Setup.CARABINER, EchoTarget.TYPED),
+                side("keyed", Setup.CARABINER, EchoTarget.KEYED),
+                side(Setup.PEKKO.label(), Setup.PEKKO, EchoTarget.ENTITIES));
 
         int each = stage.rounds().sized(INSTANCES_A_MEMBER);
         int all = each * cluster.members().size();
@@ -35,8 +37,8 @@ record EntityBench(Stage stage) {
                                 .plus(weight)));
     }
 
-    private Side side(String name, Setup setup, boolean keyed) {
-        JsonObject order = Order.ECHO.json().put("callers", 64).put("keyed", keyed);
+    private Side side(String name, Setup setup, EchoTarget target) {
+        JsonObject order = Order.ECHO.json().put("callers", 64).put("target", target.name());
         return new Side(name, turn -> {
             List<BenchProcess> members = stage.clusters().started(setup).members();
             return Cost.ofWork(members, members.get(0), order, turn);

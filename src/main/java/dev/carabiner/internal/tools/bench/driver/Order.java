@@ -23,7 +23,7 @@ public enum Order {
     CONSUME,
     /** Hosts entities that echo, and registers a keyed consumer that does the same. */
     HOST,
-    /** Sends to all keys, {@code keyed} or as entities: see {@link KeyCallers}. */
+    /** Sends to all keys of the {@code target}, an {@link EchoTarget}: see {@link KeyCallers}. */
     ECHO,
     /** Sends one message to each of {@code count} new entities. */
     LOAD_ENTITIES,
