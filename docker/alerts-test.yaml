@@ -140,6 +140,8 @@ tests:
       - {series: 'carabiner_build_info{job="a", instance="1"}', values: 1x60}
       - {series: 'carabiner_requests_total{job="a", instance="1", outcome="ok"}', values: 0+100x20}
       - {series: 'carabiner_requests_total{job="a", instance="1", outcome="unavailable"}', values: 0x9 10+10x10}
+      # The store of entities is down, which is no fault of the cluster.
+      - {series: 'carabiner_requests_total{job="a", instance="1", outcome="unavailable", op="entity.request"}', values: 0+100x20}
     promql_expr_test:
       - {expr: *firing, eval_time: 9m, exp_samples: []}
       - expr: *firing

@@ -3,7 +3,7 @@ groups:
   - name: carabiner
     rules:
       - alert: CarabinerUnavailable
-        expr: sum by (job) (rate(carabiner_requests_total{outcome="unavailable"}[5m])) / sum by (job) (rate(carabiner_requests_total[5m])) > 0.01
+        expr: sum by (job) (rate(carabiner_requests_total{outcome="unavailable", op!="entity.request"}[5m])) / sum by (job) (rate(carabiner_requests_total{op!="entity.request"}[5m])) > 0.01
         for: 2m
         labels: {severity: critical}
         annotations:

@@ -26,6 +26,8 @@ const OVERLAP = 1_000;
 export const MOVED = 4000;
 /** How many requests may be in flight, waits included. */
 const UNANSWERED_LIMIT = 20_000;
+/** How deeply the message for an entity may be nested. */
+const MESSAGE_DEPTH_LIMIT = 64;
 /** The operations that take a `wait`, each with its default. */
 const DEFAULT_WAITS = { __proto__: null, 'lock.acquire': 0, 'entity.request': 30_000 };
 
@@ -218,6 +220,10 @@ export class Link {
           throw badRequest(`${field}: ${value} (expected: a finite number)`);
         }
       }
+      if (op === 'entity.request' && isDeeperThan(MESSAGE_DEPTH_LIMIT, copy.message)) {
+        // A member reads no id from a frame that is nested too deeply, so its refusal would reach no caller.
+        throw badRequest(`message: nested too deeply (expected: at most ${MESSAGE_DEPTH_LIMIT} levels)`);
+      }
       const call = { op, args: copy, wait, after, resolve, reject, at: this.#clock.now(), sentAt: null };
       const id = this.#nextId++;
       this.#calls.set(id, call);
@@ -252,6 +258,11 @@ export class Link {
   #send(id) {
     const call = this.#calls.get(id);
     const now = this.#clock.now();
+    if (call.op === 'entity.request' && call.wait > 0 && now - call.at >= call.wait) {
+      this.#forget(id);
+      failUnanswered(call, unavailable('no member took the message in time'));
+      return;
+    }
     if (call.wait > 0) {
       // The rest of the wait; at least 1, so that the answer is still `timeout` and not `held` [L3].
       call.args.wait = Math.max(1, Math.round(call.wait - (now - call.at)));
@@ -354,7 +365,7 @@ export class Link {
     const { code = 'internal', message = 'no reason given', details } = error ?? {};
     const stated = { ...detailsInMessage(code, message), ...details };
     const failure = new CarabinerError(code, message, call?.repeated ? { ...stated, repeated: true } : stated);
-    if (failure.code !== 'unavailable' || isTooOld(failure) || call?.op === 'entity.request') {
+    if (failure.code !== 'unavailable' || isTooOld(failure) || failure.details.loadFailed) {
       this.#refusals = 0;
     } else if (this.#refusals++ === 0) {
       this.#firstRefusalAt = this.#clock.now();
@@ -563,7 +574,7 @@ export class Link {
       this.#watchSocket(now);
     }
     for (const [id, call] of [...this.#calls]) {
-      const unwanted = call.op === 'lock.acquire' && this.outageLeft(call.at + call.wait) === 0;
+      const unwanted = call.op in DEFAULT_WAITS && this.outageLeft(call.at + call.wait) === 0;
       if (unwanted || now - call.at > call.wait + GIVE_UP_TIMEOUT) {
         this.#forget(id);
         failUnanswered(call, unavailable('no member responded in time'));
@@ -650,6 +661,16 @@ export class Link {
     this.#left = null;
     this.#enter('closed', failure);
   }
+}
+
+/**
+ * @param {number} levels
+ * @param {unknown} json
+ * @returns {boolean}
+ */
+function isDeeperThan(levels, json) {
+  return typeof json === 'object' && json !== null
+    && (levels === 0 || Object.values(json).some(part => isDeeperThan(levels - 1, part)));
 }
 
 function isRepeatable({ op, args }) {

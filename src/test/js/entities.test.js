@@ -43,7 +43,29 @@ test('a message that never had a socket was not delivered', async t => {
   const client = await connected(t, members);
   const reply = watched(client.request('accounts', 'alice', 1, { wait: 1_000 }));
 
-  await time.pass(12_000);
+  await time.pass(4_000);
 
   assert.deepEqual([reply.failure.code, reply.failure.details], ['unavailable', { delivered: false }]);
+});
+
+test('a message is not sent once its wait is over', async t => {
+  const members = new Members();
+  members.accepts = false;
+  const client = await connected(t, members);
+  const reply = watched(client.request('accounts', 'alice', 1, { wait: 10 }));
+
+  await time.pass(20);
+  members.accepts = true;
+  await time.pass(6_000);
+
+  assert.equal(reply.failure.code, 'unavailable');
+  assert.deepEqual(members.asked('entity.request'), []);
+});
+
+test('a message that is nested too deeply fails at once', async t => {
+  const members = new Members();
+  const client = await connected(t, members);
+
+  await assert.rejects(client.request('accounts', 'alice', JSON.parse('['.repeat(65) + ']'.repeat(65))),
+    { code: 'bad_request', message: /^message: nested too deeply/ });
 });

@@ -19,7 +19,8 @@ public interface TypedEntities<M, R> {
      * @return the reply, on the context of the caller. Fails with a {@link KeyedException}, which
      *     says whether the message was delivered. With the reason {@code HANDLER}, its code is 409
      *     for an {@link EntityRefusal}, 400 for a message that the host cannot read, and 500 for
-     *     any other failure of the entity
+     *     any other failure of the entity. In a client, {@code UNAVAILABLE} has the code of the
+     *     member's refusal: 503 and 429 may pass, but 400, 401 and 403 do not
      * @throws IllegalArgumentException if the key is too long, the timeout is under 1 ms, or a
      *     component of the message is null
      */

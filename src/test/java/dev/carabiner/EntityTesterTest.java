@@ -9,7 +9,9 @@ import dev.carabiner.Counter.Later;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -121,6 +123,62 @@ final class EntityTesterTest {
         tester.advance(Duration.ofHours(1));
 
         assertThat(story).hasSizeBetween(119, 121);
+    }
+
+    @Test
+    void timer_thatIsAlwaysDueAgain_doesNotKeepAnIdleInstanceAlive() {
+        Deque<Promise<Void>> running = new ArrayDeque<>();
+        EntityTester<String, Void> tester = plain(context -> message -> {
+            context.after(SECOND, () -> slowTick(context, running));
+            return Future.succeededFuture();
+        });
+        var unused = tester.request("a", "begin");
+
+        tester.advance(Duration.ofSeconds(3));
+        for (int ticks = 0; ticks < 100 && !running.isEmpty(); ticks++) {
+            tester.advance(Duration.ofSeconds(2));
+            running.remove().complete();
+        }
+
+        assertThat(running).isEmpty();
+    }
+
+    private static Future<Void> slowTick(EntityContext context, Deque<Promise<Void>> running) {
+        context.after(SECOND, () -> slowTick(context, running));
+        return Future.future(running::add);
+    }
+
+    @Test
+    void timer_thatFailsBeforeAnyMessage_endsTheInstance() {
+        Promise<Void> slowLoad = Promise.promise();
+        EntityTester<String, Void> tester = EntityTester.of(PLAIN, context -> {
+            story.add("load");
+            if (!slowLoad.future().isComplete()) {
+                context.after(SECOND, () -> Future.failedFuture("broken"));
+            }
+            TypedEntity<String, Void> entity =
+                    message -> Future.succeededFuture(story.add(message)).mapEmpty();
+            return slowLoad.future().map(entity);
+        });
+        Future<?> expired = tester.request("a", "first");
+        tester.advance(Duration.ofSeconds(35));
+        var unused = tester.request("a", "second");
+
+        slowLoad.complete();
+
+        assertFails(expired, 503, "time");
+        assertThat(story).containsExactly("load", "load", "second");
+    }
+
+    @Test
+    void handler_thatHangs_timesOut() {
+        EntityTester<String, Void> tester =
+                plain(context -> message -> Promise.<Void>promise().future());
+        Future<?> reply = tester.request("a", "hang");
+
+        tester.advance(Duration.ofSeconds(30));
+
+        assertFails(reply, 408, "did not reply");
     }
 
     private Future<Void> tick(EntityContext context) {

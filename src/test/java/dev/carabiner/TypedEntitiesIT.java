@@ -13,6 +13,7 @@ import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.cli.ChildProcess;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -170,6 +172,31 @@ final class TypedEntitiesIT {
     }
 
     @Test
+    void message_ofUpTo64Levels_passesEveryGateway_andADeeperOneIsNamed() {
+        IntFunction<String> args = levels -> "{\"message\":{\"type\":\"Add\",\"amount\":1,\"ignored\":"
+                + "[".repeat(levels - 1) + "]".repeat(levels - 1) + "}}";
+        CarabinerClient client = await(CarabinerClient.connect(cluster.member(2).vertx(), url));
+        IntFunction<Future<JsonObject>> call = levels -> client.call(
+                "entity.request",
+                new JsonObject(args.apply(levels)).put("entity", name).put("key", "a"));
+
+        assertThat(await(call.apply(64))).isEqualTo(JsonObject.of("reply", "1"));
+        assertThat(post(name, "a", args.apply(64)).statusCode()).isEqualTo(200);
+        assertThat(failureOf(call.apply(65))).hasMessageStartingWith("message: nested too deeply");
+        assertThat(post(name, "a", args.apply(65)).body()).contains("message: nested too deeply");
+        await(client.close());
+    }
+
+    @Test
+    void failedLoad_isMarked_soThatClientsStayWithTheirMember() {
+        JsonObject error = new JsonObject(
+                        post(name, "broken", "{'message':{'type':'WhoAmI'}}").body())
+                .getJsonObject("error");
+
+        assertThat(error.getJsonObject("details")).isEqualTo(JsonObject.of("delivered", false, "loadFailed", true));
+    }
+
+    @Test
     void entities_thatAreUnknownOrNotOpen_areRefusedAtOnce() {
         var closed = cluster.member(0)
                 .keyed()
@@ -205,6 +232,15 @@ final class TypedEntitiesIT {
 
         assertThat(post(slow.name(), "b", "{'message':'late','wait':500}").statusCode())
                 .isEqualTo(500);
+        JsonObject withoutWait = JsonObject.of("entity", slow.name(), "key", "c", "message", "on the bus");
+        assertThat(failureOf(cluster.member(2)
+                        .vertx()
+                        .eventBus()
+                        .request(
+                                "carabiner",
+                                JsonObject.of("op", "entity.request", "args", withoutWait),
+                                new DeliveryOptions().setSendTimeout(20_000).addHeader("timeout", "1000"))))
+                .hasMessageStartingWith("internal: ");
         await(client.close());
 
         assertFails(sent, Reason.TIMEOUT, 408);

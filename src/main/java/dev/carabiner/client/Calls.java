@@ -17,13 +17,13 @@ import java.util.function.Predicate;
 /** The pending calls, oldest first. Pure; owned by the context of the link. */
 final class Calls {
     private final int limit;
-    private final int acquireLimit;
+    private final int waitLimit;
     private final Map<Long, Request> pending = new LinkedHashMap<>();
     /** The same calls by the end of their waits, so that timeout checks skip those that wait. */
     private final NavigableMap<WaitEnd, Request> byWaitEnd = new TreeMap<>();
 
     private final SendWindow window = new SendWindow();
-    private int acquires;
+    private int waits;
     private int cancels;
     private int renewals;
     private long lastId;
@@ -36,13 +36,13 @@ final class Calls {
     }
 
     /**
-     * @param limit the most pending calls; a tenth is reserved for operations that do not acquire.
+     * @param limit the most pending calls; a tenth is reserved for operations that do not wait.
      *     Cancels have their own count, because all waits may be cancelled at once. Renewals have
      *     their own too, so that no other call can crowd them out.
      */
     Calls(int limit) {
         this.limit = limit;
-        this.acquireLimit = limit - limit / 10;
+        this.waitLimit = limit - limit / 10;
     }
 
     /**
@@ -59,8 +59,8 @@ final class Calls {
         if (!request.cancels() && alike >= limit) {
             throw tooMany("calls", alike, limit);
         }
-        if (request.mayWait() && acquires >= acquireLimit) {
-            throw tooMany("calls of " + request.op(), acquires, acquireLimit);
+        if (request.mayWait() && waits >= waitLimit) {
+            throw tooMany("calls of " + request.op(), waits, waitLimit);
         }
         return addUnbounded(request);
     }
@@ -70,7 +70,7 @@ final class Calls {
         pending.put(++lastId, request);
         byWaitEnd.put(new WaitEnd(request.waitEndNanos(), lastId), request);
         window.add(lastId, request);
-        acquires += request.mayWait() ? 1 : 0;
+        waits += request.mayWait() ? 1 : 0;
         cancels += request.cancels() ? 1 : 0;
         renewals += request.renews() ? 1 : 0;
         return lastId;
@@ -87,7 +87,7 @@ final class Calls {
         removed.ifPresent(request -> {
             byWaitEnd.remove(new WaitEnd(request.waitEndNanos(), id));
             window.remove(id);
-            acquires -= request.mayWait() ? 1 : 0;
+            waits -= request.mayWait() ? 1 : 0;
             cancels -= request.cancels() ? 1 : 0;
             renewals -= request.renews() ? 1 : 0;
         });
@@ -122,11 +122,11 @@ final class Calls {
         return removed;
     }
 
-    /** Removes and returns the acquires that this outage has outlasted. */
-    List<Request> removeAcquiresOverAt(Outage outage, long nowNanos) {
+    /** Removes and returns the acquires and messages that this outage has outlasted. */
+    List<Request> removeWaitsOverAt(Outage outage, long nowNanos) {
         List<Long> over = byWaitEnd.entrySet().stream()
                 .takeWhile(call -> nowNanos - outage.giveUpNanos(call.getKey().nanos()) >= 0)
-                .filter(call -> call.getValue().acquires())
+                .filter(call -> call.getValue().mayWait())
                 .map(call -> call.getKey().id())
                 .toList();
         return over.stream().flatMap(id -> remove(id).stream()).toList();

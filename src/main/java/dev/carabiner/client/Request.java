@@ -231,6 +231,11 @@ final class Request {
         return nowNanos - waitEndNanos() > SILENCE_TIMEOUT.toNanos();
     }
 
+    /** Whether this is a message to an entity whose sender no longer expects it to be handled. */
+    boolean isTooLateToSendAt(long nowNanos) {
+        return isForEntity() && waitMillis > 0 && nowNanos - waitEndNanos() >= 0;
+    }
+
     /** Whether the client gives up waiting for a response. */
     boolean isOverAt(long nowNanos) {
         return nowNanos - waitEndNanos() > RESPONSE_TIMEOUT.toNanos();

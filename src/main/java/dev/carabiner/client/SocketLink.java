@@ -5,6 +5,7 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.Registration;
 import dev.carabiner.internal.holder.lease.Outage;
 import dev.carabiner.internal.protocol.BadRequests;
+import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.protocol.LockFailures;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RequestFrame;
@@ -292,6 +293,10 @@ final class SocketLink {
 
     private void send(long id, Request request) {
         long now = System.nanoTime();
+        if (request.isTooLateToSendAt(now)) {
+            calls.remove(id).ifPresent(this::giveUp);
+            return;
+        }
         messageOrRefuse(id, request, now).ifPresent(message -> {
             request.sent(now);
             connection.ifPresent(open -> open.send(message));
@@ -399,12 +404,10 @@ final class SocketLink {
 
         @Override
         public Boolean failure(ServerMessage.Failure message) {
-            Optional<Request> call = message.id().flatMap(calls::remove);
-            call.ifPresent(refused -> refused.refuse(message.failure()));
-            // An entity that does not load says nothing about this member.
-            return call.filter(Request::isForEntity).isEmpty()
-                    && message.failure().code() == ErrorCode.UNAVAILABLE
-                    && !LockFailures.isFormatTooOld(message.failure());
+            message.id().flatMap(calls::remove).ifPresent(call -> call.refuse(message.failure()));
+            return message.failure().code() == ErrorCode.UNAVAILABLE
+                    && !LockFailures.isFormatTooOld(message.failure())
+                    && !message.failure().details().containsKey(EntityArgs.LOAD_FAILED);
         }
 
         @Override
@@ -435,9 +438,8 @@ final class SocketLink {
             }
         });
         calls.removeOverAt(nowNanos).forEach(this::giveUp);
-        // Sent later, they would take locks that nobody wants any more.
-        outage().ifPresent(
-                        outage -> calls.removeAcquiresOverAt(outage, nowNanos).forEach(this::giveUp));
+        // Sent later, they would have effects that nobody wants any more.
+        outage().ifPresent(outage -> calls.removeWaitsOverAt(outage, nowNanos).forEach(this::giveUp));
         if (!opened.future().isComplete()) {
             checkConnecting(nowNanos);
         }

@@ -158,7 +158,7 @@ final class CallsTest {
         }
         Outage outage = new Outage(1_000_000_000L, "");
 
-        assertThat(open.removeAcquiresOverAt(outage, 2_999_999_999L)).isEmpty();
-        assertThat(open.removeAcquiresOverAt(outage, 3_000_000_000L)).containsExactly(tried);
+        assertThat(open.removeWaitsOverAt(outage, 2_999_999_999L)).isEmpty();
+        assertThat(open.removeWaitsOverAt(outage, 3_000_000_000L)).containsExactly(tried);
     }
 }

@@ -71,6 +71,15 @@ final class RequestTest {
     }
 
     @Test
+    void messageToAnEntity_isNotSentAfterItsWait() {
+        Request message = request("entity.request", JsonObject.of("wait", 1_000));
+
+        assertThat(message.isTooLateToSendAt(at(999))).isFalse();
+        assertThat(message.isTooLateToSendAt(at(1_000))).isTrue();
+        assertThat(acquire(1_000).isTooLateToSendAt(at(1_000))).isFalse();
+    }
+
+    @Test
     void message_withNullForTheLeaseId_getsOne() {
         Request request = request("lock.acquire", lock().putNull("leaseId"));
 

@@ -340,6 +340,20 @@ final class SocketLinkIT {
     }
 
     @Test
+    void member_thatDeliversNoMessageToAnEntity_isLeftForAnother() {
+        first.answer((socket, request) -> FakeMember.fail(socket, request, "unavailable"));
+        second.echo();
+        SocketLink link = openedToBoth();
+
+        TestCluster.awaitUntil(
+                "another member",
+                () -> TestCluster.await(link.call("entity.request", JsonObject.of("key", "a"))
+                        .map(done -> true)
+                        .otherwise(false)));
+        assertThat(first.asked().size()).isGreaterThanOrEqualTo(3);
+    }
+
+    @Test
     void call_whileThereIsNoSocket_isSentLater() {
         second.echo();
         SocketLink link = openedToBoth();

@@ -47,8 +47,11 @@ class BankClientsCampaign {
 
     private final String origin = "http://127.0.0.1:" + ports.get(2 * HOSTS);
 
-    private final List<String> urls =
-            ports.stream().skip(HOSTS).limit(HOSTS).map(port -> "http://127.0.0.1:" + port).toList();
+    private final List<String> urls = ports.stream()
+            .skip(HOSTS)
+            .limit(HOSTS)
+            .map(port -> "http://127.0.0.1:" + port)
+            .toList();
     private final String cluster = "bank-" + UUID.randomUUID();
     private final Map<Integer, ChildProcess> hosts = new HashMap<>();
     private final Map<String, Teller> tellers = new LinkedHashMap<>();

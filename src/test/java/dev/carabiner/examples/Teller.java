@@ -79,8 +79,8 @@ interface Teller {
                         "(window.finished = true, await Promise.all(callers), JSON.stringify(Object.fromEntries(errors)))");
                 Map<UUID, Outcome> outcomes = new HashMap<>();
                 new JsonObject(errors)
-                        .forEach(each ->
-                                outcomes.put(UUID.fromString(each.getKey()), Outcome.ofError((String) each.getValue())));
+                        .forEach(each -> outcomes.put(
+                                UUID.fromString(each.getKey()), Outcome.ofError((String) each.getValue())));
                 return outcomes;
             }
         };

@@ -1,5 +1,7 @@
 package dev.carabiner.internal.cli;
 
+import dev.carabiner.ErrorCode;
+import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
 import dev.carabiner.internal.gateway.StrictJson;
 import dev.carabiner.internal.protocol.EntityArgs;
@@ -7,7 +9,9 @@ import dev.carabiner.internal.protocol.Op;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -25,6 +29,15 @@ import picocli.CommandLine.Spec;
             "Sends one message to an entity that is open to clients, and prints its reply as JSON.",
             "It never sends the message twice.",
             ""
+        },
+        exitCodeListHeading = "%nExit status:%n",
+        exitCodeList = {
+            "0:the entity has replied",
+            "1:the entity or the member has refused the message",
+            "64:invalid argument or message",
+            "69:not delivered",
+            "70:the entity has failed, or the outcome is unknown",
+            "77:not allowed"
         })
 final class RequestCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "ENTITY", description = "The name of the entities, such as accounts.")
@@ -58,8 +71,19 @@ final class RequestCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         JsonObject args = JsonObject.of("entity", entity, "key", key, "message", json(), "wait", maxWait.toMillis());
-        return flags.ask(terminal, Op.ENTITY_REQUEST.label(), args, answer -> terminal.out()
-                .printJson(Json.encode(answer.getValue("reply"))));
+        return flags.run(terminal, client -> {
+            try {
+                JsonObject answer = ConnectedCommand.result(client.call(Op.ENTITY_REQUEST.label(), args));
+                flags.show(terminal, answer, shown -> terminal.out().printJson(Json.encode(shown.getValue("reply"))));
+                return ExitStatus.OK;
+            } catch (ExecutionException failure) {
+                if (!ConnectedCommand.code(failure).equals(Optional.of(ErrorCode.INTERNAL.label()))) {
+                    throw failure;
+                }
+                terminal.complain(failure);
+                return ExitStatus.SOFTWARE;
+            }
+        });
     }
 
     private Object json() {

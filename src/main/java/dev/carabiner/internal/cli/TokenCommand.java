@@ -37,7 +37,7 @@ final class TokenCommand implements Callable<Integer> {
             names = "--scope",
             paramLabel = "S",
             required = true,
-            description = "What the token allows: lock:read or lock:write, optionally with a name prefix"
+            description = "What the token allows: lock:read, lock:write or entity:send, optionally with a name prefix"
                     + " (lock:write:orders/), ring:read or admin. May be repeated.")
     private List<String> scopes = List.of();
 

@@ -8,7 +8,6 @@ import dev.carabiner.internal.base.trouble.TroubleLog;
 import dev.carabiner.internal.protocol.BadRequests;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
@@ -41,8 +40,8 @@ final class EntityInstance {
 
     private boolean evicted;
 
-    /** Whether the loaded instance has had a message. One that ends during its load still gets one. */
-    private boolean hasHandled;
+    /** Whether the loaded instance has run a handler or a timer. One that ends during its load still runs one. */
+    private boolean hasRun;
 
     /** Whether a step is in progress, or is about to be taken. */
     private boolean busy;
@@ -68,15 +67,10 @@ final class EntityInstance {
         wake();
     }
 
-    /** A timer does not keep an idle instance alive. */
     void timerIsDue(InstanceScope.Task task) {
-        if (!busy && pool.isIdleForLong(this)) {
-            evict();
-        } else {
-            pool.added(this);
-            enqueue(task);
-            wake();
-        }
+        pool.added(this);
+        enqueue(task);
+        wake();
     }
 
     String key() {
@@ -153,13 +147,14 @@ final class EntityInstance {
 
     private <T extends Mail> List<T> takeOut(Class<T> kind, Predicate<T> which) {
         Deque<Mail> waiting = mailbox;
-        List<T> taken = new ArrayList<>();
-        if (waiting != null) {
-            waiting.removeIf(
-                    mail -> kind.isInstance(mail) && which.test(kind.cast(mail)) && taken.add(kind.cast(mail)));
-            taken(waiting, taken.size());
+        if (waiting == null) {
+            return List.of();
         }
-        return taken;
+        Predicate<Mail> matches = mail -> kind.isInstance(mail) && which.test(kind.cast(mail));
+        List<T> found = waiting.stream().filter(matches).map(kind::cast).toList();
+        waiting.removeIf(matches);
+        taken(waiting, found.size());
+        return found;
     }
 
     private void taken(Deque<Mail> from, int count) {
@@ -177,7 +172,16 @@ final class EntityInstance {
         return evicted
                 || partition.isEnding()
                 || (mailbox == null && room == Rooms.Room.LENT)
-                || (scope != null && scope.isEnding() && (hasHandled || mailbox == null));
+                || (scope != null && scope.isEnding() && (hasRun || mailbox == null))
+                || livesOnlyForTimers();
+    }
+
+    /** Timers do not keep an idle instance alive. */
+    private boolean livesOnlyForTimers() {
+        return mailbox != null
+                && mailbox.peek() instanceof InstanceScope.Task
+                && pool.isIdleForLong(this)
+                && mailbox.stream().noneMatch(EntityMessage.class::isInstance);
     }
 
     private void next() {
@@ -226,7 +230,7 @@ final class EntityInstance {
     private void load() {
         InstanceScope begun = new InstanceScope(this);
         scope = begun;
-        hasHandled = false;
+        hasRun = false;
         Supplier<Future<Entity>> factory =
                 () -> UserCode.call("the factory", () -> pool.ports.factory().apply(begun));
         takeStep(Step.Kind.LOAD, factory, loading -> {
@@ -255,7 +259,7 @@ final class EntityInstance {
             return;
         }
         handling = message;
-        hasHandled = true;
+        hasRun = true;
         takeStep(Step.Kind.HANDLE, () -> message.deliverTo(loaded), outcome -> {
             warnIfFailed("an entity failed to handle a message", outcome);
             partition.checkLease();
@@ -268,6 +272,7 @@ final class EntityInstance {
 
     private void runTimer(InstanceScope.Task task) {
         if (task.take()) {
+            hasRun = true;
             takeStep(Step.Kind.TIMER, task::run, outcome -> warnIfFailed("the timer of an entity failed", outcome));
         } else {
             goOn();

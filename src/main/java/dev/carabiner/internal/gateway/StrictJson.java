@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 public final class StrictJson {
-    /** A request with metadata needs five or six levels. */
-    static final int MAX_DEPTH = 64;
+    /** The message for an entity may have 64 levels, and lies a few levels deep in its request. */
+    static final int MAX_DEPTH = 70;
     /** No number in a request needs this many digits. */
     private static final int MAX_DIGITS = 400;
 

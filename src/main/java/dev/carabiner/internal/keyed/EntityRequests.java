@@ -86,9 +86,10 @@ public final class EntityRequests {
         bytesInFlight += message.length();
         DeliveryOptions delivery =
                 new DeliveryOptions().setSendTimeout(args.maxWait().toMillis());
+        String key = args.key(); // Retain no parsed JSON, which can take twenty times the memory of its text.
         return name.hosted
                 .compose(now -> name.entities
-                        .request(args.key(), message, delivery)
+                        .request(key, message, delivery)
                         .recover(failure -> Future.failedFuture(forClient(failure))))
                 .map(reply -> ((Buffer) reply.body()).toJsonObject())
                 .andThen(outcome -> {
@@ -134,10 +135,9 @@ public final class EntityRequests {
                     JsonObject.of(EntityArgs.DELIVERED, true));
         }
         if (failure instanceof OperationFailure ours && ours.code() == ErrorCode.UNAVAILABLE) {
-            return EntityArgs.notDelivered(
-                    text.contains(EntityFailures.NOT_LOADED)
-                            ? EntityFailures.NOT_LOADED + "; see the log of its host"
-                            : text);
+            return text.contains(EntityFailures.NOT_LOADED)
+                    ? EntityArgs.loadFailed(EntityFailures.NOT_LOADED + "; see the log of its host")
+                    : EntityArgs.notDelivered(text);
         }
         return EntityArgs.outcomeUnknown(text);
     }

@@ -247,6 +247,7 @@ final class KeyedMember {
         }
     }
 
+    /** Other members tell this failure by its text, so the wording must not change. */
     String noConsumer(String address) {
         return "address: " + address + " has no consumer at the owner";
     }

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 /** A value that does not fit its type. Each enclosing value adds its part to the path of the field. */
 final class Misfit extends RuntimeException {
     private static final long serialVersionUID = 1L;
+    private static final int PATH_LIMIT = 54;
 
     private final transient Function<String, OperationFailure> failure;
     private String path = "";
@@ -37,6 +38,8 @@ final class Misfit extends RuntimeException {
     }
 
     OperationFailure toFailure(String root) {
-        return failure.apply(root + path);
+        // An error shows only the beginning of a long name, but the end of a path says more.
+        return failure.apply(
+                root + (path.length() > PATH_LIMIT ? "…" + path.substring(path.length() - PATH_LIMIT) : path));
     }
 }

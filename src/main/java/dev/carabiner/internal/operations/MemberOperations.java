@@ -182,8 +182,10 @@ public final class MemberOperations implements Operations {
 
     private static OperationFailure asFailure(RequestId request, String op, Throwable cause) {
         if (cause instanceof OperationFailure failure) {
-            boolean isUndelivered = failure.code() == ErrorCode.UNAVAILABLE && op.equals(Op.ENTITY_REQUEST.label());
-            return isUndelivered ? EntityArgs.notDelivered(String.valueOf(failure.getMessage())) : failure;
+            boolean isUnmarked = failure.code() == ErrorCode.UNAVAILABLE
+                    && op.equals(Op.ENTITY_REQUEST.label())
+                    && !failure.details().containsKey(EntityArgs.DELIVERED);
+            return isUnmarked ? EntityArgs.notDelivered(String.valueOf(failure.getMessage())) : failure;
         }
         LOG.log(Level.ERROR, "request " + request + ": " + op + " failed", cause);
         return new OperationFailure(ErrorCode.INTERNAL, "an internal error in the member; see its log");

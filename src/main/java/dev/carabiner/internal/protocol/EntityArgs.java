@@ -20,6 +20,9 @@ public record EntityArgs(String entity, String key, Object message, Duration max
     /** The field in the details of a failure that says whether the message arrived, if that is known. */
     public static final String DELIVERED = "delivered";
 
+    /** The field in the details of {@code unavailable} that says that a host could not load the entity. */
+    public static final String LOAD_FAILED = "loadFailed";
+
     private static final Duration WAIT_LIMIT = Duration.ofMinutes(10);
     private static final int KEY_LIMIT = 1_024;
     private static final int NAME_LIMIT = 450;
@@ -87,6 +90,11 @@ public record EntityArgs(String entity, String key, Object message, Duration max
     /** The failure of a message that certainly has not arrived. Only this one permits a retry. */
     public static OperationFailure notDelivered(String why) {
         return new OperationFailure(ErrorCode.UNAVAILABLE, why, JsonObject.of(DELIVERED, false));
+    }
+
+    /** Not delivered either, but through no fault of the member, so that a client need not leave it. */
+    public static OperationFailure loadFailed(String why) {
+        return new OperationFailure(ErrorCode.UNAVAILABLE, why, JsonObject.of(DELIVERED, false, LOAD_FAILED, true));
     }
 
     /** The failure of a message that may have arrived. It is not 408 or 503, which HTTP libraries repeat. */

@@ -20,7 +20,7 @@ public final class ExitStatus {
     /** No member can be reached, or the members cannot agree now. */
     public static final int UNREACHABLE = 69;
 
-    /** A bug. */
+    /** A bug, or a message for an entity whose outcome is unknown. */
     public static final int SOFTWARE = 70;
 
     /** The results could not be written to standard output. */

@@ -15,6 +15,7 @@ import dev.carabiner.internal.entities.EntityObserver;
 import dev.carabiner.internal.entities.Openings;
 import dev.carabiner.internal.entities.Step;
 import dev.carabiner.internal.mapping.TypedMessages;
+import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.protocol.PartitionLocks;
 import io.vertx.core.AsyncResult;
@@ -75,7 +76,12 @@ public final class LoneHost<M, R> implements Step.Runner {
             return Future.failedFuture(handler(unreadable.code().status(), String.valueOf(unreadable.getMessage())));
         }
         Promise<Object> reply = Promise.promise();
-        loop.execute(() -> offer(new Call(key, delivery, reply)));
+        loop.execute(() -> {
+            Call call = new Call(key, delivery, reply);
+            Timers.Timer timeout = loop.after(EntityArgs.DEFAULT_WAIT, call::timeOut);
+            reply.future().onComplete(over -> timeout.cancel());
+            offer(call);
+        });
         return reply.future();
     }
 
@@ -119,10 +125,21 @@ public final class LoneHost<M, R> implements Step.Runner {
         private final Promise<Object> reply;
         private final long deadlineNanos = loop.nanoTime() + EntityArgs.DEFAULT_WAIT.toNanos();
 
+        private boolean delivered;
+
         Call(String key, Function<Entity, Future<Object>> delivery, Promise<Object> reply) {
             this.key = key;
             this.delivery = delivery;
             this.reply = reply;
+        }
+
+        void timeOut() {
+            if (delivered) {
+                reply.tryFail(new KeyedException(
+                        KeyedException.Reason.TIMEOUT, ErrorCode.TIMEOUT.status(), "the entity did not reply in time"));
+            } else {
+                fail(Failure.REFUSED, "the entity did not take the message in time");
+            }
         }
 
         @Override
@@ -148,15 +165,16 @@ public final class LoneHost<M, R> implements Step.Runner {
 
         @Override
         public Future<Object> deliverTo(Entity entity) {
+            delivered = true;
             return delivery.apply(entity);
         }
 
         @Override
         public void answer(AsyncResult<?> outcome) {
             if (outcome.succeeded()) {
-                reply.complete(outcome.result());
+                reply.tryComplete(outcome.result());
             } else {
-                reply.fail(handler(EntityFailures.codeOf(outcome.cause()), EntityFailures.textOf(outcome.cause())));
+                reply.tryFail(handler(EntityFailures.codeOf(outcome.cause()), EntityFailures.textOf(outcome.cause())));
             }
         }
 
@@ -165,7 +183,8 @@ public final class LoneHost<M, R> implements Step.Runner {
             if (how == Failure.MOVED) {
                 held.add(this);
             } else {
-                reply.fail(new KeyedException(KeyedException.Reason.UNAVAILABLE, ErrorCode.UNAVAILABLE.status(), why));
+                reply.tryFail(
+                        new KeyedException(KeyedException.Reason.UNAVAILABLE, ErrorCode.UNAVAILABLE.status(), why));
             }
         }
     }

@@ -12,6 +12,7 @@ import dev.carabiner.internal.gateway.SocketBound;
 import dev.carabiner.internal.operations.Operations;
 import dev.carabiner.internal.operations.Session;
 import dev.carabiner.internal.protocol.BadRequests;
+import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.WholeNumber;
 import io.vertx.core.Future;
@@ -19,7 +20,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonObject;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Offers the operations over the event bus, to every verticle of the cluster. A request to
@@ -91,7 +91,10 @@ public final class EventBusGateway {
             op = request.op();
             args = request.args();
             SocketBound.refuse(op, args);
-            refuseOverlongWait(op, args, message.headers().get(TIMEOUT_HEADER));
+            String stated = message.headers().get(TIMEOUT_HEADER);
+            long timeout = stated == null ? DEFAULT_TIMEOUT_MILLIS : millis(stated);
+            args = withDefaultWait(op, args, timeout);
+            refuseOverlongWait(op, args, timeout);
         } catch (RuntimeException refused) {
             operations.refused(refused);
             fail(message, "a message to " + ADDRESS, refused);
@@ -103,9 +106,17 @@ public final class EventBusGateway {
                 .onFailure(cause -> fail(message, op, cause));
     }
 
+    /** A message for an entity must not be delivered after its sender has given up. */
+    private static JsonObject withDefaultWait(String op, JsonObject args, long timeout) {
+        if (!op.equals(Op.ENTITY_REQUEST.label()) || args.getValue("wait") != null) {
+            return args;
+        }
+        long wait = Math.min(EntityArgs.DEFAULT_WAIT.toMillis(), Math.max(timeout / 2, timeout - MARGIN_MILLIS));
+        return new JsonObject().mergeIn(args).put("wait", wait);
+    }
+
     /** Checks only a wait that is a whole number; the operation refuses any other value. */
-    private static void refuseOverlongWait(String op, JsonObject args, @Nullable String stated) {
-        long timeout = stated == null ? DEFAULT_TIMEOUT_MILLIS : millis(stated);
+    private static void refuseOverlongWait(String op, JsonObject args, long timeout) {
         long wait = op.equals(Op.LOCK_ACQUIRE.label()) || op.equals(Op.ENTITY_REQUEST.label())
                 ? WholeNumber.of(args.getValue("wait")).orElse(0L)
                 : 0;

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 
 /**
  * Offers the operations over plain HTTP, with one session for each request. If a client disconnects
@@ -107,12 +108,13 @@ public final class HttpGateway {
         inFlight++;
         Future<JsonObject> outcome =
                 RequestCharge.call(admitted, endpoint.op(), args, () -> carryOut(exchange, request, op, args));
+        UnaryOperator<Throwable> explain = endpoint.explainer(args);
         outcome.onComplete(done -> {
             // BY_SERVER, because the client is still connected: a lease that it was just granted
             // must live on.
             end(request, Close.BY_SERVER);
             if (done.failed()) {
-                exchange.fail(endpoint.explained(done.cause(), args));
+                exchange.fail(explain.apply(done.cause()));
             } else if (read.isPresent()) {
                 exchange.answerRevalidated(done.result());
             } else {

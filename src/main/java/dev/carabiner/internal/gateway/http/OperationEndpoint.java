@@ -14,6 +14,7 @@ import java.math.BigInteger;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -76,10 +77,12 @@ record OperationEndpoint(
         return args;
     }
 
-    /** Returns why the operation failed; in the words of the contract if that refuses the arguments too. */
-    Throwable explained(Throwable cause, JsonObject args) {
-        boolean refused = cause instanceof OperationFailure failure && BEFORE_READING.contains(failure.code());
-        return refused && FREQUENT.contains(op)
+    /** Returns what puts a failure into the words of the contract, if that refuses the arguments too. */
+    UnaryOperator<Throwable> explainer(JsonObject args) {
+        if (!FREQUENT.contains(op)) {
+            return UnaryOperator.identity(); // Retains no arguments, which may be large.
+        }
+        return cause -> cause instanceof OperationFailure failure && BEFORE_READING.contains(failure.code())
                 ? schema.findViolation(args).map(Throwable.class::cast).orElse(cause)
                 : cause;
     }

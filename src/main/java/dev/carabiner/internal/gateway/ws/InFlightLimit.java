@@ -7,9 +7,9 @@ import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.protocol.RenewalsAndReleases;
 
 /**
- * Bounds the requests in flight on one socket. A wait may take an hour, and so may an
- * entity take long. Those have their own limit, beyond which they are refused. All other requests complete within seconds, so a client
- * that sends too many is only slowed down. Owned by the event loop of its socket.
+ * Bounds the requests in flight on one socket. A wait for a lock or for an entity may be long, so
+ * waits have their own limit, beyond which they are refused. All other requests complete within
+ * seconds, so a client that sends too many is only slowed down. Owned by the event loop of its socket.
  */
 final class InFlightLimit {
     /**

@@ -274,7 +274,7 @@ final class WebSocketConnection {
                                     : done.cause()));
             if (done.succeeded()) {
                 succeed(pending, admission.amend(done.result()));
-            } else if (!stopping || !isUnavailable(done.cause())) {
+            } else if (!stopping || !isRetriedElsewhere(pending, done.cause())) {
                 fail(pending, done.cause());
             }
             ended.run();
@@ -296,8 +296,11 @@ final class WebSocketConnection {
         }
     }
 
-    private static boolean isUnavailable(Throwable cause) {
-        return cause instanceof OperationFailure failure && failure.code() == ErrorCode.UNAVAILABLE;
+    /** Whether a client that gets no response sends the request to the next member. */
+    private static boolean isRetriedElsewhere(Subprotocol.Request request, Throwable cause) {
+        return cause instanceof OperationFailure failure
+                && failure.code() == ErrorCode.UNAVAILABLE
+                && !request.op().equals(Op.ENTITY_REQUEST.label());
     }
 
     private void authenticateWhenPrepared(Subprotocol.Request request) {

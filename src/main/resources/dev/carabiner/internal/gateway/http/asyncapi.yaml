@@ -187,7 +187,8 @@ channels:
                 features:
                   type: array
                   description: |
-                    What this member serves and older ones do not: `lock.renewAll`, `lock.names`, `holding`, `owner`. Read it anew on each socket, and
+                    What this member serves and older ones do not: `lock.renewAll`, `lock.names`, `holding`, `owner`, `entity.request`,
+                    `entity.hosts`. Read it anew on each socket, and
                     ignore unknown entries. Members of older releases omit the field.
                   items: {type: string}
       ping.event:

@@ -1891,6 +1891,9 @@ components:
                 delivered:
                   type: boolean
                   description: For `entity.request`, whether the message has arrived. With `unavailable`, it never has.
+                loadFailed:
+                  type: boolean
+                  description: For `entity.request`, that a host could not load the entity. Another member would fare no better.
                 retryAfter:
                   type: integer
                   description: |
@@ -2059,7 +2062,7 @@ components:
       description: |
         `unavailable`: there is no quorum, the owner is changing, or this member is leaving. The lock may or may not have
         been granted: retry with the same `leaseId`, or cancel it. If the client has disconnected, the member
-        cancels the request itself.
+        cancels the request itself. A message for an entity was not delivered.
       headers:
         Retry-After: {$ref: '#/components/headers/Retry-After'}
       content:

@@ -268,7 +268,8 @@ class ContractTest {
         OperationEndpoint acquire = endpoint(Op.LOCK_ACQUIRE);
         return catchThrowable(() -> {
             JsonObject args = acquire.arguments(Map.of("lock", "a"), Map.of(), body);
-            throw acquire.explained(catchThrowable(() -> reader(Op.LOCK_ACQUIRE).accept(args)), args);
+            throw acquire.explainer(args)
+                    .apply(catchThrowable(() -> reader(Op.LOCK_ACQUIRE).accept(args)));
         });
     }
 
@@ -368,8 +369,8 @@ class ContractTest {
         OperationFailure failure = new OperationFailure(code, "not now");
         OperationEndpoint release = endpoint(Op.LOCK_RELEASE);
 
-        assertThat(release.explained(failure, needed(Op.LOCK_RELEASE))).isSameAs(failure);
-        assertThat(release.explained(failure, needed(Op.LOCK_RELEASE).put("token", 0)))
+        assertThat(release.explainer(needed(Op.LOCK_RELEASE)).apply(failure)).isSameAs(failure);
+        assertThat(release.explainer(needed(Op.LOCK_RELEASE).put("token", 0)).apply(failure))
                 .hasMessageStartingWith("token: 0");
     }
 }

@@ -81,6 +81,15 @@ class JudgeTest {
     }
 
     @Test
+    void messageToAnEntity_thatIsSentAgain_breaksL2() {
+        String sent = HELD + "20 ask 0 3 entity.request key=a\n400 close 0 1011 member\n" + BACK + RENEWED_THERE;
+        String again = "460 ask 1 3 entity.request key=a\n461 ok 1 3\n";
+
+        assertThat(brokenIn(sent + RELEASED_LATER)).isEmpty();
+        assertThat(brokenIn(sent + again + RELEASED_LATER)).containsExactly(Rule.L2);
+    }
+
+    @Test
     void idOfAnUnansweredRequest_breaksC1() {
         assertThat(brokenIn(HELD + """
                 505 ask 0 3 lock.renew leaseId=a token=7
