@@ -46,7 +46,7 @@ public final class InstanceScope {
         unlessClosed(instance::wake);
     }
 
-    /** @param code never throws */
+    /** Runs code that never throws as a step, once the delay has passed. */
     public Registration after(Duration delay, Supplier<Future<Object>> code) {
         if (timerCount.incrementAndGet() > TIMER_LIMIT) {
             timerCount.decrementAndGet();
