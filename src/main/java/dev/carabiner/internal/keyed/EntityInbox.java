@@ -2,7 +2,6 @@ package dev.carabiner.internal.keyed;
 
 import dev.carabiner.Entity;
 import dev.carabiner.ErrorCode;
-import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.base.timing.UserCode;
 import dev.carabiner.internal.entities.EntityFailures;
 import dev.carabiner.internal.entities.EntityHost;
@@ -39,13 +38,13 @@ final class EntityInbox {
 
     /** Reads a message before an instance is loaded for it. */
     interface Reader {
-        /** @throws OperationFailure {@code bad_request} */
+        /** Reads the body. Throws {@code bad_request} if that does not fit the type of the messages. */
         Call read(KeyedDelivery delivery);
     }
 
     /** A message that was read. */
     interface Call {
-        /** @param answerable the message, through which the entity may answer */
+        /** Lets the entity handle the message. It may also answer through {@code answerable}. */
         Future<?> deliverTo(Entity entity, KeyedDelivery answerable);
     }
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 interface Shape {
     int DEPTH_LIMIT = 64;
 
-    /** @param depth how many objects and lists contain the value */
+    /** Returns the JSON of a value that lies within {@code depth} objects and lists. */
     @Nullable
     Object write(@Nullable Object value, int depth);
 

@@ -28,7 +28,7 @@ public final class TypedMessages<M, R> {
         this.replies = replies;
     }
 
-    /** @throws IllegalArgumentException if a type cannot be carried */
+    /** Returns the JSON forms of these types. Throws {@link IllegalArgumentException} if one has none. */
     @SuppressWarnings("unchecked") // Each mapping is stored under its own class.
     public static <M, R> TypedMessages<M, R> of(Class<M> messages, Class<R> replies) {
         return new TypedMessages<>(
@@ -50,12 +50,12 @@ public final class TypedMessages<M, R> {
         };
     }
 
-    /** @throws IllegalArgumentException if a component is null or out of range */
+    /** Returns the JSON. Throws {@link IllegalArgumentException} if a component is null or out of range. */
     public Object write(M message) {
         return Objects.requireNonNull(messages.write(message));
     }
 
-    /** @throws OperationFailure {@code bad_request} */
+    /** Reads a message. Throws {@code bad_request} if the JSON does not fit its type. */
     public M read(@Nullable Object json) {
         return Objects.requireNonNull(messages.read(json));
     }
@@ -64,7 +64,7 @@ public final class TypedMessages<M, R> {
         return replies.write(reply);
     }
 
-    /** @throws KeyedException if the host has a type of replies that this sender cannot read */
+    /** Reads a reply. Throws {@link KeyedException} if the host has a type that this sender cannot read. */
     @SuppressWarnings("NullAway") // Null is the one value of Void.
     public R readReply(@Nullable Object json) {
         try {

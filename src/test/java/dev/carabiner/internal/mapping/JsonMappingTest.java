@@ -137,7 +137,7 @@ final class JsonMappingTest {
                         .withMessageStartingWith(where + ": "));
     }
 
-    private sealed interface Typed {}
+    private sealed interface Typed permits Named {}
 
     private record Named(String type) implements Typed {}
 }

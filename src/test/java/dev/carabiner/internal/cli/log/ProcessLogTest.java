@@ -17,9 +17,9 @@ final class ProcessLogTest {
     public static void main(String[] args) {
         ProcessLog.setUp(System.getenv());
         Logger library = Logger.getLogger("org.example.Library");
-        library.info("an entry");
-        library.warning("an entry");
-        library.severe("an entry");
+        library.info("first entry");
+        library.warning("second entry");
+        library.severe("third entry");
     }
 
     @ParameterizedTest
@@ -34,7 +34,7 @@ final class ProcessLogTest {
         try (ChildProcess process = ChildProcess.start(folder, command)) {
             assertThat(process.awaitExit(TestCluster.TIMEOUT)).isZero();
             assertThat(process.err())
-                    .filteredOn(line -> line.endsWith("an entry"))
+                    .filteredOn(line -> line.endsWith(" entry"))
                     .hasSize(lines);
         }
     }
