@@ -41,6 +41,9 @@ public final class LogNoiseFilter implements Filter {
             new Noise("io.vertx.core.http.impl.HttpClientConnection", "Connection evicted"),
             // Logged for each attempt to connect that fails so; the command names the last one.
             new Noise("io.vertx.core.net.impl.ConnectionBase", "Connection reset"),
+            // Logged on a host with only a loopback interface. Netty needs the address only for the
+            // ids of its channels, for which random bytes do as well.
+            new Noise("io.netty.util.internal.MacAddressUtil", "Failed to find a usable hardware address"),
             // The reason why a member cannot start is also returned to us, and we print it in one
             // line without a stack trace.
             new Noise("com.hazelcast.instance.AddressPicker", "Cannot bind to a given address"),

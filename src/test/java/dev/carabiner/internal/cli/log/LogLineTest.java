@@ -2,6 +2,7 @@ package dev.carabiner.internal.cli.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.netty.util.internal.MacAddressUtil;
 import java.time.Instant;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
@@ -62,6 +63,16 @@ class LogLineTest {
         assertThat(new LogNoiseFilter().isLoggable(noise)).isFalse();
         noise.setMessage("Terminating forcefully...");
         assertThat(new LogNoiseFilter().isLoggable(noise)).isTrue();
+    }
+
+    @Test
+    void isLoggable_hostWithOnlyLoopback_isNoWarning() {
+        LogRecord noise = entry(
+                Level.WARNING,
+                "Failed to find a usable hardware address from the network interfaces; using random bytes: 01:02");
+        noise.setLoggerName(MacAddressUtil.class.getName());
+
+        assertThat(new LogNoiseFilter().isLoggable(noise)).isFalse();
     }
 
     private static LogRecord entry(Level level, String text) {
