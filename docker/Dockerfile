@@ -13,7 +13,8 @@ RUN apt-get update && apt-get install -y --no-install-recommends tini curl && rm
 COPY --from=build /build/target/carabiner.jar /build/target/carabiner /opt/carabiner/
 RUN chmod 755 /opt/carabiner/carabiner && ln -s /opt/carabiner/carabiner /usr/local/bin/carabiner
 COPY docker/probe.sh /usr/local/bin/carabiner-probe
-RUN chmod 755 /usr/local/bin/carabiner-probe
+COPY docker/jvm.defaults /opt/carabiner/
+RUN chmod 755 /usr/local/bin/carabiner-probe && chmod 644 /opt/carabiner/jvm.defaults
 # A class data sharing archive makes a member start faster. Running the demo loads the classes to archive.
 RUN java -Xshare:dump \
     && java -Xlog:cds=error -XX:ArchiveClassesAtExit=/opt/carabiner/carabiner.jsa -jar /opt/carabiner/carabiner.jar demo --exit
@@ -28,9 +29,7 @@ ENV CARABINER_CLUSTER_NAME=carabiner
 EXPOSE 8080
 # Asks /health/ready, with or without TLS.
 HEALTHCHECK --interval=5s --timeout=3s --start-period=60s CMD ["carabiner-probe", "ready"]
-# A graceful shutdown takes at most 25 s after SIGTERM, so give the container 30 s to stop. The heap gets half of the
-# container's memory; threads and socket buffers need the rest. Java runs without the script, whose shell would drop
-# variables with names such as a.b.
-ENTRYPOINT ["tini", "--", "java", "-XX:MaxRAMPercentage=50", "-XX:+ExitOnOutOfMemoryError", \
-    "-XX:SharedArchiveFile=/opt/carabiner/carabiner.jsa", "-jar", "/opt/carabiner/carabiner.jar"]
+# A graceful shutdown takes at most 25 s after SIGTERM, so give the container 30 s to stop.
+# Java runs without the script, whose shell would drop variables with names such as a.b.
+ENTRYPOINT ["tini", "--", "java", "-XX:Flags=/opt/carabiner/jvm.defaults", "-jar", "/opt/carabiner/carabiner.jar"]
 CMD ["node"]

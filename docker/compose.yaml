@@ -19,6 +19,7 @@ services:
       CARABINER_CLUSTER_JOIN: carabiner-1,carabiner-2,carabiner-3
       CARABINER_CLUSTER_RAFT: "3"
       CARABINER_HTTP_HOST: carabiner-1
+      CARABINER_URL: http://carabiner-1:8080 # For the command carabiner in this container.
       CARABINER_DATA_DIR: /var/lib/carabiner
     volumes: ["data-1:/var/lib/carabiner"]
     ports: ["127.0.0.1:8081:8080"]
@@ -42,6 +43,7 @@ services:
       CARABINER_CLUSTER_JOIN: carabiner-1,carabiner-2,carabiner-3
       CARABINER_CLUSTER_RAFT: "3"
       CARABINER_HTTP_HOST: carabiner-2
+      CARABINER_URL: http://carabiner-2:8080
       CARABINER_DATA_DIR: /var/lib/carabiner
     volumes: ["data-2:/var/lib/carabiner"]
     ports: ["127.0.0.1:8082:8080"]
@@ -65,6 +67,7 @@ services:
       CARABINER_CLUSTER_JOIN: carabiner-1,carabiner-2,carabiner-3
       CARABINER_CLUSTER_RAFT: "3"
       CARABINER_HTTP_HOST: carabiner-3
+      CARABINER_URL: http://carabiner-3:8080
       CARABINER_DATA_DIR: /var/lib/carabiner
     volumes: ["data-3:/var/lib/carabiner"]
     ports: ["127.0.0.1:8083:8080"]

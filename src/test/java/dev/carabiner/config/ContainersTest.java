@@ -21,6 +21,7 @@ import org.snakeyaml.engine.v2.api.LoadSettings;
 @SuppressWarnings("unchecked") // YAML gives maps of maps.
 class ContainersTest {
     private static final Path FOLDER = Path.of("docker");
+    private static final String URL = "CARABINER_URL";
 
     @Test
     void compose_startsMembersThatFindEachOther() throws IOException {
@@ -44,6 +45,16 @@ class ContainersTest {
                             == member.cluster().meshPort().number());
         });
         assertThat(members.stream().map(CarabinerOptions::zone)).doesNotHaveDuplicates();
+    }
+
+    /** The default URL is on loopback, where these gateways do not listen. */
+    @Test
+    void compose_pointsTheCommandInEachContainerAtItsMember() throws IOException {
+        assertThat(services().values()).allSatisfy(service -> {
+            CarabinerOptions member = options(service);
+            int port = member.http().port().orElseThrow().number();
+            assertThat(environment(service)).containsEntry(URL, "http://" + member.httpAddress() + ":" + port);
+        });
     }
 
     @Test
@@ -133,19 +144,24 @@ class ContainersTest {
 
     @Test
     void image_startsWithTheArchiveOfClassesThatItsBuildWrites() throws IOException {
-        assertThat(Files.readString(FOLDER.resolve("Dockerfile")))
-                .containsPattern("(?s)-XX:ArchiveClassesAtExit=(\\S+) -jar (\\S+) demo --exit\n"
-                        + ".*\"-XX:SharedArchiveFile=\\1\", \"-jar\", \"\\2\"");
+        assertThat(Files.readString(FOLDER.resolve("Dockerfile")) + Files.readString(FOLDER.resolve("jvm.defaults")))
+                .containsPattern("(?s)-XX:ArchiveClassesAtExit=(\\S+) -jar (\\S+) demo --exit\\n"
+                        + ".*\"-jar\", \"\\2\".*\\nSharedArchiveFile=\\1\\n");
     }
 
     private static CarabinerOptions options(Map<String, Object> service) {
-        Map<String, String> environment = ((Map<String, Object>) Objects.requireNonNull(service.get("environment")))
-                .entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue()
-                        .toString()));
+        Map<String, String> environment = environment(service);
         assertThat(environment.keySet())
+                .filteredOn(variable -> !variable.equals(URL))
                 .allSatisfy(variable -> assertThat(variable).isIn(variables()));
         assertThat((List<String>) service.get("command")).containsExactly("node", "--insecure");
         return CarabinerOptions.load(environment, Map.of("insecure", "true"));
+    }
+
+    private static Map<String, String> environment(Map<String, Object> service) {
+        return ((Map<String, Object>) Objects.requireNonNull(service.get("environment")))
+                .entrySet().stream().collect(Collectors.toMap(Map.Entry::getKey, entry -> entry.getValue()
+                        .toString()));
     }
 
     private static List<String> variables() {
