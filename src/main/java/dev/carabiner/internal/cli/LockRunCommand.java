@@ -63,7 +63,6 @@ final class LockRunCommand implements Callable<Integer> {
     /** The label of the words that are the command. */
     static final String COMMAND = "CMD";
 
-    private static final int NOT_STARTED = 127;
     private static final Set<String> NOT_ACQUIRED = Set.of("held", "timeout", "conflict", "too_many", "lost");
 
     @Parameters(index = "0", paramLabel = "NAME", description = "The lock.")
@@ -257,7 +256,7 @@ final class LockRunCommand implements Callable<Integer> {
         } catch (IOException failure) {
             terminal.complain(ExactCommand.reason(words.get(0), failure));
             wanted.giveBack();
-            status = NOT_STARTED;
+            status = ExitStatus.NOT_STARTED;
         }
         try {
             ConnectedCommand.result(set.release());

@@ -1,8 +1,11 @@
 package dev.carabiner.internal.cli;
 
 import dev.carabiner.internal.cli.log.ProcessLog;
+import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.StandardStreams;
 import dev.carabiner.internal.cli.terminal.Terminal;
+import java.nio.file.InvalidPathException;
+import java.util.Objects;
 
 /** The entry point of the command line. */
 public final class Main {
@@ -13,13 +16,34 @@ public final class Main {
     private Main() {}
 
     public static void main(String[] args) {
+        boolean isLock = args.length > 0 && args[0].equals("lock");
+        int notStarted = isLock ? ExitStatus.NOT_STARTED : ExitStatus.FAILED;
+        try {
+            System.exit(run(args, notStarted));
+        } catch (RuntimeException | Error failure) {
+            // Not through the log, which may be what has failed.
+            System.err.println("carabiner: not started: " + reason(failure));
+            System.exit(notStarted);
+        }
+    }
+
+    private static int run(String[] args, int notStarted) {
         StandardStreams.ofProcess().protect();
         widenCommonPool();
         // Vert.x would copy files from the class path to a temporary folder, and could not start
         // where nothing can be written. No command uses such files.
         System.setProperty(NO_CLASS_PATH_FILES, "true");
-        ProcessLog.setUp(System.getenv());
-        System.exit(CommandTree.run(Terminal.ofProcess(), args));
+        ProcessLog.setUp(System.getenv(), notStarted);
+        return CommandTree.run(Terminal.ofProcess(), args);
+    }
+
+    private static String reason(Throwable failure) {
+        Throwable cause = Objects.requireNonNullElse(failure.getCause(), failure);
+        // Java 17 cannot create a logger in a working directory whose name the locale cannot express.
+        return cause instanceof InvalidPathException path
+                ? "folder: " + path.getInput()
+                        + " (expected: only characters that the locale supports; set LC_ALL=C.UTF-8)"
+                : cause.toString();
     }
 
     /**

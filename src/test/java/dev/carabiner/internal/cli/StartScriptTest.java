@@ -18,6 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the script {@code carabiner} with a {@code java} that prints its arguments. */
 final class StartScriptTest {
     private static final String COMPILER = "-XX:TieredStopAtLevel=1";
+    private static final String LOG = "-Xlog:all=off:stdout";
+    private static final String OUTPUT = "-XX:+DisplayVMOutputToStderr";
 
     private Path root;
     private Path jar;
@@ -34,7 +36,7 @@ final class StartScriptTest {
     @Test
     void arguments_reachJavaAsGiven() throws Exception {
         assertThat(lines("app/carabiner lock '' 'a  b' '*' '$HOME' \"'\""))
-                .containsExactly(COMPILER, "-jar", jar.toString(), "lock", "", "a  b", "*", "$HOME", "'");
+                .endsWith(COMPILER, "-jar", jar.toString(), "lock", "", "a  b", "*", "$HOME", "'");
     }
 
     @ParameterizedTest
@@ -48,25 +50,25 @@ final class StartScriptTest {
                 "env -i PATH=\"$JAVA_HOME/bin\" app/carabiner"
             })
     void jar_howeverTheScriptIsCalled_isFound(String call) throws Exception {
-        assertThat(lines(call)).containsExactly(COMPILER, "-jar", jar.toString());
+        assertThat(lines(call)).endsWith(COMPILER, "-jar", jar.toString());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"node", "demo --exit", "bench", BenchMemberCommand.NAME, "--help=false node"})
-    void command_thatRunsMembers_keepsTheDefaultsOfTheJvm(String command) throws Exception {
-        assertThat(lines("app/carabiner " + command)).startsWith("-jar");
+    void command_thatRunsMembers_keepsTheOptimizingCompiler(String command) throws Exception {
+        assertThat(lines("app/carabiner " + command)).contains("-jar").doesNotContain(COMPILER);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"--version", "members", "lock node -- node"})
     void command_thatIsShort_getsTheFlags(String command) throws Exception {
-        assertThat(lines("app/carabiner " + command)).startsWith(COMPILER);
+        assertThat(lines("app/carabiner " + command)).contains(COMPILER);
     }
 
     @Test
     void javaOpts_areSplitButNotExpanded_andComeLast() throws Exception {
         assertThat(lines("JAVA_OPTS=' -cp  *\n-Da=$HOME;b' app/carabiner"))
-                .startsWith(COMPILER, "-cp", "*", "-Da=$HOME;b", "-jar");
+                .containsSequence(COMPILER, "-cp", "*", "-Da=$HOME;b", "-jar");
     }
 
     @ParameterizedTest
@@ -78,6 +80,10 @@ final class StartScriptTest {
                 .contains(COMPILER)
                 .noneMatch(word -> word.matches("-XX:.Use[^Z].*GC"));
         assertThat(lines(call.formatted("-XX:TieredStopAtLevel=4"))).doesNotContain(COMPILER);
+        assertThat(lines(call.formatted("-Xlog:gc"))).contains(OUTPUT).doesNotContain(LOG);
+        assertThat(lines(call.formatted("-XX:-DisplayVMOutputToStderr")))
+                .contains(LOG)
+                .doesNotContain(OUTPUT);
         assertThat(lines(call.formatted("@flags"))).doesNotContain(COMPILER);
         assertThat(lines(call.formatted("-XX:VMOptionsFile=flags"))).doesNotContain(COMPILER);
     }
@@ -104,6 +110,16 @@ final class StartScriptTest {
         String variables = "env -i PATH=\"$PATH\" JAVA_HOME=jdk java=1 script=2 folder=3 given=4 word=5 rest=6 ";
 
         assertThat(lines(variables + "app/carabiner lock")).isEqualTo(lines(variables + "jdk/bin/java"));
+    }
+
+    @Test
+    void java_isTriedFirst_onlyForLockAndWithoutAgents() throws Exception {
+        writeJava("echo \"$1\" >> calls");
+
+        assertThat(lines("app/carabiner lock; cat calls; rm calls")).containsExactly("--dry-run", LOG);
+        assertThat(lines("app/carabiner locks lock; cat calls; rm calls")).containsExactly(LOG);
+        assertThat(lines("JAVA_OPTS=-javaagent:a app/carabiner lock; cat calls"))
+                .containsExactly(LOG);
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.carabiner.internal.cli.log;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.base.text.PlatformText;
 import dev.carabiner.internal.base.text.Words;
-import dev.carabiner.internal.cli.terminal.ExitStatus;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,6 +10,7 @@ import java.nio.charset.Charset;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
@@ -38,8 +38,12 @@ public final class ProcessLog {
 
     private ProcessLog() {}
 
-    /** Sets up the log. Must be called before any logger is created. */
-    public static void setUp(Map<String, String> environment) {
+    /**
+     * Sets up the log. Must be called before any logger is created.
+     *
+     * @param notStarted the exit status if an error is logged before {@link #started}
+     */
+    public static void setUp(Map<String, String> environment, int notStarted) {
         if (System.getProperty("java.util.logging.manager") == null) {
             System.setProperty("java.util.logging.manager", LastingLogs.class.getName());
         }
@@ -47,15 +51,16 @@ public final class ProcessLog {
         if (!isConfiguredElsewhere()) {
             readConfiguration(environment);
         }
-        handlers().forEach(handler -> handler.setFilter(new StartGuard(handler.getFilter(), ProcessLog::endStart)));
+        Consumer<Throwable> end = error -> endStart(error, notStarted);
+        handlers().forEach(handler -> handler.setFilter(new StartGuard(handler.getFilter(), end)));
     }
 
-    private static void endStart(Throwable error) {
+    private static void endStart(Throwable error, int status) {
         // No orderly exit: that would take threads and memory, which may be what is missing.
         System.err.println("carabiner: not started: " + error
                 + " (expected: enough memory, and about 100 threads per member; see ulimit -u and the"
                 + " limits of the container)");
-        Runtime.getRuntime().halt(ExitStatus.FAILED);
+        Runtime.getRuntime().halt(status);
     }
 
     /** From now on, an error of a library is logged, and no longer ends the process. */

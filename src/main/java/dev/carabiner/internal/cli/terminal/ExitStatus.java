@@ -32,5 +32,11 @@ public final class ExitStatus {
     /** The credentials are missing or wrong, or do not allow the operation. */
     public static final int DENIED = 77;
 
+    /**
+     * The command under a lock could not be started, or {@code lock} itself. The status of a shell
+     * for this case, because {@link #FAILED} would say that another client holds the lock.
+     */
+    public static final int NOT_STARTED = 127;
+
     private ExitStatus() {}
 }
