@@ -17,9 +17,9 @@ import io.opentelemetry.sdk.trace.SdkTracerProvider;
 import io.opentelemetry.sdk.trace.data.SpanData;
 import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
 import io.opentelemetry.sdk.trace.export.SpanExporter;
-import io.vertx.core.Future;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.shareddata.SharedData;
 import io.vertx.core.tracing.TracingPolicy;
 import io.vertx.tracing.opentelemetry.OpenTelemetryOptions;
 import java.util.Collection;
@@ -36,7 +36,7 @@ final class TracesIT implements SpanExporter {
     private final List<SpanData> spans = new CopyOnWriteArrayList<>();
 
     @Test
-    void acquiresAndKeyedMessages_areInTheTraceOfTheirCaller() {
+    void acquiresAndKeyedMessages_areInTheTraceOfTheirCaller_andNothingElseBeginsOne() {
         GlobalOpenTelemetry.resetForTest();
         var unused = OpenTelemetrySdk.builder()
                 .setTracerProvider(SdkTracerProvider.builder()
@@ -57,12 +57,12 @@ final class TracesIT implements SpanExporter {
                                 "http.port",
                                 "0"))));
         try {
+            assertThat(new HttpMember(member.http()).raft()).isNotNull();
+            SharedData data = member.vertx().sharedData();
             CarabinerClient client = await(CarabinerClient.connect(member.vertx(), member.http()));
-            Entities entities = member.keyed()
-                    .entities(
-                            "kind",
-                            (key, lease) -> Future.succeededFuture(
-                                    message -> member.locks().acquire("inner").mapEmpty()));
+            Entities entities = member.keyed().entities("kind", (key, lease) -> data.getLock("loading")
+                    .<Entity>map(
+                            lock -> message -> member.locks().acquire("inner").mapEmpty()));
             await(member.keyed().consumer("plain", message -> {}).ready());
             await(member.vertx()
                     .eventBus()
@@ -72,7 +72,13 @@ final class TracesIT implements SpanExporter {
                                     .otherwiseEmpty()
                                     .compose(refused -> entities.send("key", 1))
                                     .compose(sent -> member.keyed().send("plain", "key", 1))
-                                    .map(sent -> Span.current().getSpanContext().getSpanId() + " " + lease.token()))
+                                    .compose(sent ->
+                                            data.getLockWithTimeout("outer", 1).otherwiseEmpty())
+                                    .compose(refused -> member.keyed()
+                                            .request("plain", "key", 1, new DeliveryOptions().setSendTimeout(1_000))
+                                            .otherwiseEmpty())
+                                    .map(unanswered ->
+                                            Span.current().getSpanContext().getSpanId() + " " + lease.token()))
                             .onSuccess(request::reply))
                     .completion());
 
@@ -86,15 +92,18 @@ final class TracesIT implements SpanExporter {
             awaitUntil(
                     "all spans",
                     () -> spans.stream()
-                                    .filter(span -> span.getName().matches("(lock|keyed).*"))
+                                    .filter(span -> span.getName().matches("(lock|keyed|entity).*"))
                                     .count()
-                            >= 7);
+                            >= 12);
             assertThat(below(told[0]))
                     .containsExactly(
                             "lock.acquire outer granted []",
                             "lock.acquire outer, z held []",
-                            "keyed.request [keyed.handle [lock.acquire inner granted []]]",
+                            "keyed.request [entity.load [lock.acquire loading granted []], keyed.handle [lock.acquire inner granted []]]",
+                            "keyed.request [keyed.handle []]",
+                            "lock.acquire outer timeout []",
                             "keyed.request [keyed.handle []]");
+            assertThat(spans.stream().map(SpanData::getTraceId).distinct()).hasSize(1);
             assertThat(spans)
                     .anyMatch(span ->
                             told[1].equals(span.getAttributes().get(AttributeKey.stringKey("carabiner.token"))));

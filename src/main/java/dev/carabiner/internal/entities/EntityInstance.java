@@ -199,7 +199,7 @@ final class EntityInstance {
                 runTimer((InstanceScope.Task) first);
             }
         } else if (waiting != null && room != Rooms.Room.NONE) {
-            load();
+            load(waiting.element());
         } else {
             rest();
         }
@@ -227,13 +227,14 @@ final class EntityInstance {
         }
     }
 
-    private void load() {
+    private void load(Mail first) {
         InstanceScope begun = new InstanceScope(this);
         scope = begun;
         hasRun = false;
         Supplier<Future<Entity>> factory =
                 () -> UserCode.call("the factory", () -> pool.ports.factory().apply(begun));
-        takeStep(Step.Kind.LOAD, factory, loading -> {
+        Supplier<Future<Entity>> code = first instanceof EntityMessage cause ? () -> cause.load(factory) : factory;
+        takeStep(Step.Kind.LOAD, code, loading -> {
             entity = loading.result();
             if (entity == null) {
                 endScope();

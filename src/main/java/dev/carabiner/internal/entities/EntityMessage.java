@@ -3,6 +3,7 @@ package dev.carabiner.internal.entities;
 import dev.carabiner.Entity;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
+import java.util.function.Supplier;
 
 /** A message at its host, which answers or refuses it once. A port. */
 public non-sealed interface EntityMessage extends Mail {
@@ -25,6 +26,11 @@ public non-sealed interface EntityMessage extends Mail {
 
     /** When the sender stops waiting, by the host's clock. */
     long deadlineNanos();
+
+    /** Runs the load that this message causes, on the context of that step. Never throws. */
+    default Future<Entity> load(Supplier<Future<Entity>> factory) {
+        return factory.get();
+    }
 
     /** Calls the entity, on the context of its step. Never throws. */
     Future<Object> deliverTo(Entity entity);

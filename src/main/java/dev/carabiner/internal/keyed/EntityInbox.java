@@ -16,6 +16,7 @@ import io.vertx.core.eventbus.DeliveryOptions;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Brings the messages for the entities of one name to the context of their host, and the answers back. */
@@ -123,6 +124,12 @@ final class EntityInbox {
         @Override
         public long deadlineNanos() {
             return deadlineNanos;
+        }
+
+        @Override
+        public Future<Entity> load(Supplier<Future<Entity>> factory) {
+            Context own = Objects.requireNonNull(Vertx.currentContext());
+            return UserCode.call("the tracer", () -> KeyedTraces.loading(own, address, delivery, factory));
         }
 
         @Override

@@ -12,7 +12,7 @@ import io.vertx.core.tracing.TracingPolicy;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Carries the sender's trace to the handler, in headers, as the event bus does. Keys stay out of it. */
@@ -45,40 +45,43 @@ final class KeyedTraces {
 
     /** Returns the message with a span on its own context, which its answer ends; itself without a tracer. */
     static KeyedDelivery received(Context own, String address, KeyedDelivery delivery) {
-        Optional<Spans> spans = Spans.of(own);
-        return spans.isEmpty()
-                ? delivery
-                : delivery.answeredThrough(new Ending(
-                        delivery.sender(),
-                        spans.get()
-                                .receive(
-                                        "keyed.handle",
-                                        tags(address),
-                                        delivery.content().headers()),
-                        new AtomicBoolean()));
+        return receive(own, "keyed.handle", address, delivery)
+                .map(span -> delivery.answeredThrough(new Ending(delivery.sender(), span)))
+                .orElse(delivery);
+    }
+
+    /** Loads an entity in the trace of the message that needs it, on the context of that step. */
+    static <T> Future<T> loading(Context own, String address, KeyedDelivery cause, Supplier<Future<T>> load) {
+        Optional<Span> span = receive(own, "entity.load", address, cause);
+        Future<T> loaded = load.get();
+        span.ifPresent(open -> loaded.onComplete(outcome -> open.end(Map.of(), outcome.cause())));
+        return loaded;
+    }
+
+    private static Optional<Span> receive(Context own, String operation, String address, KeyedDelivery delivery) {
+        return Spans.of(own)
+                .map(spans -> spans.receive(
+                        operation,
+                        tags(address),
+                        delivery.content().headers(),
+                        delivery.envelope().timeoutMillis()));
     }
 
     private static Map<String, String> tags(String address) {
         return Map.of("messaging.system", "carabiner", "messaging.destination.name", address);
     }
 
-    private record Ending(ReturnPath sender, Span span, AtomicBoolean ended) implements ReturnPath {
+    private record Ending(ReturnPath sender, Span span) implements ReturnPath {
         @Override
         public void reply(KeyedContent answer) {
             sender.reply(answer);
-            end(null);
+            span.end(Map.of(), null);
         }
 
         @Override
         public void fail(int code, @Nullable String text) {
             sender.fail(code, text);
-            end(new ReplyException(ReplyFailure.RECIPIENT_FAILURE, code, text));
-        }
-
-        private void end(@Nullable Throwable failure) {
-            if (!ended.getAndSet(true)) {
-                span.end(Map.of(), failure);
-            }
+            span.end(Map.of(), new ReplyException(ReplyFailure.RECIPIENT_FAILURE, code, text));
         }
     }
 }

@@ -11,6 +11,10 @@ import io.vertx.core.tracing.TracingPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 
 /** Begins spans with the tracer of a Vert.x, whichever library is behind it. */
@@ -59,11 +63,30 @@ public final class Spans {
         return (more, failure) -> tracer.receiveResponse(context, listed(more), span, failure, TAGS);
     }
 
-    /** Continues the trace of a request on this context, which must be that request's own. */
-    public Span receive(String operation, Map<String, String> tags, MultiMap headers) {
+    /**
+     * Continues the trace of a request on this context, which must be that request's own. The span
+     * ends by itself after the timeout, because a tracer exports only spans that have ended.
+     */
+    public Span receive(String operation, Map<String, String> tags, MultiMap headers, long timeoutMillis) {
         Object span = tracer.receiveRequest(
                 context, SpanKind.RPC, TracingPolicy.PROPAGATE, listed(tags), operation, headers, TAGS);
-        return (more, failure) -> tracer.sendResponse(context, listed(more), span, failure, TAGS);
+        if (span == null) { // The request is in no trace.
+            return (more, failure) -> {};
+        }
+        AtomicBoolean ended = new AtomicBoolean();
+        Span once = (more, failure) -> {
+            if (!ended.getAndSet(true)) {
+                tracer.sendResponse(context, listed(more), span, failure, TAGS);
+            }
+        };
+        Runnable giveUp = () -> once.end(Map.of(), new TimeoutException("no answer within " + timeoutMillis + " ms"));
+        // A timer of Vert.x would end with the verticle, and leave the span open.
+        ScheduledFuture<?> timer =
+                ((ContextInternal) context).nettyEventLoop().schedule(giveUp, timeoutMillis, TimeUnit.MILLISECONDS);
+        return (more, failure) -> {
+            timer.cancel(false);
+            once.end(more, failure);
+        };
     }
 
     private static List<Map.Entry<String, String>> listed(Map<String, String> tags) {

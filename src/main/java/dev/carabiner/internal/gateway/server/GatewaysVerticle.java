@@ -31,6 +31,7 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.tracing.TracingPolicy;
 import io.vertx.ext.web.Router;
 import java.util.Objects;
 import java.util.Optional;
@@ -182,6 +183,8 @@ final class GatewaysVerticle extends VerticleBase {
     private HttpServer server(EntryChecks checks, Router router) {
         HttpServerOptions options = new HttpServerOptions()
                 .setHttp2ClearTextEnabled(false) // This port needs no feature of HTTP/2, so leave the protocol out.
+                // The default would begin a trace for each health probe and scrape.
+                .setTracingPolicy(TracingPolicy.PROPAGATE)
                 .setMaxInitialLineLength(EntryChecks.REQUEST_LINE_LIMIT)
                 .setMaxHeaderSize(settings.headers())
                 .setReceiveBufferSize(READ_LIMIT)

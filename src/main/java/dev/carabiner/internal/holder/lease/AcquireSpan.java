@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /** Shows an acquire in the trace of its caller, from the call to the grant or the refusal. */
 public record AcquireSpan(Optional<Span> span) {
@@ -22,18 +23,19 @@ public record AcquireSpan(Optional<Span> span) {
 
     public <T> void endWith(Future<T> outcome, Function<T, List<LinkedLease>> leases) {
         if (span.isPresent()) {
-            outcome.onComplete(result -> granted(leases.apply(result)), this::refused);
+            outcome.onComplete(
+                    result -> granted(leases.apply(result).stream().mapToLong(LinkedLease::token)), this::refused);
         }
     }
 
-    private void granted(List<LinkedLease> leases) {
-        String tokens =
-                leases.stream().map(lease -> Long.toString(lease.token())).collect(Collectors.joining(", "));
-        span.orElseThrow().end(Map.of(OUTCOME, "granted", "carabiner.token", tokens), null);
+    /** Ends the span, which must be present. */
+    public void granted(LongStream tokens) {
+        String listed = tokens.mapToObj(Long::toString).collect(Collectors.joining(", "));
+        span.orElseThrow().end(Map.of(OUTCOME, "granted", "carabiner.token", listed), null);
     }
 
-    /** A lock that another caller holds is a normal outcome, so the span records no error. */
-    private void refused(Throwable why) {
+    /** The same. A lock that another caller holds is a normal outcome, so the span records no error. */
+    public void refused(Throwable why) {
         boolean taken = ServiceErrors.is(ErrorCode.HELD, why) || ServiceErrors.is(ErrorCode.TIMEOUT, why);
         span.orElseThrow().end(Map.of(OUTCOME, ServiceErrors.forCaller(why).code()), taken ? null : why);
     }

@@ -2,6 +2,10 @@ package dev.carabiner.internal.lock.shareddata;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.internal.holder.lease.AcquireSpan;
+import dev.carabiner.internal.holder.lease.HolderContext;
+import dev.carabiner.internal.holder.lease.OwnContext;
+import dev.carabiner.internal.holder.lease.ServiceErrors;
 import dev.carabiner.internal.ports.LockProvider;
 import dev.carabiner.internal.ports.Timers;
 import dev.carabiner.internal.protocol.LockFailures;
@@ -27,6 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 
 /**
  * Serves {@code vertx.sharedData().getLock} for a member that may not have joined yet. The first
@@ -51,6 +56,7 @@ public final class QueueingLockProvider implements LockProvider {
     private final Vertx vertx;
     private final Context queueContext;
     private final Timers timers;
+    private final HolderContext callers;
     private final Supplier<? extends Future<? extends MemberLocks>> start;
     private final Supplier<String> progress;
     private final Supplier<Future<Void>> depart;
@@ -85,6 +91,7 @@ public final class QueueingLockProvider implements LockProvider {
         this.vertx = vertx;
         this.queueContext = Contexts.create(vertx);
         this.timers = new VertxTimers(vertx);
+        this.callers = new OwnContext(vertx, queueContext, queueContext);
         this.start = start;
         this.progress = progress;
         this.depart = depart;
@@ -120,6 +127,7 @@ public final class QueueingLockProvider implements LockProvider {
         }
         Context context = vertx.getOrCreateContext();
         Promise<Lock> promise = new BatchedPromise<>(context);
+        trace(name, promise.future());
         Caller caller = new Caller(lock, timeout.toMillis(), promise);
         if (context.deploymentID() != null) {
             Closeable hook = done -> {
@@ -147,6 +155,17 @@ public final class QueueingLockProvider implements LockProvider {
             return Future.failedFuture(closed(lock));
         }
         return promise.future();
+    }
+
+    private void trace(String name, Future<Lock> outcome) {
+        AcquireSpan span = AcquireSpan.begin(callers, List.of(name));
+        if (span.span().isPresent()) {
+            outcome.onComplete(
+                    lock -> span.granted(
+                            lock instanceof SharedDataLock ours ? LongStream.of(ours.token()) : LongStream.empty()),
+                    // Only a timeout has this type: see timedOut.
+                    why -> span.refused(why instanceof VertxException ? ServiceErrors.timeout(name) : why));
+        }
     }
 
     private static IllegalStateException closed(LockName lock) {

@@ -72,6 +72,10 @@ final class SharedDataLock implements Lock, RenewalSchedule.Listener {
         renewals.renewed(now, grant.ttlMillis());
     }
 
+    long token() {
+        return token.value();
+    }
+
     /** Releases the lock. May be called from any thread, and more than once. */
     @Override
     public void release() {
