@@ -14,20 +14,31 @@ import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.vertx.core.Future;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Measures the waits, holds and losses of one client's or member's locks, from the call of
  * {@link #bindTo} on. The names of the meters begin with {@code carabiner.client}, and no tag
- * contains the name of a lock.
+ * contains the name of a lock. The leases of partitions, entities and work shards do not count.
+ * Clients with the same tags in one registry add up.
  */
 public final class LockMetrics implements MeterBinder {
+    /**
+     * The value behind each gauge, by its name and tags. A registry keeps only the first source of a
+     * gauge, and cannot return it, so later clients find it here.
+     */
+    private static final Map<MeterRegistry, Map<Level, AtomicInteger>> LEVELS =
+            Collections.synchronizedMap(new WeakHashMap<>());
+
     private final ScopedLocks locks;
     private final Tags tags;
 
@@ -51,10 +62,23 @@ public final class LockMetrics implements MeterBinder {
         locks.observe(new Bound(registry)::onAcquire);
     }
 
+    private AtomicInteger gauge(MeterRegistry registry, String name, String description) {
+        AtomicInteger fresh = new AtomicInteger();
+        AtomicInteger level = LEVELS.computeIfAbsent(registry, first -> new ConcurrentHashMap<>())
+                .computeIfAbsent(new Level(name, tags), first -> fresh);
+        // Micrometer warns of a second registration, but the application may have removed the first.
+        if (level == fresh || registry.find(name).tags(tags).gauge() == null) {
+            Gauge.builder(name, level::get).description(description).tags(tags).register(registry);
+        }
+        return level;
+    }
+
+    private record Level(String name, Tags tags) {}
+
     private final class Bound {
         private final MeterRegistry registry;
-        private final AtomicInteger waiting = new AtomicInteger();
-        private final AtomicInteger held = new AtomicInteger();
+        private final AtomicInteger waiting;
+        private final AtomicInteger held;
         private final Timer holds;
         private final Map<Lease.Loss, Counter> losses = new EnumMap<>(Lease.Loss.class);
 
@@ -67,14 +91,8 @@ public final class LockMetrics implements MeterBinder {
                     .description("From the grant to the release or loss")
                     .tags(tags)
                     .register(registry);
-            Gauge.builder("carabiner.client.waiting", waiting::get)
-                    .description("Acquires without an outcome")
-                    .tags(tags)
-                    .register(registry);
-            Gauge.builder("carabiner.client.leases", held::get)
-                    .description("Leases that are held")
-                    .tags(tags)
-                    .register(registry);
+            this.waiting = gauge(registry, "carabiner.client.waiting", "Acquires without an outcome");
+            this.held = gauge(registry, "carabiner.client.leases", "Leases that are held");
             for (Lease.Loss loss : Lease.Loss.values()) {
                 losses.put(
                         loss,

@@ -97,7 +97,7 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         this.flow = new HolderFlow(context, link);
         this.scopes = new CallerScopes(context);
         this.work = new LeasedWork(context, scopes);
-        this.blocking = new LinkedBlockingLocks(context, this, work);
+        this.blocking = new LinkedBlockingLocks(context, this, work, holder);
         this.watches = new LeaderWatches(context, link, scopes);
         this.groups = new PartitionGroups(context, link, this, watches, scopes);
         link.listen(new LinkListener());
@@ -152,8 +152,10 @@ public final class LinkedLocks implements Locks, ScopedLocks {
         AcquireSpan.begin(context, Collections.singletonList(name)).endWith(acquisition.outcome(), List::of);
         context.run(
                 () -> {
-                    observers.forEach(
-                            observer -> observer.accept(acquisition.outcome().map(List::of)));
+                    if (!observers.isEmpty() && !PartitionLocks.isInternal(name)) {
+                        observers.forEach(observer ->
+                                observer.accept(acquisition.outcome().map(List::of)));
+                    }
                     checkHold(name, options, acquisition::giveUp);
                     begin(acquisition, scopes.of(caller), use, isStopping(caller));
                 },

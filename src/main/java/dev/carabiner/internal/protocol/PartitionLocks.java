@@ -89,6 +89,11 @@ public record PartitionLocks(String name, int count) {
         return lock.startsWith(PREFIX) && lock.endsWith(GROUP);
     }
 
+    /** Whether Carabiner takes this lock by itself, for partitions, entities or work shards. */
+    public static boolean isInternal(@Nullable String lock) {
+        return lock != null && (lock.startsWith(PREFIX) || lock.startsWith(SHARD_PREFIX));
+    }
+
     /** Whether a lock is that of one partition or one work shard. */
     public static boolean isOfOneRun(String lock) {
         return lock.startsWith(SHARD_PREFIX) || parse(lock).isPresent();

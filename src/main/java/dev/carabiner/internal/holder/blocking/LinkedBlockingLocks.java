@@ -34,10 +34,12 @@ public final class LinkedBlockingLocks implements BlockingLocks {
     private final ScopedLocks locks;
     private final BlockingHolding.Shared shared;
     private final ThreadHolds holds;
+    private final String holder;
 
-    public LinkedBlockingLocks(HolderContext context, ScopedLocks locks, LeasedWork work) {
+    public LinkedBlockingLocks(HolderContext context, ScopedLocks locks, LeasedWork work, String holder) {
         this.context = context;
         this.locks = locks;
+        this.holder = holder;
         this.holds = new ThreadHolds(context);
         this.shared = new BlockingHolding.Shared(
                 new BlockedThreads(context), work, new LossListeners(), ThreadLocal.withInitial(LinkedHashSet::new));
@@ -150,9 +152,13 @@ public final class LinkedBlockingLocks implements BlockingLocks {
             Optional<CallingVerticle> caller = context.verticle();
             LockOptions holding = options.whileHolding(
                     SetAcquisition.holding(options, shared.threadLeases().get()));
+            boolean mayDeadlock = names.size() > 1 || !holding.holding().isEmpty();
+            LockOptions named = mayDeadlock && options.holder().isEmpty()
+                    ? holding.heldBy(ThreadNames.after(holder, Thread.currentThread()))
+                    : holding;
             AcquireSpan span = AcquireSpan.begin(context, names);
             granted = shared.threads().begin(() -> {
-                SetAcquisition begun = locks.beginAll(names, holding, CallerScope.Use.WORK, caller);
+                SetAcquisition begun = locks.beginAll(names, named, CallerScope.Use.WORK, caller);
                 acquisition = Optional.of(begun);
                 span.endWith(begun.outcome(), LinkedLeaseSet::linked);
                 return begun.outcome();

@@ -23,7 +23,7 @@ public interface ScopedLocks {
     /** As {@link dev.carabiner.Locks#partitions}. */
     Partitions partitions(String name, int count, LockOptions options, PartitionHandler handler);
 
-    /** Passes the future of each new acquire to the observer, on the holder's context. */
+    /** Passes the future of each new acquire of the application to the observer, on the holder's context. */
     void observe(Consumer<Future<List<LinkedLease>>> observer);
 
     /** Whether these locks are about to close. Used on the holder's context. */

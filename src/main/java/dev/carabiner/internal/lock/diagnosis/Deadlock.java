@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -88,7 +89,7 @@ record Deadlock(List<WaitGraph.Blocked> waits, List<HeldLease> toBreak) {
                 .limit(SHOWN_LIMIT)
                 .map(lease -> JsonObject.of(
                         "holder",
-                        lease.request().holder(),
+                        wait.holders().get(lease.id()),
                         "token",
                         lease.token().value()))
                 .toList();
@@ -108,7 +109,8 @@ record Deadlock(List<WaitGraph.Blocked> waits, List<HeldLease> toBreak) {
     private static String sentence(WaitGraph.Blocked wait) {
         String holders = wait.by().stream()
                 .limit(SHOWN_LIMIT)
-                .map(lease -> LogValues.quote(lease.request().holder()))
+                .map(lease ->
+                        LogValues.quote(Objects.requireNonNull(wait.holders().get(lease.id()))))
                 .collect(Collectors.joining(", "));
         return LogValues.quote(wait.request().holder()) + " waits for "
                 + LogValues.quote(wait.request().key().lock().value())

@@ -44,8 +44,14 @@ final class WaitGraph {
      *
      * @param by the leases that block it; empty if only a wait ahead of it does
      * @param waitsFor the waits that pin those leases, or else the first stuck wait in its queue
+     * @param holders the text for people about the holder of each of those leases
      */
-    record Blocked(LeaseRequest request, long waitedMillis, List<HeldLease> by, Set<LeaseKey> waitsFor) {}
+    record Blocked(
+            LeaseRequest request,
+            long waitedMillis,
+            List<HeldLease> by,
+            Set<LeaseKey> waitsFor,
+            Map<GrantId, String> holders) {}
 
     /** @param broken the leases to treat as ended, to predict the effect of breaking them */
     WaitGraph(List<NestedWait> waits, Map<LockName, LockView> locks, Set<GrantId> broken) {
@@ -145,11 +151,12 @@ final class WaitGraph {
                 .filter(lease -> waitsPinning(lease).findAny().isPresent())
                 .toList());
         Set<LeaseKey> pinning = pinned.stream().flatMap(this::waitsPinning).collect(Collectors.toSet());
+        Map<GrantId, String> holders = pinned.stream().collect(Collectors.toMap(HeldLease::id, this::holderOf));
         Map<LeaseKey, Blocked> found = new LinkedHashMap<>();
         for (LockView.Waiter waiter : lock.waiters()) {
             LeaseRequest request = waiter.request();
             if (found.isEmpty() && !Holders.haveRoomFor(pinned, request)) {
-                found.put(request.key(), new Blocked(request, waiter.waitedMillis(), pinned, pinning));
+                found.put(request.key(), new Blocked(request, waiter.waitedMillis(), pinned, pinning, holders));
             } else if (!found.isEmpty() && stuck.containsKey(request.key())) {
                 found.put(
                         request.key(),
@@ -157,7 +164,8 @@ final class WaitGraph {
                                 request,
                                 waiter.waitedMillis(),
                                 List.of(),
-                                Set.of(found.keySet().iterator().next())));
+                                Set.of(found.keySet().iterator().next()),
+                                Map.of()));
             }
         }
         // The view shows only the head of a long queue, so check the known waits too. A wait that
@@ -165,7 +173,9 @@ final class WaitGraph {
         Set<LeaseKey> granted = held.stream().map(HeldLease::key).collect(Collectors.toSet());
         for (NestedWait wait : byLock.getOrDefault(lock.lock(), List.of())) {
             if (!granted.contains(wait.request().key()) && !Holders.haveRoomFor(pinned, wait.request())) {
-                found.put(wait.request().key(), new Blocked(wait.request(), wait.waitedMillis(), pinned, pinning));
+                found.put(
+                        wait.request().key(),
+                        new Blocked(wait.request(), wait.waitedMillis(), pinned, pinning, holders));
             }
         }
         return found;
@@ -181,6 +191,16 @@ final class WaitGraph {
                                 request.subject().equals(lease.request().subject()))
                         .map(LeaseRequest::key)
                         .filter(stuck::containsKey);
+    }
+
+    /** A wait may name its caller more exactly than the lease does, as that of a thread does. */
+    private String holderOf(HeldLease lease) {
+        String own = lease.request().holder();
+        return waitsPinning(lease)
+                .map(key -> Objects.requireNonNull(stuck.get(key)).request().holder())
+                .filter(text -> text.startsWith(own))
+                .findFirst()
+                .orElse(own);
     }
 
     private static LockOptions.Held asHeld(HeldLease lease) {
