@@ -101,6 +101,23 @@ final class AccessIT {
     }
 
     @Test
+    void history_showsWhoBrokeALeaseAndWhy_onlyToAnAdmin() throws Exception {
+        JsonObject lock = JsonObject.of("lock", "stuck");
+        ask(alice, "lock.acquire", lease("stuck", "alices").put("wait", 20_000));
+        ask(ops, "lock.break", lock.copy().put("reason", "ticket 7"));
+
+        JsonObject note = ask(ops, "lock.history", lock)
+                .getJsonArray("leases")
+                .getJsonObject(0)
+                .getJsonObject("broken");
+        assertThat(note.getMap()).containsEntry("by", "ops").containsEntry("reason", "ticket 7");
+        assertThat(note.getString("from")).startsWith("ws 127.0.0.1");
+        assertThat(ask(alice, "lock.history", lock).encode())
+                .contains("\"end\":\"broken\"")
+                .doesNotContain("ops", "ticket");
+    }
+
+    @Test
     void lease_ofOneSubject_isNeitherShownToAnotherNorObeysIt() throws Exception {
         JsonObject held = ask(
                 alice, "lock.acquire", lease("a", "alices").put("holder", "A").put("ttl", 60_000));

@@ -54,14 +54,15 @@ final class StuckHoldersIT {
         try (Warnings warnings = Warnings.open();
                 BlockingClient client = BlockingClient.connect(cluster.urls().get(0))) {
             BlockingLocks member = cluster.member(1).locks().blocking();
-            LeasedLock first = client.locks().asLock(name + "/a", PATIENT.heldBy("alice"));
+            LeasedLock first = client.locks().asLock(name + "/a", PATIENT);
             CountDownLatch locked = new CountDownLatch(1);
             var alice = threads.submit(() -> {
+                Thread.currentThread().setName("alice");
                 first.lock();
                 try {
                     locked.countDown();
                     new LockOperator(cluster.member(0)).awaitWaiting(name + "/a", 1);
-                    return client.locks().withLock(name + "/b", PATIENT.heldBy("alice"), lease -> "done");
+                    return client.locks().withLock(name + "/b", PATIENT, lease -> "done");
                 } finally {
                     first.unlock();
                 }
@@ -71,8 +72,12 @@ final class StuckHoldersIT {
                     name + "/b",
                     PATIENT.heldBy("bob"),
                     held -> member.withLock(name + "/a", PATIENT.heldBy("bob"), lease -> "done")));
-            awaitUntil("a deadlock", () -> !warnings.with("deadlock: \"bob\" waits for \"" + name)
-                    .isEmpty());
+            String deadlock = "deadlock: \"bob\" waits for \"" + name;
+            awaitUntil("a deadlock", () -> !warnings.with(deadlock).isEmpty());
+            assertThat(warnings.with(deadlock))
+                    .singleElement()
+                    .asString()
+                    .containsPattern("held by (\"\\S+ \\[alice]\"); \\1 waits for \\S+/b\", held by \"bob\"");
 
             String advice = command(0, "deadlocks").stream()
                     .filter(line -> line.contains("carabiner break"))
@@ -83,7 +88,8 @@ final class StuckHoldersIT {
             assertThat(alice.get(60, TimeUnit.SECONDS)).isEqualTo("done");
             assertThatThrownBy(() -> bob.get(60, TimeUnit.SECONDS)).hasMessageContaining("was lost");
             assertThat(String.join("\n", command(0, "history " + name + "/b")))
-                    .containsPattern("released .* alice\n.* broken .* bob\n");
+                    .containsPattern(
+                            "released .* \\[alice]\n.* broken .* bob\nToken \\d+ was broken from \\w+ 127.0.0.1\\S*: deadlock\n");
         } finally {
             threads.shutdownNow();
         }

@@ -55,8 +55,19 @@ final class HistoryCommand implements Callable<Integer> {
                         lease.getValue("token").toString(),
                         Documents.holder(lease)));
         table.print(terminal.out());
+        Documents.each(answer, "leases")
+                .filter(lease -> lease.containsKey("broken"))
+                .forEach(lease -> terminal.out().println(TextTable.printable(whoBroke(lease))));
         Documents.each(answer, "incomplete").forEach(gap -> terminal.out()
                 .println("May be incomplete" + (gap.containsKey("until") ? " until " + gap.getString("until") : "")
                         + ": " + TextTable.printable(gap.getString("message")) + "."));
+    }
+
+    private static String whoBroke(JsonObject lease) {
+        JsonObject note = lease.getJsonObject("broken");
+        String by = note.getString("by");
+        String reason = note.getString("reason");
+        return "Token " + lease.getValue("token") + " was broken" + (by.isEmpty() ? "" : " by " + by) + " from "
+                + note.getString("from") + (reason.isEmpty() ? "." : ": " + reason);
     }
 }

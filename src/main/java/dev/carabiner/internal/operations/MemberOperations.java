@@ -11,6 +11,7 @@ import dev.carabiner.internal.hotkeys.HotKeys;
 import dev.carabiner.internal.hotkeys.RecentKeys;
 import dev.carabiner.internal.keyed.EntityRequests;
 import dev.carabiner.internal.keyed.HotKeyed;
+import dev.carabiner.internal.lock.diagnosis.BreakNote;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.ports.RingView;
@@ -251,11 +252,11 @@ public final class MemberOperations implements Operations {
                 session.leases().cancel(LeaseArgs.parse(args), principal).map(Cancelled::toJson);
             case LOCK_LIST -> reads.list(ListArgs.parse(args), reader);
             case LOCK_NAMES -> reads.names(ListArgs.parse(args), reader);
-            case LOCK_HISTORY -> locks.diagnosis().history().of(HistoryArgs.parse(args));
+            case LOCK_HISTORY -> locks.diagnosis().history().of(HistoryArgs.parse(args), principal);
             case LOCK_DEADLOCKS -> withoutArgs(args, locks.diagnosis().deadlocks()::all);
             case LOCK_GET -> session.watch().get(LockArgs.parse(args).lock(), reader);
             case LOCK_CHECK -> lockOperations.check(CheckArgs.parse(args)).map(Checked::toJson);
-            case LOCK_BREAK -> lockOperations.breakLeases(BreakArgs.parse(args)).map(Broken::toJson);
+            case LOCK_BREAK -> breakLeases(session.caller(), BreakArgs.parse(args));
             case ENTITY_REQUEST ->
                 entities.request(EntityArgs.parse(args), session.caller().subject());
             case ENTITY_HOSTS -> entities.hosts(EntityArgs.parseName(args));
@@ -277,6 +278,14 @@ public final class MemberOperations implements Operations {
         return session.leases()
                 .renewAll(args, caller.principal(), lock -> Access.refusalToRenew(caller, lock.value()))
                 .map(renewed -> renewed.toJson(args));
+    }
+
+    private Future<JsonObject> breakLeases(Caller caller, BreakArgs args) {
+        BreakNote note = new BreakNote(caller.subject(), caller.from(), args.reason());
+        return lockOperations
+                .breakLeases(args)
+                .onSuccess(broken -> locks.diagnosis().notes().announce(broken, note))
+                .map(Broken::toJson);
     }
 
     private static Future<JsonObject> withoutArgs(JsonObject args, Supplier<Future<JsonObject>> operation) {

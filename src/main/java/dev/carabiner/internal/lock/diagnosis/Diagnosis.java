@@ -13,7 +13,12 @@ import java.util.function.Function;
 
 /** The lease history and the deadlock detection of one member. */
 public record Diagnosis(
-        Surveys surveys, LeaseHistory history, HistoryHandover handover, NestedWaits waits, Deadlocks deadlocks) {
+        Surveys surveys,
+        LeaseHistory history,
+        HistoryHandover handover,
+        BreakNotes notes,
+        NestedWaits waits,
+        Deadlocks deadlocks) {
     private static final List<String> STANDBY_PREFIXES =
             List.of("election/", PartitionLocks.PREFIX, PartitionLocks.SHARD_PREFIX);
 
@@ -31,6 +36,7 @@ public record Diagnosis(
                 surveys,
                 history,
                 new HistoryHandover(ports, ring, send, surveys, history),
+                new BreakNotes(ring, surveys, history),
                 waits,
                 new Deadlocks(ports, surveys, waits, read));
     }

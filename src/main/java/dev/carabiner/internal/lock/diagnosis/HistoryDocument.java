@@ -1,6 +1,7 @@
 package dev.carabiner.internal.lock.diagnosis;
 
 import dev.carabiner.Member;
+import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.protocol.HistoryArgs;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
@@ -18,14 +20,16 @@ import java.util.stream.Stream;
 /** Merges all members' histories of a lock, and lists the reasons why leases may be missing. */
 final class HistoryDocument {
     private final HistoryArgs args;
+    private final Principal reader;
     // One lease of each kind beyond the count shows that more exist.
     private final NavigableSet<PastLease> released = new TreeSet<>(PastLease.BY_END);
     private final NavigableSet<PastLease> lost = new TreeSet<>(PastLease.BY_END);
     private final Map<Member, JsonObject> responses = new LinkedHashMap<>();
     private final JsonArray gaps = new JsonArray();
 
-    HistoryDocument(HistoryArgs args) {
+    HistoryDocument(HistoryArgs args, Principal reader) {
         this.args = args;
+        this.reader = reader;
     }
 
     void add(Member member, JsonObject response) {
@@ -33,6 +37,9 @@ final class HistoryDocument {
         for (Object row : response.getJsonArray("leases")) {
             PastLease lease = PastLease.from((JsonArray) row);
             NavigableSet<PastLease> kind = lease.isReleased() ? released : lost;
+            if (lease.note().isPresent()) {
+                kind.remove(lease); // Another member's copy may lack the note.
+            }
             kind.add(lease);
             if (kind.size() > args.count() + 1) {
                 kind.pollFirst();
@@ -44,6 +51,7 @@ final class HistoryDocument {
     JsonObject toJson(List<String> silent) {
         List<JsonObject> leases = Stream.concat(newest(released, "released"), newest(lost, "expired or broken"))
                 .sorted(Comparator.comparingLong(PastLease::token).reversed())
+                .map(lease -> reader.admin() ? lease : lease.with(Optional.empty()))
                 .map(PastLease::toJson)
                 .toList();
         addGaps(silent);

@@ -76,6 +76,9 @@ record HistoryPiece(List<PastLeases.Entry> entries, Optional<Gaps> gaps) {
                 .number(lease.acquiredMillis())
                 .number(lease.endedMillis())
                 .text(lease.end().name())
+                .optional(
+                        lease.note(),
+                        (to, note) -> to.text(note.by()).text(note.from()).text(note.reason()))
                 .number(entry.droppedMillis());
     }
 
@@ -87,7 +90,8 @@ record HistoryPiece(List<PastLeases.Entry> entries, Optional<Gaps> gaps) {
                 LockMode.valueOf(in.text()),
                 in.number(),
                 in.number(),
-                LockChange.Cause.valueOf(in.text()));
+                LockChange.Cause.valueOf(in.text()),
+                in.optional(note -> new BreakNote(note.text(), note.text(), note.text())));
         if (!ENDS.contains(lease.end())) {
             throw new IllegalArgumentException(
                     "end: " + lease.end().label() + " (expected: released, expired or broken)");

@@ -4,6 +4,7 @@ import dev.carabiner.internal.lock.EndedLeases;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.rules.LockChange;
 import dev.carabiner.internal.lock.rules.LockStep;
+import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.protocol.HistoryArgs;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.internal.values.LockName;
@@ -17,7 +18,9 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -50,9 +53,15 @@ public final class LeaseHistory implements EndedLeases {
     private boolean isRecording;
 
     /** Released and lost leases have separate budgets, or releases would evict all losses. */
-    private record Kind(PastLeases stored, List<JsonObject> copies, Set<LockName> overflowLocks) {
+    private record Kind(PastLeases stored, List<Copy> copies, Set<LockName> overflowLocks) {
         Kind(long bytes) {
             this(new PastLeases(bytes), new ArrayList<>(), new HashSet<>());
+        }
+    }
+
+    private record Copy(LockName lock, PastLease lease) {
+        JsonObject toJson() {
+            return JsonObject.of("lock", lock.value(), "lease", lease.toRow());
         }
     }
 
@@ -88,14 +97,29 @@ public final class LeaseHistory implements EndedLeases {
         missedMillis = ports.ticker().wallMillis();
     }
 
-    /** Returns the result of {@code lock.history}. */
-    public Future<JsonObject> of(HistoryArgs args) {
-        HistoryDocument document = new HistoryDocument(args);
+    /** Returns the result of {@code lock.history}. Only an admin, who may break leases, sees their notes. */
+    public Future<JsonObject> of(HistoryArgs args, Principal reader) {
+        HistoryDocument document = new HistoryDocument(args, reader);
         return surveys.queryAll(
                         Op.LOCK_HISTORY.label(),
                         JsonObject.of("lock", args.lock().value(), "count", args.count()),
                         document::add)
                 .map(document::toJson);
+    }
+
+    /** Adds a note to those of these broken leases that have none, and to their unsent copies. */
+    void addNote(LockName lock, Set<Long> tokens, BreakNote note) {
+        if (!isRecording) {
+            return;
+        }
+        UnaryOperator<PastLease> noted = lease ->
+                tokens.contains(lease.token()) && lease.note().isEmpty() ? lease.with(Optional.of(note)) : lease;
+        lost.copies().replaceAll(copy -> copy.lock().equals(lock) ? new Copy(lock, noted.apply(copy.lease())) : copy);
+        List<PastLease> named = lost.stored()
+                .newestFirst(lock)
+                .filter(lease -> tokens.contains(lease.token()))
+                .toList();
+        named.forEach(lease -> lost.stored().add(lock, noted.apply(lease)));
     }
 
     boolean isRecording() {
@@ -145,12 +169,13 @@ public final class LeaseHistory implements EndedLeases {
         if (kind.copies().size() < COPY_LIMIT
                 || (kind.overflowLocks().size() < OVERFLOW_LOCK_LIMIT
                         && kind.overflowLocks().add(lock))) {
-            kind.copies().add(JsonObject.of("lock", lock.value(), "lease", lease.toRow()));
+            kind.copies().add(new Copy(lock, lease));
         }
     }
 
     private void sendCopies(Kind kind) {
-        surveys.tellAll(COPIES, JsonObject.of("owner", ports.memberId(), COPIES, new JsonArray(kind.copies())));
+        List<JsonObject> copies = kind.copies().stream().map(Copy::toJson).toList();
+        surveys.tellAll(COPIES, JsonObject.of("owner", ports.memberId(), COPIES, new JsonArray(copies)));
         kind.copies().clear();
         kind.overflowLocks().clear();
     }

@@ -8,16 +8,33 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.Optional;
 
-/** A lease that has ended. Its times are on the wall clocks of its owners. */
+/**
+ * A lease that has ended. Its times are on the wall clocks of its owners.
+ *
+ * @param note of a broken lease, once it has arrived; so a copy of the lease may lack it
+ */
 record PastLease(
-        String holder, long token, LockMode mode, long acquiredMillis, long endedMillis, LockChange.Cause end) {
+        String holder,
+        long token,
+        LockMode mode,
+        long acquiredMillis,
+        long endedMillis,
+        LockChange.Cause end,
+        Optional<BreakNote> note) {
     /** Orders the leases of one lock, the oldest first. Only copies of one lease compare as equal. */
     static final Comparator<PastLease> BY_END =
             Comparator.comparingLong(PastLease::endedMillis).thenComparingLong(PastLease::token);
 
     /** The heap size of this record, its string and its list entry, without the characters. */
-    private static final int FIXED_BYTES = 110;
+    private static final int FIXED_BYTES = 118;
+
+    private static final int NOTE_COLUMN = 6;
+
+    PastLease(String holder, long token, LockMode mode, long acquiredMillis, long endedMillis, LockChange.Cause end) {
+        this(holder, token, mode, acquiredMillis, endedMillis, end, Optional.empty());
+    }
 
     static PastLease of(LockStep.Ended ended) {
         HeldLease lease = ended.lease();
@@ -38,15 +55,24 @@ record PastLease(
                 LockMode.valueOf(row.getString(2)),
                 row.getLong(3),
                 row.getLong(4),
-                LockChange.Cause.valueOf(row.getString(5)));
+                LockChange.Cause.valueOf(row.getString(5)),
+                row.size() > NOTE_COLUMN
+                        ? Optional.of(BreakNote.parse(row.getJsonObject(NOTE_COLUMN)))
+                        : Optional.empty());
+    }
+
+    PastLease with(Optional<BreakNote> other) {
+        return new PastLease(holder, token, mode, acquiredMillis, endedMillis, end, other);
     }
 
     JsonArray toRow() {
-        return JsonArray.of(holder, token, mode.name(), acquiredMillis, endedMillis, end.name());
+        JsonArray row = JsonArray.of(holder, token, mode.name(), acquiredMillis, endedMillis, end.name());
+        note.ifPresent(known -> row.add(known.toJson()));
+        return row;
     }
 
     JsonObject toJson() {
-        return JsonObject.of(
+        JsonObject json = JsonObject.of(
                 "holder",
                 holder,
                 "token",
@@ -59,6 +85,8 @@ record PastLease(
                 Instant.ofEpochMilli(endedMillis).toString(),
                 "end",
                 end.label());
+        note.ifPresent(known -> json.put("broken", known.toJson()));
+        return json;
     }
 
     boolean isReleased() {
@@ -66,6 +94,6 @@ record PastLease(
     }
 
     int bytes() {
-        return FIXED_BYTES + 2 * holder.length();
+        return FIXED_BYTES + 2 * holder.length() + note.map(BreakNote::bytes).orElse(0);
     }
 }

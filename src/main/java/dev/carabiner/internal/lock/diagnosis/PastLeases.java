@@ -77,7 +77,7 @@ final class PastLeases {
         this.limitBytes = limitBytes;
     }
 
-    /** Adds a lease, unless it is here already. */
+    /** Adds a lease. If it is here already, adds only a note that it lacks. */
     void add(LockName name, PastLease lease) {
         LockEntry lock = byLock.get(name);
         if (lock == null) {
@@ -88,6 +88,10 @@ final class PastLeases {
         int before = lock.leases().size();
         int found = Collections.binarySearch(lock.leases(), lease, PastLease.BY_END);
         if (found >= 0) {
+            if (lease.note().isPresent() && lock.leases().get(found).note().isEmpty()) {
+                bytes += lease.bytes() - lock.leases().set(found, lease).bytes();
+                makeRoom();
+            }
             return;
         }
         lock.leases().add(-found - 1, lease);
@@ -99,13 +103,7 @@ final class PastLeases {
         } else {
             resized(lock, before);
         }
-        while (bytes > limitBytes) {
-            LockEntry victim = (isFlooded() ? usedOnce() : bySize.lastEntry().getValue())
-                    .iterator()
-                    .next();
-            dropOldest(victim);
-            resized(victim, victim.leases().size() + 1);
-        }
+        makeRoom();
     }
 
     /** Adds a lease of another store, with what that store knows about dropped ones. */
@@ -139,6 +137,16 @@ final class PastLeases {
 
     long bytes() {
         return bytes;
+    }
+
+    private void makeRoom() {
+        while (bytes > limitBytes) {
+            LockEntry victim = (isFlooded() ? usedOnce() : bySize.lastEntry().getValue())
+                    .iterator()
+                    .next();
+            dropOldest(victim);
+            resized(victim, victim.leases().size() + 1);
+        }
     }
 
     private Set<LockEntry> usedOnce() {

@@ -59,9 +59,12 @@ public final class Surveys {
         topics.put(topic, responder);
     }
 
-    /** Sends a query whose responses do not matter. */
+    /** Sends a query whose responses do not matter, so it never waits for room among the surveys. */
     void tellAll(String topic, JsonObject query) {
-        var unused = queryAll(topic, query, (member, response) -> {});
+        RingView view = ring.view();
+        MemberMessage message =
+                new MemberMessage.Diagnostic(view.version(), ports.memberId(), ++lastNumber, topic, query.encode());
+        view.members().forEach(member -> send.accept(member.id(), message));
     }
 
     /**

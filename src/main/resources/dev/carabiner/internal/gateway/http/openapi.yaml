@@ -1591,6 +1591,15 @@ components:
               acquiredAt: {$ref: '#/components/schemas/Instant'}
               endedAt: {$ref: '#/components/schemas/Instant'}
               end: {type: string, enum: [released, expired, broken]}
+              broken:
+                type: object
+                additionalProperties: true
+                description: Who broke the lease, if that is known. Only a caller with the scope `admin` gets it.
+                required: [by, from, reason]
+                properties:
+                  by: {type: string, description: The subject of that caller. Empty if authentication is off.}
+                  from: {type: string, description: Its gateway and address.}
+                  reason: {type: string, description: Empty if it gave none.}
         incomplete:
           type: array
           description: Why leases may be missing.

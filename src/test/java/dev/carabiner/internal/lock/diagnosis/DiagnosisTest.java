@@ -11,6 +11,7 @@ import dev.carabiner.internal.lock.rules.LockChange;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.LockReply;
 import dev.carabiner.internal.lock.rules.LockStep;
+import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockMember;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.operations.LockOperations;
@@ -109,6 +110,20 @@ final class DiagnosisTest {
     }
 
     @Test
+    void holder_isNamedAsInItsWait_ifThatSaysMore() {
+        List<LockOptions.Held> first = hold("a", "vm");
+        List<LockOptions.Held> second = hold("b", "bob");
+        await("m2", request("b", "vm:main", ""), first);
+        await("m3", request("a", "export", ""), second);
+        cluster.time.passMillis(7_000);
+
+        assertThat(Surveys.objects(deadlocks().getJsonObject(0), "waits")
+                        .flatMap(wait -> Surveys.objects(wait, "heldBy"))
+                        .map(lease -> lease.getString("holder")))
+                .containsExactly("vm:main", "bob");
+    }
+
+    @Test
     void wait_thatEndsDuringTheSearch_makesNoDeadlock() {
         LeaseRequest own = request("a", "again", "");
         Future<Grant> wait = await("m2", own, hold("a", "alice"));
@@ -161,8 +176,10 @@ final class DiagnosisTest {
         cluster.ring(2, List.of("m2"), List.of("m3"));
         cluster.kill("m3");
 
-        Future<JsonObject> history =
-                cluster.member("m2").diagnosis().history().of(new HistoryArgs(LockTestCluster.LOCK, 2));
+        Future<JsonObject> history = cluster.member("m2")
+                .diagnosis()
+                .history()
+                .of(new HistoryArgs(LockTestCluster.LOCK, 2), Principal.ANYBODY);
         cluster.time.passMillis(2_000);
 
         assertThat(Surveys.objects(history.result(), "leases").map(lease -> lease.getString("end")))
@@ -206,8 +223,10 @@ final class DiagnosisTest {
         cluster.kill("m1");
         cluster.ring(2, List.of("m2"), List.of("m3"));
 
-        JsonObject history =
-                cluster.now(cluster.member("m2").diagnosis().history().of(new HistoryArgs(new LockName("quiet"), 2)));
+        JsonObject history = cluster.now(cluster.member("m2")
+                .diagnosis()
+                .history()
+                .of(new HistoryArgs(new LockName("quiet"), 2), Principal.ANYBODY));
 
         assertThat(history.getJsonArray("leases")).hasSize(1);
     }

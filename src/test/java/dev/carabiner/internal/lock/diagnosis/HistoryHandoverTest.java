@@ -9,6 +9,7 @@ import dev.carabiner.internal.lock.rules.HeldLease;
 import dev.carabiner.internal.lock.rules.LockChange;
 import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.LockStep;
+import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.ports.RingView;
 import dev.carabiner.internal.protocol.HistoryArgs;
@@ -84,7 +85,10 @@ final class HistoryHandoverTest {
     }
 
     private Future<JsonObject> query(String member, String lock, int count) {
-        return cluster.member(member).diagnosis().history().of(new HistoryArgs(new LockName(lock), count));
+        return cluster.member(member)
+                .diagnosis()
+                .history()
+                .of(new HistoryArgs(new LockName(lock), count), Principal.ANYBODY);
     }
 
     private List<JsonObject> shown(String member) {

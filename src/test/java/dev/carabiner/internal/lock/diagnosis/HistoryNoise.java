@@ -11,6 +11,7 @@ import dev.carabiner.internal.values.LockMode;
 import dev.carabiner.internal.values.LockName;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Gives a successor a message with a piece of history, mangled outside or inside the piece. */
@@ -48,7 +49,8 @@ public final class HistoryNoise {
                 chance.of(List.of(LockMode.values())),
                 chance.below(1_000),
                 chance.below(1_000),
-                chance.of(List.of(LockChange.Cause.values())));
+                chance.of(List.of(LockChange.Cause.values())),
+                chance.of(List.of(Optional.empty(), Optional.of(new BreakNote("ops", "http", "hung")))));
         return new PastLeases.Entry(new LockName("lock-" + chance.below(3)), lease, chance.below(1_000));
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.carabiner.internal.lock.rules.LockChange;
 import dev.carabiner.internal.values.LockMode;
 import dev.carabiner.internal.values.LockName;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -49,6 +50,18 @@ final class PastLeasesTest {
         LongStream.of(5, 2, 9, 2, 7, 9).forEach(at -> past.add(QUIET, endedAt(at)));
 
         assertThat(past.newestFirst(QUIET).map(PastLease::token)).containsExactly(9L, 7L, 5L, 2L);
+    }
+
+    @Test
+    void notes_ofLeasesThatAreHere_countTowardTheLimit() {
+        Optional<BreakNote> note = Optional.of(new BreakNote("ops", "http", "r".repeat(256)));
+        LongStream.rangeClosed(1, 300).forEach(at -> past.add(QUIET, endedAt(at)));
+        LongStream.rangeClosed(201, 300)
+                .forEach(at -> past.add(QUIET, endedAt(at).with(note)));
+
+        assertThat(past.bytes()).isLessThanOrEqualTo(50_000);
+        assertThat(past.newestFirst(QUIET)).hasSizeBetween(50, 60).allMatch(lease -> lease.note()
+                .equals(note));
     }
 
     @Test

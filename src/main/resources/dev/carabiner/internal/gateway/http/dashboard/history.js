@@ -4,16 +4,22 @@ import { Items, make, write } from './dom.js';
 import { Source, showStanding } from './source.js';
 import { clock, duration } from './words.js';
 
-/** @typedef {{holder: string, token: number, mode: string, acquiredAt: string, endedAt: string, end: string}} Past */
+/** @typedef {{by: string, from: string, reason: string}} Note */
+/** @typedef {{holder: string, token: number, mode: string, acquiredAt: string, endedAt: string, end: string, broken?: Note}} Past */
 /** @typedef {{leases: Past[], incomplete: {message: string, until?: string}[]}} Answer */
 
 const INTERVAL = 3_000;
+
+/** @param {Note} note */
+function whoBroke({ by, from, reason }) {
+  return make('p', {}, `Broken${by && ` by ${by}`} from ${from}${reason && `: ${reason}`}`);
+}
 
 /**
  * @param {Past} lease
  * @returns {{element: HTMLElement, fill: HTMLElement}}
  */
-function createRow({ holder, token, mode, acquiredAt, endedAt, end }) {
+function createRow({ holder, token, mode, acquiredAt, endedAt, end, broken }) {
   const [from, until] = [acquiredAt, endedAt].map(Date.parse);
   const fill = make('span', { class: 'fill' });
   const element = make(
@@ -22,6 +28,7 @@ function createRow({ holder, token, mode, acquiredAt, endedAt, end }) {
     make('p', { class: 'who' }, make('b', {}, holder || 'no name'), make('span', {}, `${end} after ${duration(until - from)}`)),
     make('span', { class: 'bar', 'aria-hidden': 'true' }, fill),
     make('p', { class: 'faint' }, `${clock(from)} to ${clock(until)}, ${mode}, token ${token}`),
+    ...(broken ? [whoBroke(broken)] : []),
   );
   return { element, fill };
 }
@@ -34,7 +41,8 @@ export class History {
   #from = 0;
   #span = 1;
   #rows = new Items(this.#panel.querySelector('ol'), {
-    key: (/** @type {Past} */ lease) => `${lease.token} ${lease.endedAt}`,
+    // A note may arrive after its lease.
+    key: (/** @type {Past} */ lease) => `${lease.token} ${lease.endedAt} ${'broken' in lease}`,
     create: createRow,
     update: (/** @type {{fill: HTMLElement}} */ { fill }, /** @type {Past} */ lease) => {
       const [left, right] = [lease.acquiredAt, lease.endedAt].map(time => (99 * (Date.parse(time) - this.#from)) / this.#span);
