@@ -258,7 +258,8 @@ limits:
   # Requests per second for one client, across all its connections: none, or 1 to 1000000. After a pause, a client may
   # send that many in a burst. A client is the subject of its credential or, without one, an IPv4 address or the first
   # 64 bits of an IPv6 address. Clients behind a NAT then count as one, as do those behind a proxy that is not in
-  # http.trustedProxies. Default: none if http.host is a loopback address and http.port is not none, otherwise 1000.
+  # http.trustedProxies. Default: none if http.host is a loopback address and http.port is not none. Otherwise it is
+  # 10000 if auth.mode makes clients authenticate, and 1000 if not.
   # Over HTTP, excess requests get too_many (429) with Retry-After. A WebSocket or bridge socket is read more slowly
   # instead, and gets too_many only when the client's sockets together are a second ahead. /health probes do not count.
   # Cost of none: one client can keep a member busy.

@@ -70,6 +70,20 @@ class ConfigurationPageTest {
     }
 
     @Test
+    void exampleFile_saysEachNumberOfTheDefaultRate() throws IOException {
+        String example = Files.readString(Path.of("conf/carabiner.yaml"));
+        String comment = example.substring(example.indexOf("# Requests per second"), example.indexOf("# rate:"));
+        SettingGuide rate = CarabinerOptions.guides().stream()
+                .filter(guide -> guide.key().equals("limits.rate"))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(Pattern.compile("\\d+").matcher(rate.standard()).results())
+                .hasSize(2)
+                .allSatisfy(number -> assertThat(comment).containsPattern("\\b" + number.group() + " if "));
+    }
+
+    @Test
     void guides_fillOneCellEach() {
         assertThat(CarabinerOptions.guides()).allSatisfy(guide -> {
             List<String> cells = List.of(guide.standard(), guide.bounds(), guide.effect(), guide.cost());

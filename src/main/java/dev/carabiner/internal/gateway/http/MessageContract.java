@@ -26,12 +26,12 @@ final class MessageContract {
      * Combines the two documents.
      *
      * @param file the AsyncAPI document without the operations
-     * @param schemas the schemas of the OpenAPI document
+     * @param schemas the schemas of the OpenAPI document, to which the file may add properties
      * @param operations the operations of the OpenAPI document
      */
     static JsonObject combined(JsonObject file, JsonObject schemas, List<ContractOperation> operations) {
         JsonObject document = file.copy();
-        document.getJsonObject("components").getJsonObject("schemas").mergeIn(schemas);
+        document.getJsonObject("components").getJsonObject("schemas").mergeIn(schemas, true);
         MessageContract contract = new MessageContract(document);
         operations.forEach(contract::add);
         List.of("auth", "ping", "watch.start", "watch.stop").forEach(contract::addRequest);

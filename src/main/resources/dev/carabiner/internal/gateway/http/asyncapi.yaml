@@ -290,6 +290,38 @@ components:
     AnsweredId:
       description: The id of the request; null if the request had none that could be read.
       anyOf: [{type: string}, {type: number}, {type: 'null'}]
+    Ring: # Adds to the schema of this name in openapi.yaml.
+      properties:
+        hot:
+          type: object
+          additionalProperties: true
+          description: |
+            The most requested keys and locks that this member owns, at most 20 of each, the busiest first. Only in the result
+            of `ring.get`, and only for the scope `admin`.
+          required: [halfLife, keys, locks]
+          properties:
+            halfLife: {type: number, description: The milliseconds after which a request counts half.}
+            keys:
+              type: array
+              items:
+                type: object
+                additionalProperties: true
+                required: [address, key, count, error]
+                properties:
+                  address: {type: string}
+                  key: {type: string}
+                  count: {type: number}
+                  error: {type: number, description: How much too high `count` may be.}
+            locks:
+              type: array
+              items:
+                type: object
+                additionalProperties: true
+                required: [lock, count, error]
+                properties:
+                  lock: {$ref: '#/components/schemas/LockName'}
+                  count: {type: number}
+                  error: {type: number, description: How much too high `count` may be.}
     Topic:
       type: string
       description: One of `members`, `ring`, `lock:NAME` and `locks:PREFIX`.

@@ -4,8 +4,6 @@ import dev.carabiner.ErrorCode;
 import dev.carabiner.internal.access.Right;
 import dev.carabiner.internal.gateway.GatewayGauges;
 import dev.carabiner.internal.gateway.Readiness;
-import dev.carabiner.internal.hotkeys.HotDocuments;
-import dev.carabiner.internal.hotkeys.HotKeys;
 import dev.carabiner.internal.protocol.Op;
 import dev.carabiner.released.Surface;
 import io.vertx.core.Future;
@@ -50,11 +48,6 @@ public final class ProtocolSurface {
         routes.all().forEach(route -> surface.add("route " + route, "served"));
         new ProtocolSurface(surface, ContractCompiler.MESSAGES).messages();
         new ProtocolSurface(surface, "openapi.yaml").routes();
-        // HTTP never returns this field, so the OpenAPI document does not have it.
-        HotKeys.Hot hot = new HotKeys.Hot("key", 1, 0);
-        surface.addFields(
-                "field ring.get.answer .result.hot",
-                HotDocuments.hot(List.of(HotDocuments.key("address", hot)), List.of(hot), 1));
     }
 
     private void messages() {
