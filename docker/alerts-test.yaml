@@ -139,15 +139,29 @@ tests:
     input_series:
       - {series: 'carabiner_build_info{job="a", instance="1"}', values: 1x60}
       - {series: 'carabiner_requests_total{job="a", instance="1", outcome="ok"}', values: 0+100x20}
-      - {series: 'carabiner_requests_total{job="a", instance="1", outcome="unavailable"}', values: 0x9 10+10x10}
+      - {series: 'carabiner_failures_total{job="a", instance="1", target="cluster", code="unavailable"}', values: 0x9 10+10x10}
       # The store of entities is down, which is no fault of the cluster.
-      - {series: 'carabiner_requests_total{job="a", instance="1", outcome="unavailable", op="entity.request"}', values: 0+100x20}
+      - {series: 'carabiner_failures_total{job="a", instance="1", target="entity", code="unavailable"}', values: 0+100x20}
     promql_expr_test:
       - {expr: *firing, eval_time: 9m, exp_samples: []}
       - expr: *firing
         eval_time: 15m
         exp_samples:
           - {labels: '{alertname="CarabinerUnavailable", severity="critical", job="a"}', value: 1}
+
+  - name: the first failures of a member come between two scrapes
+    interval: 1m
+    input_series:
+      - {series: 'carabiner_build_info{job="a", instance="1"}', values: 1x60}
+      - {series: 'carabiner_requests_total{job="a", instance="1", outcome="ok"}', values: 0+100x20}
+      - {series: 'carabiner_requests_total{job="a", instance="1", outcome="unavailable"}', values: _x9 40x10}
+      - {series: 'carabiner_failures_total{job="a", instance="1", target="cluster", code="unavailable"}', values: 0x8 40x10}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 12m
+        exp_samples:
+          - {labels: '{alertname="CarabinerUnavailable", severity="critical", job="a"}', value: 1}
+      - {expr: *firing, eval_time: 16m, exp_samples: []}
 
   - name: a voter is missing
     interval: 1m
@@ -240,7 +254,7 @@ tests:
       - expr: *firing
         eval_time: 18m
         exp_samples:
-          - {labels: '{alertname="CarabinerLoopLate", severity="warning", instance="1", loop="locks"}', value: 1}
+          - {labels: '{alertname="CarabinerLoopLate", severity="warning", job="a", instance="1", loop="locks"}', value: 1}
 
   - name: one burst passes, and then a member is saturated most of the time
     interval: 1m

@@ -3,7 +3,11 @@ groups:
   - name: carabiner
     rules:
       - alert: CarabinerUnavailable
-        expr: sum by (job) (rate(carabiner_requests_total{outcome="unavailable", op!="entity.request"}[5m])) / sum by (job) (rate(carabiner_requests_total{op!="entity.request"}[5m])) > 0.01
+        # Not the errors of carabiner_requests_total: their series begin at the first count, which a rate misses.
+        expr: >-
+          sum by (job) (rate(carabiner_failures_total{target="cluster", code="unavailable"}[5m]))
+          / (sum by (job) (rate(carabiner_requests_total{outcome="ok", op!="entity.request"}[5m]))
+          + sum by (job) (rate(carabiner_failures_total{target="cluster"}[5m]))) > 0.01
         for: 2m
         labels: {severity: critical}
         annotations:
@@ -82,7 +86,7 @@ groups:
           summary: A voter has no data directory
           description: A restart of all members may lose leases. "carabiner cluster" names the voter. Set data.dir there and restart it.
       - alert: CarabinerLoopLate
-        expr: histogram_quantile(0.99, sum by (instance, loop, le) (rate(carabiner_loop_delay_seconds_bucket[5m]))) > 0.25
+        expr: histogram_quantile(0.99, sum by (job, instance, loop, le) (rate(carabiner_loop_delay_seconds_bucket[5m]))) > 0.25
         for: 5m
         labels: {severity: warning}
         annotations:

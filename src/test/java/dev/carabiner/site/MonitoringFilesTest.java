@@ -67,6 +67,16 @@ class MonitoringFilesTest {
         assertThat(run.status()).as(run.output()).isZero();
     }
 
+    /** A rate misses the first counts of a series that begins late, and one NaN makes a sum NaN. */
+    @ParameterizedTest
+    @ValueSource(strings = {"alerts.yaml", "grafana.json"})
+    void queries_useNoLateCounter_andAddNoGaugeThatMayBeNaN(String file) throws IOException {
+        assertThat(Files.readString(Path.of("docker", file)).replace("\\", ""))
+                .doesNotContainPattern("\\(carabiner_requests_total(?!\\{[^}]*outcome=\"ok\")")
+                .doesNotContainPattern(
+                        "sum( by \\([a-z, ]+\\) )?\\(carabiner_(?!connections|sockets)\\w+(\\{[^}]*})?\\)");
+    }
+
     @Test
     void dashboard_placesEachPanelInAPlaceOfItsOwn() throws IOException {
         Set<String> places = new TreeSet<>();

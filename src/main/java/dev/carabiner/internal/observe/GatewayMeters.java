@@ -16,6 +16,10 @@ final class GatewayMeters implements GatewayObserver {
     private final MeterRegistry registry;
     private final Meters<Gateway, Meters<Op, Outcomes>> requests;
     private final Meters<Gateway, Meters<ErrorCode, LateCounter>> refused;
+    /** Prometheus misses the first counts of a late counter, so these few begin at 0. */
+    private final Meters<ErrorCode, Counter> clusterFailures;
+
+    private final Meters<ErrorCode, Counter> entityFailures;
     private final Meters<Op, Timer> latency;
     private final LateCounter[] responses = new LateCounter[STATUSES];
     private final Timer loopDelay;
@@ -28,10 +32,15 @@ final class GatewayMeters implements GatewayObserver {
         this.registry = registry;
         requests = Meters.forEach(Gateway.class, gateway -> Meters.forEach(Op.class, op -> outcomes(gateway, op)));
         refused = Meters.forEach(Gateway.class, gateway -> failures(gateway, "none"));
+        clusterFailures = failuresByCode("cluster");
+        entityFailures = failuresByCode("entity");
         latency = Meters.forEach(Op.class, this::latency);
         for (int status = 0; status < STATUSES; status++) {
             int own = status;
             responses[status] = new LateCounter(() -> responses(own));
+        }
+        for (ErrorCode code : ErrorCode.values()) {
+            Counter unused = responses(code.status()); // These begin at 0 too.
         }
         loopDelay = LockMeters.loopDelay(registry, "gateways");
         slowReaders = Counter.builder("carabiner.slow.readers.closed")
@@ -55,6 +64,13 @@ final class GatewayMeters implements GatewayObserver {
 
     private Meters<ErrorCode, LateCounter> failures(Gateway gateway, String op) {
         return Meters.forEach(ErrorCode.class, code -> new LateCounter(() -> requests(gateway, op, code.label())));
+    }
+
+    private Meters<ErrorCode, Counter> failuresByCode(String target) {
+        return Meters.forEach(ErrorCode.class, code -> Counter.builder("carabiner.failures")
+                .description("Failed requests, by target (an entity, or the cluster itself) and error code")
+                .tags("target", target, "code", code.label())
+                .register(registry));
     }
 
     private Timer latency(Op op) {
@@ -81,12 +97,14 @@ final class GatewayMeters implements GatewayObserver {
     @Override
     public void failed(Gateway gateway, Op op, ErrorCode code, long nanos) {
         requests.of(gateway).of(op).failed().of(code).increment();
+        (op == Op.ENTITY_REQUEST ? entityFailures : clusterFailures).of(code).increment();
         latency.of(op).record(nanos, TimeUnit.NANOSECONDS);
     }
 
     @Override
     public void refused(Gateway gateway, ErrorCode code) {
         refused.of(gateway).of(code).increment();
+        clusterFailures.of(code).increment();
     }
 
     @Override

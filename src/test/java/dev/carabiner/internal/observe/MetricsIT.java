@@ -26,8 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the metrics of a member after a script of operations at its gateways. */
 final class MetricsIT {
     private static final Set<String> LABELS = Set.of(
-            "op", "gateway", "outcome", "status", "cause", "loop", "state", "version", "le", "area", "id", "action",
-            "gc", "setting", "voter");
+            "op", "gateway", "outcome", "target", "code", "status", "cause", "loop", "state", "version", "le", "area",
+            "id", "action", "gc", "setting", "voter");
 
     private final HttpClient http = HttpClient.newHttpClient();
 

@@ -34,8 +34,8 @@ import org.junit.jupiter.api.Test;
 final class ObservationTest {
     /** All labels that a page may have. Users cannot choose any of them. */
     private static final Set<String> LABELS = Set.of(
-            "voter", "op", "gateway", "outcome", "status", "cause", "loop", "state", "version", "le", "area", "id",
-            "action", "gc", "setting");
+            "voter", "op", "gateway", "outcome", "target", "code", "status", "cause", "loop", "state", "version", "le",
+            "area", "id", "action", "gc", "setting");
 
     private static final MemberStats STATS = new MemberStats(
             Optional.of(new LockStats(7, 3, 2, 31, 1, 900, 2_048, true, Duration.ZERO, 0)),
@@ -164,6 +164,30 @@ final class ObservationTest {
         observation.locks().indeterminateEnded();
         assertThat(page().value("carabiner_shards_indeterminate")).isZero();
         assertThat(page().value("carabiner_shard_indeterminate_writes_total")).isEqualTo(1);
+    }
+
+    @Test
+    void page_failures_beginAtZero_soThatPrometheusSeesTheFirst() {
+        Exposition before = page();
+        observation.gateways().failed(Gateway.HTTP, Op.LOCK_ACQUIRE, ErrorCode.HELD, 1);
+        observation.gateways().failed(Gateway.JAVA, Op.LOCK_ACQUIRE, ErrorCode.HELD, 1);
+        observation.gateways().refused(Gateway.HTTP, ErrorCode.TOO_MANY);
+        observation.gateways().failed(Gateway.HTTP, Op.ENTITY_REQUEST, ErrorCode.UNAVAILABLE, 1);
+
+        for (ErrorCode code : ErrorCode.values()) {
+            assertThat(before.samples)
+                    .contains(
+                            new Exposition.Sample(
+                                    "carabiner_failures_total", Map.of("target", "cluster", "code", code.label()), 0),
+                            new Exposition.Sample(
+                                    "carabiner_http_responses_total",
+                                    Map.of("status", Integer.toString(code.status())),
+                                    0));
+        }
+        assertThat(page().value("carabiner_failures_total", "code", "held")).isEqualTo(2);
+        assertThat(page().value("carabiner_failures_total", "target", "cluster"))
+                .isEqualTo(3);
+        assertThat(page().value("carabiner_failures_total", "target", "entity")).isEqualTo(1);
     }
 
     @Test
