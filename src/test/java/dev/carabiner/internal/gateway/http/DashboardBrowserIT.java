@@ -223,6 +223,21 @@ class DashboardBrowserIT {
     }
 
     @Test
+    void hostsOfEntities_showTheirInstancesAndWaitingMessages() throws Exception {
+        JsonObject group = ShopDocuments.lock(1)
+                .put("lock", "carabiner.partitions/entities/accounts/group")
+                .put("limit", 10_001);
+        JsonObject host = JsonObject.of("member", "n1", "partitions", 1, "instances", 40, "waiting", 3, "open", true);
+        member.script("lock.list", args -> JsonObject.of("locks", JsonArray.of(group)));
+        member.script("entity.hosts", args -> JsonObject.of("entity", "accounts", "hosts", JsonArray.of(host)));
+
+        open();
+
+        browser.awaitText("partitions-panel", "40 instances, 3 waiting");
+        assertThat(browser.text("partitions-panel")).contains("Host n1");
+    }
+
+    @Test
     void pageOpenedInAnOutage_knowsNothing_andHealsByItself() throws Exception {
         member.operations.scripts.remove("watch.start");
         member.refuse(ErrorCode.UNAVAILABLE, "the owner did not answer", new JsonObject(), "lock.list", "watch.start");
