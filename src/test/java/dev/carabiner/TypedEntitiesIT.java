@@ -105,7 +105,15 @@ final class TypedEntitiesIT {
                             .body())
                     .isEqualTo(JsonObject.of("reply", "6"));
             try (ChildProcess command = ChildProcess.start(
-                    folder, Map.of(), "request", name, "a", "{\"type\":\"Add\",\"amount\":1}", "--url", url)) {
+                    folder,
+                    Map.of(),
+                    "request",
+                    name,
+                    "a",
+                    "{\"type\":\"Add\",\"amount\":1}",
+                    "--wait=20s",
+                    "--url",
+                    url)) {
                 assertThat(command.awaitExit(TestCluster.TIMEOUT)).isZero();
                 assertThat(command.out()).containsExactly("\"7\"");
             }

@@ -1,6 +1,7 @@
 package dev.carabiner.internal.cli;
 
 import dev.carabiner.ErrorCode;
+import dev.carabiner.internal.base.text.DurationText;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
 import dev.carabiner.internal.gateway.StrictJson;
@@ -52,8 +53,8 @@ final class RequestCommand implements Callable<Integer> {
             description = "The message, such as '{\"type\":\"Deposit\",\"amount\":10}'.")
     private String message = "";
 
-    @Option(names = "--wait", paramLabel = "TIME", description = "How long to wait for the reply. Default: 30s.")
-    private Duration maxWait = EntityArgs.DEFAULT_WAIT;
+    @Option(names = "--wait", paramLabel = "D", description = "How long to wait for the reply. Default: 30s.")
+    private Optional<String> wait = Optional.empty();
 
     @Mixin
     private AskFlags flags = new AskFlags();
@@ -70,6 +71,7 @@ final class RequestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        Duration maxWait = wait.map(this::duration).orElse(EntityArgs.DEFAULT_WAIT);
         JsonObject args = JsonObject.of("entity", entity, "key", key, "message", json(), "wait", maxWait.toMillis());
         return flags.run(terminal, client -> {
             try {
@@ -84,6 +86,15 @@ final class RequestCommand implements Callable<Integer> {
                 return ExitStatus.SOFTWARE;
             }
         });
+    }
+
+    private Duration duration(String text) {
+        try {
+            return DurationText.parse(text);
+        } catch (IllegalArgumentException mistake) {
+            throw new ParameterException(
+                    spec.commandLine(), String.valueOf(mistake.getMessage()).replaceFirst("^duration", "--wait"));
+        }
     }
 
     private Object json() {
