@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Sets the log up in a process of its own, because a JVM has only one. */
 final class ProcessLogTest {
     public static void main(String[] args) {
-        ProcessLog.setUp(System.getenv());
+        ProcessLog.setUp(System.getenv(), 1);
         Logger library = Logger.getLogger("org.example.Library");
         library.info("first entry");
         library.warning("second entry");
