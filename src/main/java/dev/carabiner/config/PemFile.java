@@ -17,6 +17,16 @@ public record PemFile(String key, Path path) {
      */
     public static final int MAX_BYTES = 1 << 20;
 
+    /**
+     * Reads the certificates in the file, and returns them as PEM without any other text. Blocks
+     * until that is done.
+     *
+     * @throws InvalidOptionException if the file cannot be read, or has no certificate
+     */
+    public String readCertificates() {
+        return PemCertificates.text(PemCertificates.all(this, read()));
+    }
+
     byte[] read() {
         try (InputStream in = Files.newInputStream(path)) {
             return in.readNBytes(MAX_BYTES + 1);

@@ -23,6 +23,10 @@ final class AskFlags {
         return client.options(terminal);
     }
 
+    TlsFlags tls() {
+        return client.tls();
+    }
+
     int run(Terminal terminal, ConnectedCommand.Work work) throws InterruptedException {
         return new ConnectedCommand(terminal, client).run(work);
     }

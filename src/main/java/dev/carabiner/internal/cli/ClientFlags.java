@@ -7,6 +7,7 @@ import dev.carabiner.internal.cli.terminal.TextTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The flags for connecting to the cluster, with environment variables as defaults. */
@@ -35,9 +36,16 @@ final class ClientFlags {
             description = "API token or JWT. Prefer $CARABINER_CREDENTIAL: other users of this host can read flags.")
     private Optional<String> credential = Optional.empty();
 
+    @Mixin
+    private TlsFlags tls = new TlsFlags();
+
+    TlsFlags tls() {
+        return tls;
+    }
+
     /**
-     * @throws IllegalArgumentException if an address or the credential cannot be used; the message
-     *     names it
+     * @throws IllegalArgumentException if an address, a file or the credential cannot be used; the
+     *     message names it
      */
     ClientOptions options(Terminal terminal) {
         String fallback = terminal.environment().getOrDefault(URL_VARIABLE, "");
@@ -47,7 +55,8 @@ final class ClientFlags {
             throw new IllegalArgumentException(
                     URL_VARIABLE + ": " + TextTable.printable(fallback) + " (expected: UTF-8)");
         }
-        ClientOptions options = of(addresses, urls.isEmpty() ? URL_VARIABLE : "--url");
+        ClientOptions options =
+                tls.addTo(of(addresses, urls.isEmpty() ? URL_VARIABLE : "--url"), terminal.environment());
         return credential
                 .or(() -> Optional.ofNullable(terminal.environment().get(CREDENTIAL_VARIABLE))
                         .filter(token -> !token.isBlank()))

@@ -82,7 +82,8 @@ final class ClusterCommand implements Callable<Integer> {
         String urls = client.addresses().stream().map(URI::toString).collect(Collectors.joining(","));
         terminal.out()
                 .println("  "
-                        + TextTable.printable(program() + " cluster --url " + ShellWords.quote(urls) + " " + step));
+                        + TextTable.printable(program() + " cluster --url " + ShellWords.quote(urls)
+                                + flags.tls().words() + " " + step));
         if (client.credential().isPresent()) {
             terminal.out().println("It needs a token with the admin scope in " + ClientFlags.CREDENTIAL_VARIABLE + ".");
         }

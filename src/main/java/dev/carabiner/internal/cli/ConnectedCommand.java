@@ -51,7 +51,7 @@ final class ConnectedCommand {
             ProcessLog.started();
             return work.at(client);
         } catch (ExecutionException failure) {
-            terminal.complain(failure);
+            terminal.complain(ConnectionAdvice.explain(failure, options));
             return status(failure);
         } finally {
             leave(vertx);
