@@ -1,5 +1,6 @@
 package dev.carabiner.internal.access;
 
+import dev.carabiner.internal.base.text.FileText;
 import dev.carabiner.internal.base.text.YamlText;
 import dev.carabiner.internal.protocol.BadRequests;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
  * <p>Whatever remains when a person deletes the last token or scope means none. Otherwise the file
  * would be refused, and the revoked token would stay in force.
  */
-final class TokenFile {
+public final class TokenFile {
     /**
      * The longest file, in bytes: room for some thousand tokens. Larger installations should use an
      * issuer and JWT.
@@ -44,6 +45,15 @@ final class TokenFile {
     private final List<TokenEntry> entries = new ArrayList<>();
 
     private TokenFile() {}
+
+    /**
+     * Checks that members can use a file with this content.
+     *
+     * @throws IllegalArgumentException as {@link #parse} does
+     */
+    public static void check(byte[] content) {
+        TokenFile unused = parse(FileText.of(content).text());
+    }
 
     /**
      * Parses the text of a token file.

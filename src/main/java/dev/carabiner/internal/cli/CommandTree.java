@@ -99,6 +99,7 @@ final class CommandTree implements Callable<Integer> {
     private static Map<String, Function<Terminal, Callable<Integer>>> commands() {
         Map<String, Function<Terminal, Callable<Integer>>> commands = new LinkedHashMap<>();
         commands.put("node", NodeCommand::new);
+        commands.put("init", InitCommand::new);
         commands.put("demo", DemoCommand::new);
         commands.put("bench", BenchCommand::new);
         commands.put(BenchMemberCommand.NAME, BenchMemberCommand::new);

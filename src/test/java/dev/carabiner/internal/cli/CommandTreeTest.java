@@ -51,6 +51,7 @@ class CommandTreeTest {
                         .map(line -> line.strip().replaceAll(" .*", "")))
                 .containsExactly(
                         "node",
+                        "init",
                         "demo",
                         "bench",
                         "lock",
@@ -86,6 +87,16 @@ class CommandTreeTest {
     }
 
     @Test
+    void of_commandThatConnects_hasTheFlagsForTls() {
+        Terminal terminal = new Terminal(new ResultWriter(out), new PrintWriter(err, true), Map.of(), false);
+        assertThat(CommandTree.of(terminal).getSubcommands().values())
+                .map(command -> command.getCommandSpec().optionsMap().keySet())
+                .filteredOn(flags -> flags.contains("--url"))
+                .hasSizeGreaterThan(10)
+                .allSatisfy(flags -> assertThat(flags).contains("--cacert", "--cert", "--key"));
+    }
+
+    @Test
     void execute_settings_explainsThoseThatBeginSo() {
         assertThat(execute("settings", "http.port")).isZero();
         assertThat(out.toString())
@@ -113,7 +124,7 @@ class CommandTreeTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "nod | nod: unknown command (expected: node, demo, bench, lock, locks,",
+                "nod | nod: unknown command (expected: node, init, demo, bench, lock, locks,",
                 "--prot | --prot: unknown flag (expected: --help, --version)",
                 "node --prot 1 | --prot: unknown flag (expected: --cluster-port, --config,",
                 "node extra | extra: unexpected argument (expected: --cluster-port",
@@ -134,6 +145,11 @@ class CommandTreeTest {
                 "break a | Missing required option: '--reason=R'",
                 "members --url ftp://x | --url: ftp://x (expected: ws, wss, http or https, a host",
                 "members --url 127.0.0.1:8080 | --url: 127.0.0.1:8080 (expected: ws, wss, http or https, a host",
+                "members --cacert /no/such/file | --cacert: /no/such/file (expected: a readable file)",
+                "lock a --cacert pom.xml | --cacert: pom.xml (expected: PEM with at least one complete CERTIFICATE)",
+                "members --cert /no/such/file | --cert: /no/such/file (expected: a readable file)",
+                "members --key a.key | --cert: missing (expected: the certificate of the key in --key)",
+                "init | Missing required parameter: 'DIR'",
                 "watch | Missing required parameter: 'TOPIC'",
                 "token | 'SUBJECT'",
                 "token billing --scope lock:own | scope: lock:own (expected: lock:read, ",

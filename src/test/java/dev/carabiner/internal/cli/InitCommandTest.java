@@ -1,0 +1,321 @@
+package dev.carabiner.internal.cli;
+
+import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.carabiner.Platform;
+import dev.carabiner.TestAuthority;
+import dev.carabiner.config.CarabinerOptions;
+import dev.carabiner.config.PemFile;
+import dev.carabiner.config.TlsFiles;
+import dev.carabiner.config.TlsIdentity;
+import dev.carabiner.internal.tls.PeerCertificates;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each certificate costs a start of keytool, so every test works on a copy of one first run. */
+@Tag("heavy")
+class InitCommandTest {
+    private static final String FIRST_RUN =
+            "a=10.0.0.1 b=db.example.org c=fd00::3 --http-name *.locks.example.org --data-dir /srv/{name}";
+
+    @TempDir
+    private static Path shared;
+
+    private static CommandRun first = new CommandRun(-1, List.of(), List.of());
+
+    @TempDir
+    private Path temporary;
+
+    private Path root = Path.of("");
+    private Map<String, String> before = Map.of();
+
+    @BeforeAll
+    static void runFirst() {
+        Platform.assumePosix("file modes");
+        first = init(shared.resolve("shop"), FIRST_RUN);
+        assertThat(first.err()).isEmpty();
+        assertThat(first.status()).isZero();
+    }
+
+    @BeforeEach
+    void copy() throws IOException {
+        root = temporary.resolve("shop");
+        for (Path path : walk(shared.resolve("shop"))) {
+            Files.copy(path, temporary.resolve(shared.relativize(path)), COPY_ATTRIBUTES);
+        }
+        before = contents();
+    }
+
+    @Test
+    void firstRun_writesFilesThatOnlyTheOwnerReads() throws IOException {
+        assertThat(before.keySet())
+                .hasSize(20)
+                .contains("admin.env", "ca-key.pem", "ca.pem", "init.json", "tokens.yaml")
+                .containsAll(filesOf("a"));
+        for (Path path : walk(shared.resolve("shop"))) {
+            String mode = path.endsWith("shop/ca.pem") ? "rw-r--r--" : "rw-------";
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(path)))
+                    .as(path.toString())
+                    .isEqualTo(Files.isDirectory(path) ? "rwx------" : mode);
+        }
+    }
+
+    @Test
+    void firstRun_printsTheStepsAndTheOpenPort_butNoSecret() throws IOException {
+        String token = Files.readString(root.resolve("admin.env"))
+                .replaceAll("(?s).*CREDENTIAL=", "")
+                .strip();
+
+        assertThat(String.join("\n", first.out()))
+                .contains("c/member.pem", "expire on", "\n1. ", "install -d -o carabiner -m 700 /srv/NAME", "\n2. ")
+                .contains("systemctl enable", "\n3. ", "admin.env && carabiner cluster", "5801 has no encryption")
+                .doesNotContain(token, "PRIVATE", "Copy each changed file");
+        assertThat(before).allSatisfy((file, text) -> {
+            assertThat(text.contains(token)).as(file).isEqualTo(file.equals("admin.env"));
+            assertThat(text.contains("PRIVATE KEY")).as(file).isEqualTo(file.matches("ca-key.pem|./member.pem"));
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a,10.0.0.1,10.0.0.1", "b,db.example.org,db.example.org", "c,fd00::3,fd00:0:0:0:0:0:0:3"})
+    void firstRun_givesEachHostSafeSettingsAndACertificate(String name, String host, String certified)
+            throws Exception {
+        CarabinerOptions settings = settings(name);
+
+        assertThat(settings.cluster().name()).isEqualTo("shop");
+        assertThat(settings.cluster().host()).isEqualTo(host);
+        assertThat(settings.cluster().join()).hasToString("[10.0.0.1:5901, db.example.org:5901, [fd00::3]:5901]");
+        assertThat(settings.cluster().tls()).isPresent();
+        assertThat(settings.http().tls()).isPresent();
+        assertThat(settings.auth().isOpen()).isFalse();
+        assertThat(settings.dataDir()).hasValue(Path.of("/srv", name));
+        assertThat(names(name)).containsExactly(name, certified, "*.locks.example.org");
+        assertThat(member(name).ends()).isCloseTo(Instant.now().plus(Duration.ofDays(730)), within(1, ChronoUnit.DAYS));
+    }
+
+    @Test
+    void secondRun_withTheSameArguments_changesNothing() throws IOException {
+        assertThat(init(root, FIRST_RUN).out()).singleElement().asString().startsWith("Nothing to write");
+        assertThat(changed()).isEmpty();
+    }
+
+    @Test
+    void secondRun_afterEdits_keepsThemAndRefreshesTheTokens() throws IOException {
+        edit("a/carabiner.yaml", "auth:", "zone: east\nauth:");
+        edit("a/carabiner.service", "-Xmx1g", "-Xmx2g");
+        var unused =
+                CommandRun.of(Map.of(), "token", "billing", "--scope", "lock:write", "--file", root + "/tokens.yaml");
+        before = contents();
+
+        assertThat(init(root, "").out()).anyMatch(line -> line.startsWith("Copy each changed file"));
+
+        assertThat(changed()).containsExactly("a/tokens.yaml", "b/tokens.yaml", "c/tokens.yaml");
+        assertThat(root.resolve("c/tokens.yaml")).content().contains("billing", "admin");
+    }
+
+    @Test
+    void secondRun_withoutAdminVariables_addsAToken() throws IOException {
+        Files.delete(root.resolve("admin.env"));
+
+        assertThat(init(root, "").status()).isZero();
+
+        assertThat(changed())
+                .containsExactly("a/tokens.yaml", "admin.env", "b/tokens.yaml", "c/tokens.yaml", "tokens.yaml");
+        assertThat(root.resolve("a/tokens.yaml")).content().startsWith(before.get("tokens.yaml"));
+    }
+
+    @Test
+    void newHost_getsTheFirstRunsFlagsAndJoin_andChangesNoOtherHost() throws Exception {
+        assertThat(init(root, "d=10.0.0.4").status()).isZero();
+
+        assertThat(changed()).containsExactlyElementsOf(filesOf("d"));
+        assertThat(settings("d").cluster().join())
+                .isEqualTo(settings("a").cluster().join());
+        assertThat(settings("d").dataDir()).hasValue(Path.of("/srv/d"));
+        assertThat(names("d")).containsExactly("d", "10.0.0.4", "*.locks.example.org");
+    }
+
+    @Test
+    void newHost_thatRunsFromItsFolder_isNotCopied() throws Exception {
+        CommandRun run = init(root, "4=127.0.0.4 --install-dir " + root + "/{name}");
+
+        assertThat(run.out()).contains("     carabiner node --config " + root + "/4/carabiner.yaml");
+        assertThat(settings("4").cluster().tls().orElseThrow().read().isSameAs(member("4")))
+                .isTrue();
+    }
+
+    @Test
+    void renew_replacesOnlyCertificates_forTheNamesInTheSettings_withinTheLifeOfTheCa() throws Exception {
+        List<String> namesOfC = names("c");
+        edit("a/carabiner.yaml", "*.locks.example.org", "new.example.org");
+        before = contents();
+
+        assertThat(init(root, "--renew --days 3650").status()).isZero();
+
+        assertThat(changed()).containsExactly("a/member.pem", "b/member.pem", "c/member.pem");
+        assertThat(names("a")).containsExactly("a", "10.0.0.1", "new.example.org");
+        assertThat(names("c")).isEqualTo(namesOfC);
+        Instant end = certificate("ca.pem").getNotAfter().toInstant();
+        assertThat(member("c").ends()).isBetween(end.minus(Duration.ofDays(2)), end);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            new  | a=10.0.0.1 b=10.0.0.2              | HOST: 2 given (expected: 3 to 100
+            new  | --renew                            | HOST: 0 given
+            new  | a=h b=i c=10.0.0.256               | HOST: 10.0.0.256 (expected:
+            new  | a=h b=i ../c=j                     | NAME: ../c (expected:
+            new  | a=h b=i A=j                        | HOST: A=j (expected: another name and another address than a=h
+            new  | a=fd00::1 b=i c=fd00:0::1          | than a=fd00::1
+            new  | a=h b=i ca.pem=j                   | NAME: ca.pem (expected:
+            new  | h i j --days 0                     | --days: 0 (expected: 1 to 3650)
+            new  | h i j --http-name x:443            | --http-name: x:443 (expected:
+            new  | h i j --data-dir /srv/{nmae}       | --data-dir: /srv/{nmae} (expected:
+            new  | h i j --install-dir /$HOME         | --install-dir: /$HOME (expected:
+            my x | h i j                              | --cluster: my x (expected:
+            .    | h i j                              | (expected: a new or empty folder
+            shop/ca.pem | h i j                       | (expected: a new or empty folder
+            shop | a=10.0.0.9                         | than a=10.0.0.1
+            shop | d=10.0.0.4 --cluster other         | --cluster: other (expected: shop
+            shop | --renew --http-name lb             | (expected: a new host too
+            """)
+    void mistake_isRefusedBeforeAnythingIsWritten(String folder, String arguments, String complaint)
+            throws IOException {
+        assertRefused(temporary.resolve(folder), arguments, complaint);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ca-key.pem       |          | ca-key.pem: missing (expected:
+            ca-key.pem       | garbage  | ca-key.pem (expected: PEM
+            tokens.yaml      |          | tokens.yaml: missing (expected:
+            tokens.yaml      | tokens:x | tokens.yaml: line 1
+            init.json        | {}       | init.json (expected:
+            b/carabiner.yaml | nme: b   | nme: b (expected: a known key
+            d/notes.txt      | mine     | NAME: d (expected: a name that nothing else has
+            """)
+    void damagedFolder_isRefusedBeforeAnythingIsWritten(String file, @Nullable String content, String complaint)
+            throws IOException {
+        if (content == null) {
+            Files.delete(root.resolve(file));
+        } else {
+            Files.createDirectories(root.resolve(file).getParent());
+            Files.writeString(root.resolve(file), content);
+        }
+
+        assertRefused(root, "d=10.0.0.4", complaint);
+    }
+
+    @Test
+    void keyOfAnotherCa_isRefused() throws IOException {
+        TestAuthority.named("other").into(root, "ca.pem");
+
+        assertRefused(root, "--renew", "ca-key.pem: another CA");
+    }
+
+    private void assertRefused(Path folder, String arguments, String complaint) throws IOException {
+        List<Path> paths = walk(temporary);
+        before = contents();
+
+        CommandRun run = init(folder, arguments);
+
+        assertThat(run.err()).singleElement().asString().contains(complaint);
+        assertThat(run.status()).isEqualTo(64);
+        assertThat(walk(temporary)).isEqualTo(paths);
+        assertThat(changed()).isEmpty();
+    }
+
+    private static CommandRun init(Path folder, String arguments) {
+        Stream<String> words = Stream.of(arguments.split(" ")).filter(word -> !word.isEmpty());
+        return CommandRun.of(
+                Map.of(),
+                Stream.concat(Stream.of("init", folder.toString()), words).toArray(String[]::new));
+    }
+
+    private static List<String> filesOf(String name) {
+        return Stream.of("ca.pem", "carabiner.service", "carabiner.yaml", "member.pem", "tokens.yaml")
+                .map(file -> name + "/" + file)
+                .toList();
+    }
+
+    private CarabinerOptions settings(String name) {
+        return CarabinerOptions.load(Map.of(), Map.of("config", root + "/" + name + "/carabiner.yaml"));
+    }
+
+    /** Returns the identity of a member, after the checks that its peers make. */
+    private TlsIdentity member(String name) {
+        PemFile own = new PemFile("own", root.resolve(name + "/member.pem"));
+        TlsIdentity identity =
+                new TlsFiles(own, own, Optional.of(new PemFile("ca", root.resolve(name + "/ca.pem")))).read();
+        identity.requirePeer();
+        assertThat(PeerCertificates.acceptedBy(identity)
+                        .admitting(settings(name).cluster().tlsNames())
+                        .refusalOfOwn(name, identity))
+                .isEmpty();
+        return identity;
+    }
+
+    private List<String> names(String name) throws Exception {
+        TlsIdentity unused = member(name);
+        return certificate(name + "/member.pem").getSubjectAlternativeNames().stream()
+                .map(entry -> (String) entry.get(1))
+                .toList();
+    }
+
+    private X509Certificate certificate(String file) throws Exception {
+        try (InputStream in = Files.newInputStream(root.resolve(file))) {
+            return (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(in);
+        }
+    }
+
+    private void edit(String file, String old, String text) throws IOException {
+        Files.writeString(
+                root.resolve(file), Files.readString(root.resolve(file)).replace(old, text));
+    }
+
+    private List<String> changed() throws IOException {
+        return contents().entrySet().stream()
+                .filter(file -> !file.getValue().equals(before.get(file.getKey())))
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private Map<String, String> contents() throws IOException {
+        Map<String, String> contents = new TreeMap<>();
+        for (Path path : walk(root)) {
+            if (Files.isRegularFile(path)) {
+                contents.put(root.relativize(path).toString(), Files.readString(path));
+            }
+        }
+        return contents;
+    }
+
+    private static List<Path> walk(Path folder) throws IOException {
+        try (Stream<Path> paths = Files.walk(folder)) {
+            return paths.sorted().toList();
+        }
+    }
+}
