@@ -26,8 +26,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @ExtendWith(SharedMembers.class)
 final class ShellBlocksIT {
-    /** Commands that build the project, or that a reader runs in terminals of their own. */
-    private static final Pattern ELSEWHERE = Pattern.compile("\\b(?:mvn|docker) |node --raft 3|@jvm\\.flags");
+    /** Commands that build the project, that a reader runs in other terminals, or that need other hosts. */
+    private static final Pattern ELSEWHERE = Pattern.compile(
+            "\\b(?:mvn|docker) |node --raft 3|@jvm\\.flags|/(?:etc|opt)/carabiner|init shop|admin\\.env");
 
     @TempDir
     private Path directory;
