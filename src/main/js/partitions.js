@@ -5,7 +5,7 @@ import { HandlerCalls } from './calls.js';
 import { isPassing, releaseBriefly } from './lease.js';
 import { Probation } from './probation.js';
 import { PartitionRun } from './run.js';
-import { Share } from './share.js';
+import { Share, YIELD_DELAY } from './share.js';
 import { TroubleLog } from './trouble.js';
 import { VACANCY_LIMIT, VacancyAlarm } from './vacancy.js';
 
@@ -197,22 +197,17 @@ export class Partitions {
       return this.#backoff.next();
     }
     const now = this.#context.clock.now();
-    if (this.#admitted !== place && free.length > 0 && this.#participants[0].token !== place.token) {
-      this.#probation.beginToYield(now);
-    }
     this.#admitted = place;
     this.#isRefused = false;
     this.#settleReady();
-    if (this.#probation.yields(now)) {
-      return this.#backoff.next();
-    }
+    this.#share.isNew = this.#probation.isNew(place.token, now);
     const chosen = this.#share.choose(free, this.#kept().length, this.#runsAny(), now);
     this.#keepAtMost(this.#share.limit);
     const refusal = chosen.length > 0 ? await this.#take(chosen, place) : undefined;
     const vacant = this.#share.freeFor(VACANCY_LIMIT, this.#context.clock.now()).filter(each => !this.#runs.has(each));
     this.#alarm.check(vacant.map(each => this.#lockOf(each)), refusal);
     this.#nextListAt = free.length === 0 ? this.#context.clock.now() + this.#stretched(ROUND_INTERVAL) : 0;
-    return this.#backoff.next();
+    return this.#share.yields(now) && !this.#hasQuota() ? YIELD_DELAY : this.#backoff.next();
   }
 
   /**
@@ -340,17 +335,18 @@ export class Partitions {
     const run = new PartitionRun({ alarms, clock, calls: this.#calls }, this.#handler, partition, lease);
     const ended = Promise.resolve().then(() => run.run()).then(async outcome => {
       run.giveUp();
-      if (outcome === 'not stopped') {
-        lease.lose('its work did not stop');
-        this.#context.hasAbandonedWork = true;
-      } else {
-        await releaseBriefly(this.#context, lease);
-      }
+      // Before the release, so that no round fills the room before the rest has begun.
       if (outcome !== 'stopped') {
         this.#share.failed(partition, clock.now());
       }
       if (outcome === 'not started' && !this.#runsAny()) {
         this.#share.rest(clock.now());
+      }
+      if (outcome === 'not stopped') {
+        lease.lose('its work did not stop');
+        this.#context.hasAbandonedWork = true;
+      } else {
+        await releaseBriefly(this.#context, lease);
       }
       works.delete(lease);
       this.#runs.delete(partition);

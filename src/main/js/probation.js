@@ -7,8 +7,6 @@
 const SHORTEST_PROBATION = 30_000;
 /** Short lives are remembered for so many times the length of the probation. */
 const MEMORY_FACTOR = 4;
-/** How long a newcomer lets the older participants go first. It may be the next to crash. */
-const YIELD_DELAY = 200;
 
 export class Probation {
   #length;
@@ -16,7 +14,6 @@ export class Probation {
   #since = new Map();
   #shortLived = { token: 0, at: -Infinity };
   #isActive = false;
-  #yieldsUntil = -Infinity;
 
   /** @param {number} ttl of the places */
   constructor(ttl) {
@@ -40,28 +37,8 @@ export class Probation {
         this.#isActive ||= isInARow && this.#remembers(now);
         this.#shortLived = { token, at: now };
       }
-      if (tokens[0] < Math.min(token, own) && this.#isNew(own, now)) {
-        this.beginToYield(now);
-      }
     }
-    return tokens.filter(token => !this.#isActive || token <= own || !this.#isNew(token, now));
-  }
-
-  /**
-   * Lets the older participants go first for a moment, because another one may just have gone.
-   *
-   * @param {number} now
-   */
-  beginToYield(now) {
-    this.#yieldsUntil = now + YIELD_DELAY;
-  }
-
-  /**
-   * @param {number} now
-   * @returns {boolean}
-   */
-  yields(now) {
-    return now < this.#yieldsUntil;
+    return tokens.filter(token => !this.#isActive || token <= own || !this.isNew(token, now));
   }
 
   /**
@@ -75,9 +52,9 @@ export class Probation {
   /**
    * @param {number} token
    * @param {number} now
-   * @returns {boolean}
+   * @returns {boolean} whether that participant has yet to show that it stays
    */
-  #isNew(token, now) {
+  isNew(token, now) {
     return now - (this.#since.get(token) ?? now) < this.#length;
   }
 }

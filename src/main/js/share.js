@@ -9,10 +9,14 @@ const FIRST_OFFER_DELAY = 30_000;
 const LAST_OFFER_DELAY = 600_000;
 /** How long one whose starts fail takes only what the others leave: as long as the pauses between their offers. */
 const LAST_REST = 300_000;
+/** How long a newcomer leaves a free partition to the older participants. It may be the next to crash. */
+export const YIELD_DELAY = 200;
 /** How many partitions are asked for at once. */
 const TAKE_LIMIT = 128;
 
 export class Share {
+  /** Whether this participant has yet to show that it stays. */
+  isNew = false;
   #count;
   #rank = 0;
   #participants = 1;
@@ -83,6 +87,22 @@ export class Share {
   }
 
   /**
+   * @param {number} now
+   * @returns {boolean} whether the last choice left a partition to the older participants, for a moment only
+   */
+  yields(now) {
+    return [...this.#freeSince.values()].some(since => this.#yieldsAfter(now - since));
+  }
+
+  /**
+   * @param {number} timeFree of a partition
+   * @returns {boolean}
+   */
+  #yieldsAfter(timeFree) {
+    return this.isNew && this.#rank > 0 && timeFree < YIELD_DELAY;
+  }
+
+  /**
    * Chooses among the free partitions, and adapts the limit.
    *
    * @param {number[]} free
@@ -110,7 +130,7 @@ export class Share {
       now - (this.#failedAt.get(partition) ?? -Infinity) < RESTART_DELAY ||
       (now < this.#restsUntil && timeFree(partition) < RESTART_DELAY);
     const candidates = [...free.slice(first), ...free.slice(0, first)].filter(partition =>
-      this.#participants === 1 || !isLeftToOthers(partition));
+      this.#participants === 1 || !(isLeftToOthers(partition) || this.#yieldsAfter(timeFree(partition))));
     if (running < this.quota) {
       return candidates.slice(0, Math.min(this.quota - running, TAKE_LIMIT));
     }

@@ -90,8 +90,8 @@ final class SpreadMutants {
             Mutant.of(
                     "a newcomer races the older participants",
                     "A process in a crash loop does not pass partitions on to itself.",
-                    Mutant.failing("ProbationTest#newcomer_whenAnotherHasGone_yieldsOnlyIfAnOlderOneStays"),
-                    edit("Probation", "return nowNanos - yieldEndNanos < 0;", "return false;")),
+                    Mutant.failing("PartitionShareTest#newcomer_leavesEachFreePartitionToTheOlderOnesForAMoment"),
+                    edit("PartitionShare", "return isNew && rank > 0 &&", "return false &&")),
             Mutant.of(
                     "a message that was overtaken is sent again",
                     "The messages of a sender and key keep their order.",

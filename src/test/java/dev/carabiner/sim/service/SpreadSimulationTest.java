@@ -44,6 +44,13 @@ class SpreadSimulationTest {
                 .forEach(seed -> assertThat(failureOf(seed)).isEmpty());
     }
 
+    /** In these, a failing or crashing participant wins a race for the last partition, unless the rules prevent it. */
+    @Test
+    void seeds_withARaceForTheLastPartition_areClean() {
+        LongStream.of(5_515, 9_677, 10_893)
+                .forEach(seed -> assertThat(failureOf(seed)).isEmpty());
+    }
+
     @Test
     void seed_repeatsItsRun() {
         LongStream.range(0, 16).forEach(seed -> assertThat(runSeed(seed)).isEqualTo(runSeed(seed)));

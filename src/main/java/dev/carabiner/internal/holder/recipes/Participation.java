@@ -221,22 +221,21 @@ final class Participation {
             }
             List<Integer> free = freePartitions(names);
             long now = context.nanoTime();
-            if (!admitted && !free.isEmpty() && rank().getAsInt() > 0) {
-                probation.beginToYield(now);
-            }
+
             admitted = true;
             warned = false;
             ready.tryComplete();
             adaptShare(); // A probation may have ended.
 
-            if (probation.yields(now)) {
-                return Future.succeededFuture(backoff.next());
-            }
+            share.setNew(probation.isNew(own.token(), now));
             List<Integer> chosen = share.choose(free, runs.retained(), runs.runsAny(), now);
             runs.retainAtMost(share.limit());
             alarm.check(share.freeFor(VacancyAlarm.VACANCY_LIMIT, now), now);
             if (!chosen.isEmpty()) {
                 return take(chosen, own);
+            }
+            if (share.yields(now) && runs.retained() < share.quota()) {
+                return Future.succeededFuture(PartitionShare.YIELD_DELAY);
             }
             boolean idle = free.isEmpty() && runs.retained() >= share.quota();
             return Future.succeededFuture(idle ? PollPace.stretched(POLL_INTERVAL, group.size()) : backoff.next());
@@ -289,17 +288,21 @@ final class Participation {
 
     private void run(int partition, LinkedLease lease) {
         lease.lostHere().onComplete(lost -> wake());
-        runs.run(partition, lease).onSuccess(outcome -> {
-            if (outcome != LeasedRun.Outcome.STOPPED) {
-                share.failed(partition, context.nanoTime());
-            }
-            if (outcome == LeasedRun.Outcome.NOT_STARTED && !runs.runsAny()) {
-                share.rest(context.nanoTime());
-            }
+        runs.run(partition, lease, outcome -> ended(partition, outcome)).onSuccess(settled -> {
             if (end.isPresent() || runs.retained() < share.limit()) {
                 wake();
             }
         });
+    }
+
+    /** Runs before the release, so that no round fills the room before the rest has begun. */
+    private void ended(int partition, LeasedRun.Outcome outcome) {
+        if (outcome != LeasedRun.Outcome.STOPPED) {
+            share.failed(partition, context.nanoTime());
+        }
+        if (outcome == LeasedRun.Outcome.NOT_STARTED && !runs.runsAny()) {
+            share.rest(context.nanoTime());
+        }
     }
 
     private void failed(LockException why) {

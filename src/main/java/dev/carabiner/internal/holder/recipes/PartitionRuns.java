@@ -79,14 +79,19 @@ final class PartitionRuns {
         return runs.values().stream().allMatch(run -> run.lease().lostHere().isComplete());
     }
 
-    /** Runs a partition until it is given up or lost. Completes once its lease is settled. */
-    Future<LeasedRun.Outcome> run(int partition, LinkedLease lease) {
+    /**
+     * Runs a partition until it is given up or lost. Completes once its lease is settled.
+     *
+     * @param ended gets the outcome before the lease is released
+     */
+    Future<LeasedRun.Outcome> run(int partition, LinkedLease lease, Consumer<LeasedRun.Outcome> ended) {
         LeasedRun work = new LeasedRun(ports, partition, lease, () -> retained.containsKey(partition));
         runs.put(partition, new Run(work, lease));
         retained.put(partition, work);
         // The handler may release the lease, and that counts as a loss.
-        lease.ended().onComplete(ended -> retained.remove(partition, work));
+        lease.ended().onComplete(over -> retained.remove(partition, work));
         return work.begin(lease.ended()).compose(outcome -> {
+            ended.accept(outcome);
             if (outcome == LeasedRun.Outcome.NOT_STOPPED) {
                 lease.abandon();
             } else if (!lease.lostHere().isComplete()) {

@@ -25,6 +25,9 @@ final class PartitionShare {
     static final Duration ADOPTION_DELAY = Duration.ofSeconds(5);
     /** How long a failed partition is left to other participants, so that they can adopt it. */
     static final Duration RETRY_DELAY = Duration.ofSeconds(15);
+    /** How long a newcomer leaves a free partition to the older participants. It may be the next to crash. */
+    static final Duration YIELD_DELAY = Duration.ofMillis(200);
+
     /** The maximum number of partitions that a participant requests at once. */
     private static final int BATCH_LIMIT = 128;
 
@@ -40,6 +43,7 @@ final class PartitionShare {
     private long restEndNanos;
     private int rank;
     private int participants = 1;
+    private boolean isNew;
     private int adopted;
     private long offerNanos;
 
@@ -54,6 +58,16 @@ final class PartitionShare {
         adopted = 0;
         offerBackoff.reset();
         freeSinceNanos.clear();
+    }
+
+    /** Records whether this participant has yet to show that it stays. */
+    void setNew(boolean isNew) {
+        this.isNew = isNew;
+    }
+
+    /** Whether the last choice left a partition to the older participants, for a moment only. */
+    boolean yields(long nowNanos) {
+        return freeSinceNanos.keySet().stream().anyMatch(partition -> yields(partition, nowNanos));
     }
 
     int quota() {
@@ -106,7 +120,7 @@ final class PartitionShare {
         // Each participant starts at a different offset, so that few request the same partition.
         List<Integer> candidates = new ArrayList<>(free);
         Collections.rotate(candidates, -rank * free.size() / participants);
-        candidates.removeIf(failedNanos::containsKey);
+        candidates.removeIf(partition -> failedNanos.containsKey(partition) || yields(partition, nowNanos));
         if (participants > 1 && isResting(nowNanos)) {
             candidates.removeIf(partition -> !isFreeFor(partition, RETRY_DELAY, nowNanos));
         }
@@ -125,6 +139,10 @@ final class PartitionShare {
         }
         adopted += chosen.size();
         return chosen;
+    }
+
+    private boolean yields(int partition, long nowNanos) {
+        return isNew && rank > 0 && !isFreeFor(partition, YIELD_DELAY, nowNanos);
     }
 
     private boolean isResting(long nowNanos) {

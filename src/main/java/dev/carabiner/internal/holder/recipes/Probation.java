@@ -22,9 +22,6 @@ final class Probation {
     /** Short lives are remembered for so many times the length of the probation. */
     private static final int MEMORY_FACTOR = 4;
 
-    /** How long a newcomer lets the older participants go first. It may be the next to crash. */
-    private static final Duration YIELD_DELAY = Duration.ofMillis(200);
-
     private final long lengthNanos;
 
     /** When each participant was first seen, by token. */
@@ -33,13 +30,11 @@ final class Probation {
     private long shortLivedToken;
     private long shortLivedNanos;
     private boolean active;
-    private long yieldEndNanos;
 
     /** @param ttl that of the places */
     Probation(Duration ttl, long nowNanos) {
         this.lengthNanos = Math.max(MIN_LENGTH.toNanos(), 3 * ttl.toNanos());
         this.shortLivedNanos = nowNanos - MEMORY_FACTOR * lengthNanos;
-        this.yieldEndNanos = nowNanos;
     }
 
     /**
@@ -58,22 +53,10 @@ final class Probation {
             if (token > ownToken && nowNanos - since < lengthNanos) {
                 livedShortly(token, nowNanos);
             }
-            if (sinceNanos.firstKey() < Math.min(token, ownToken) && isNew(ownToken, nowNanos)) {
-                beginToYield(nowNanos);
-            }
         });
         return all.stream()
                 .filter(one -> !active || one.token() <= ownToken || !isNew(one.token(), nowNanos))
                 .toList();
-    }
-
-    /** Lets the older participants go first for a moment, because another one may just have gone. */
-    void beginToYield(long nowNanos) {
-        yieldEndNanos = nowNanos + YIELD_DELAY.toNanos();
-    }
-
-    boolean yields(long nowNanos) {
-        return nowNanos - yieldEndNanos < 0;
     }
 
     private void livedShortly(long token, long nowNanos) {
@@ -88,7 +71,8 @@ final class Probation {
         return nowNanos - shortLivedNanos < MEMORY_FACTOR * lengthNanos;
     }
 
-    private boolean isNew(long token, long nowNanos) {
+    /** Whether a participant has yet to show that it stays. */
+    boolean isNew(long token, long nowNanos) {
         return nowNanos - sinceNanos.getOrDefault(token, nowNanos) < lengthNanos;
     }
 }

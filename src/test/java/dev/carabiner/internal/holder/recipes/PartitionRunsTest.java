@@ -38,7 +38,7 @@ final class PartitionRunsTest {
                 new LinkedLocks(holder, new JsonLink(this::grant), "me").acquire("work/0", LockOptions.defaults());
         holder.passMillis(10);
         PartitionRuns runs = new PartitionRuns(holder, new HandlerCalls(holder, this), UNSTOPPABLE);
-        Future<LeasedRun.Outcome> outcome = runs.run(0, (LinkedLease) lease.result());
+        Future<LeasedRun.Outcome> outcome = runs.run(0, (LinkedLease) lease.result(), ended -> {});
         holder.passMillis(10);
 
         runs.retainAtMost(0);

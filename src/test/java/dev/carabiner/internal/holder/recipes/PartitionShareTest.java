@@ -29,6 +29,21 @@ final class PartitionShareTest {
         assertThat(limitAt(share, 100)).isEqualTo(2);
     }
 
+    @Test
+    void newcomer_leavesEachFreePartitionToTheOlderOnesForAMoment() {
+        PartitionShare share = share(4, 1, 2);
+        PartitionShare oldest = share(4, 0, 2);
+        share.setNew(true);
+        oldest.setNew(true);
+
+        assertThat(oldest.choose(List.of(0), 0, false, 0)).containsExactly(0);
+        assertThat(share.choose(List.of(0), 0, false, 0)).isEmpty();
+        assertThat(share.choose(List.of(0, 1), 0, false, SECOND)).containsExactly(0);
+        assertThat(share.yields(SECOND)).isTrue();
+        share.setNew(false);
+        assertThat(share.choose(List.of(2), 1, true, 2 * SECOND)).containsExactly(2);
+    }
+
     private static int limitAt(PartitionShare share, int seconds) {
         assertThat(share.choose(List.of(), 3, true, seconds * SECOND)).isEmpty();
         return share.limit();

@@ -39,15 +39,4 @@ final class ProbationTest {
 
         assertThat(counted(1, 2, 4, 6)).hasSize(3);
     }
-
-    @Test
-    void newcomer_whenAnotherHasGone_yieldsOnlyIfAnOlderOneStays() {
-        assertThat(counted(0, 0, 1, 2, 3)).hasSize(4);
-        assertThat(counted(1, 1, 2, 3)).hasSize(3);
-        assertThat(probation.yields(SECOND)).isFalse();
-
-        assertThat(counted(2, 1, 2)).hasSize(2);
-        assertThat(probation.yields(2 * SECOND)).isTrue();
-        assertThat(probation.yields(3 * SECOND)).isFalse();
-    }
 }
