@@ -40,7 +40,7 @@ class SpreadSimulationTest {
     /** Ends at the first violation, which suits the mutants. */
     @Test
     void seeds_thatCatchTheMutants_areClean() {
-        LongStream.of(1, 2, 3, 4, 6, 7, 9, 11, 13)
+        LongStream.of(1, 2, 3, 7, 8, 9, 11, 13, 26)
                 .forEach(seed -> assertThat(failureOf(seed)).isEmpty());
     }
 
