@@ -48,6 +48,12 @@ final class Rooms {
     private int waitingSteps;
     private boolean gaveSinceSweep;
 
+    /**
+     * How many rooms of the reserve are lent without waiting for a sweep, because the queue has stood
+     * still. At most half, so that the other half is left for the next standstill.
+     */
+    private int openReserve;
+
     /** What an instance occupies. */
     enum Room {
         NONE,
@@ -124,6 +130,9 @@ final class Rooms {
         makeRoom();
         if (!gaveSinceSweep && waitingSteps > 0 && !called.isEmpty() && loansByShare[RESERVE] < RESERVE_SIZE) {
             lend(called.lastKey(), RESERVE);
+            openReserve = Math.min(loansByShare[RESERVE], RESERVE_SIZE / 2);
+        } else if (queue.isEmpty()) {
+            openReserve = 0;
         }
         gaveSinceSweep = false;
     }
@@ -142,6 +151,9 @@ final class Rooms {
             while (called.containsKey(depth) && mayLend(depth)) {
                 lend(depth, depth);
             }
+        }
+        while (loansByShare[RESERVE] < openReserve && !called.isEmpty() && loans.size() < waitingSteps) {
+            lend(called.lastKey(), RESERVE);
         }
     }
 

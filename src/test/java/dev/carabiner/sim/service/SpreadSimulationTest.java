@@ -51,6 +51,12 @@ class SpreadSimulationTest {
                 .forEach(seed -> assertThat(failureOf(seed)).isEmpty());
     }
 
+    /** Here the calls of a backlog of messages all need the reserve of rooms, and must not each wait for a sweep. */
+    @Test
+    void seed_withABacklogAtMaxInstances_isClean() {
+        assertThat(failureOf(15_436)).isEmpty();
+    }
+
     @Test
     void seed_repeatsItsRun() {
         LongStream.range(0, 16).forEach(seed -> assertThat(runSeed(seed)).isEqualTo(runSeed(seed)));
