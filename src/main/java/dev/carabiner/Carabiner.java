@@ -100,7 +100,7 @@ public final class Carabiner {
      * a library of a member, or has an unsupported version of Hazelcast or Netty.
      */
     public static Future<Carabiner> open(VertxOptions vertxOptions, CarabinerOptions options) {
-        Optional<String> missing = LibraryVersions.tooOld().or(() -> MemberLibraries.missing(options));
+        Optional<String> missing = LibraryVersions.unusable().or(() -> MemberLibraries.missing(options));
         if (missing.isPresent()) {
             return Future.failedFuture(new IllegalStateException(missing.get()));
         }

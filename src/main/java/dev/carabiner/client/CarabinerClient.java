@@ -103,9 +103,9 @@ public final class CarabinerClient {
     }
 
     private static Future<CarabinerClient> connect(Vertx vertx, ClientOptions options, Credentials credentials) {
-        Optional<String> tooOld = LibraryVersions.tooOld();
-        if (tooOld.isPresent()) {
-            return Future.failedFuture(new IllegalStateException(tooOld.get()));
+        Optional<String> unusable = LibraryVersions.unusable();
+        if (unusable.isPresent()) {
+            return Future.failedFuture(new IllegalStateException(unusable.get()));
         }
         warnOfOpenCredential(options);
         Context owner = vertx.getOrCreateContext();

@@ -13,8 +13,9 @@ import dev.carabiner.internal.hazelcast.HazelcastCluster;
  *
  * <p>One instance joins once, and serves one Vert.x.
  *
- * <p>Needs {@code vertx-hazelcast} 5.1.6 or 5.2.3 with Hazelcast 5.7.0. With any other version,
- * the constructor or joining fails with an {@link IllegalStateException} that names the version found.
+ * <p>Needs Vert.x 5.1 or 5.2, and {@code vertx-hazelcast} 5.1.6 or 5.2.3 with Hazelcast 5.7.0. With
+ * any other version, the constructor or joining fails with an {@link IllegalStateException} that
+ * names the version found.
  *
  * <p>Unless the application configures Hazelcast, shared maps hold the application's own classes,
  * the value classes of the JDK, and the classes that {@code cluster.serializable} names. A put of
@@ -30,8 +31,9 @@ public final class CarabinerClusterManager extends HazelcastCluster {
      * {@code vertx.hazelcast.config}), this cluster manager uses it too. Settings from the
      * environment override it, and the settings that the lock service needs are added.
      *
-     * <p>This constructor has no side effects and does not throw, so a service loader may call it.
-     * The settings are read when Vert.x joins, and joining fails if they cannot be used.
+     * <p>This constructor has no side effects and throws only beside unusable libraries, so a
+     * service loader may call it. The settings are read when Vert.x joins, and joining fails if
+     * they cannot be used.
      */
     public CarabinerClusterManager() {}
 

@@ -15,6 +15,7 @@ import dev.carabiner.internal.consensus.host.SharedCounter;
 import dev.carabiner.internal.mesh.Endpoint;
 import dev.carabiner.internal.ports.StopReason;
 import dev.carabiner.internal.vertx.Contexts;
+import dev.carabiner.internal.vertx.LibraryVersions;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -40,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * Implements {@code CarabinerClusterManager}. Applications can call every public method of this
  * class. The services of a member use {@link ClusterMember} instead.
  */
+@SuppressWarnings("UnnecessaryMethodReference") // See the initializer.
 public abstract class HazelcastCluster extends HazelcastClusterManager {
     private static final System.Logger LOG = System.getLogger(HazelcastCluster.class.getName());
 
@@ -49,6 +51,12 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
     private static final int REJOIN_LIMIT = 3;
     /** Lets the other members notice the end of the last attempt, or they would disturb the next one too. */
     private static final long REJOIN_DELAY_SECONDS = 2;
+
+    // This class must load with Vert.x 4 to get this far. That has no Completable, so a Promise is
+    // never passed as one here, but only its method.
+    {
+        LibraryVersions.require();
+    }
 
     private final String memberId = UUID.randomUUID().toString();
     private final OwnClasses ownClasses = OwnClasses.ofCaller();
@@ -166,7 +174,7 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
 
     private Future<Void> tellNodeInfo(NodeInfo info) {
         Promise<Void> published = Contexts.promise(vertx());
-        super.setNodeInfo(info, published);
+        super.setNodeInfo(info, published::complete);
         return published.future();
     }
 
@@ -271,7 +279,7 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
 
     private Future<Void> tryHazelcast() {
         Promise<Void> joined = Contexts.promise(vertx());
-        super.join(joined);
+        super.join(joined::complete);
         return joined.future();
     }
 
@@ -400,7 +408,7 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
 
     private Future<Void> leaveHazelcast() {
         Promise<Void> left = Contexts.promise(vertx());
-        super.leave(left);
+        super.leave(left::complete);
         return left.future();
     }
 
@@ -440,7 +448,7 @@ public abstract class HazelcastCluster extends HazelcastClusterManager {
     public <K, V> void getAsyncMap(String name, Completable<AsyncMap<K, V>> promise) {
         if (!name.equals(RegisterMap.NAME)) {
             Promise<AsyncMap<K, V>> plain = Promise.promise();
-            super.getAsyncMap(name, plain);
+            super.<K, V>getAsyncMap(name, plain::complete);
             plain.future()
                     .map(map -> CheckedMap.of(vertx(), getHazelcastInstance(), map))
                     .onComplete(promise);

@@ -4,14 +4,16 @@ import io.netty.channel.IoHandler;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.util.Version;
 import io.vertx.core.Vertx;
+import io.vertx.core.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
 /**
- * Tells whether the application's Vert.x or Netty is too old. Spring Boot forces its Netty on
- * applications, and Vert.x then fails with the name of a class or field that says nothing to its user.
+ * Tells whether the application's Vert.x or Netty is too old, or its Jackson is missing. Frameworks
+ * force their versions on applications, and Vert.x then fails with the name of a class or field that
+ * says nothing to its user.
  */
 public final class LibraryVersions {
     /** Empty in a shaded jar that has dropped the file. */
@@ -19,21 +21,26 @@ public final class LibraryVersions {
 
     private LibraryVersions() {}
 
-    /** Returns one line that names the library and the cure; empty if both will do. */
-    public static Optional<String> tooOld() {
-        return vertxTooOld().or(LibraryVersions::nettyTooOld);
+    /** Returns one line that names the library and the cure; empty if all will do. */
+    public static Optional<String> unusable() {
+        return Relocation.conflict()
+                .or(LibraryVersions::vertxTooOld)
+                .or(LibraryVersions::nettyTooOld)
+                .or(LibraryVersions::jsonMissing);
     }
 
     /** The same for Vert.x alone. */
     public static Optional<String> vertxTooOld() {
         return VERTX.matches("([0-4]|5\\.0)\\..*")
-                ? Optional.of("Vert.x: " + VERTX + " (expected: 5.1 or 5.2)")
+                ? Optional.of(
+                        "Vert.x: " + VERTX
+                                + " (expected: 5.1 or 5.2; beside an older one, use a client of dev.carabiner:carabiner-client)")
                 : Optional.empty();
     }
 
-    /** Throws an {@link IllegalStateException} with the line of {@link #tooOld}, if there is one. */
+    /** Throws an {@link IllegalStateException} with the line of {@link #unusable}, if there is one. */
     public static void require() {
-        tooOld().ifPresent(line -> {
+        unusable().ifPresent(line -> {
             throw new IllegalStateException(line);
         });
     }
@@ -50,6 +57,17 @@ public final class LibraryVersions {
             return netty("4.2 or later; with Spring Boot 3");
         } catch (NoSuchFieldException missing) {
             return netty("4.2.16 or later for Vert.x " + VERTX + "; with Spring Boot");
+        }
+    }
+
+    /** Asks Vert.x, for it can use other libraries than Jackson 2. */
+    private static Optional<String> jsonMissing() {
+        try {
+            Object unused = Json.CODEC;
+            return Optional.empty();
+        } catch (NoClassDefFoundError missing) {
+            return Optional.of("class path: without com.fasterxml.jackson.core:jackson-core"
+                    + " (expected: its version 2, declared alongside dev.carabiner:carabiner)");
         }
     }
 

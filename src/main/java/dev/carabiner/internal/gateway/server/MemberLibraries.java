@@ -25,6 +25,7 @@ public final class MemberLibraries {
             new Library("io.vertx:vertx-hazelcast", "io.vertx.spi.cluster.hazelcast.HazelcastClusterManager"),
             new Library("io.vertx:vertx-web", "io.vertx.ext.web.Router"),
             new Library("io.vertx:vertx-json-schema", "io.vertx.json.schema.SchemaRepository"),
+            new Library("com.fasterxml.jackson.core:jackson-core", "com.fasterxml.jackson.core.JsonFactory"),
             new Library("org.snakeyaml:snakeyaml-engine", "org.snakeyaml.engine.v2.api.Load"),
             new Library(
                     "io.micrometer:micrometer-registry-prometheus",
