@@ -165,6 +165,19 @@ class MemberTlsIT {
     }
 
     @Test
+    void blockingClient_withPemFiles_takesALock(@TempDir Path files) throws Exception {
+        CLIENTS.leaf("billing").into(files, "billing");
+        ClientOptions options = ClientOptions.of(members().member(0).http())
+                .trusting(MEMBERS.into(files, "ca.pem"))
+                .withCertificate(files.resolve("billing.pem"), files.resolve("billing.key"));
+
+        try (BlockingClient client = BlockingClient.connect(options);
+                BlockingLease lease = client.locks().acquire("tls/files", WAITING)) {
+            assertThat(lease.token()).isPositive();
+        }
+    }
+
+    @Test
     void client_whoseCertificateOrTrustDoesNotFit_isToldSo() {
         ClientOptions trustingTheJvm = ClientOptions.of(members().member(0).http());
         ClientOptions byAnotherName = ClientOptions.of(

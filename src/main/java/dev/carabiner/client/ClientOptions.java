@@ -1,8 +1,11 @@
 package dev.carabiner.client;
 
 import io.vertx.core.net.KeyCertOptions;
+import io.vertx.core.net.PemKeyCertOptions;
+import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.TrustOptions;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -192,6 +195,17 @@ public record ClientOptions(
     /** As {@link #trusting(TrustOptions)}, with an initialized factory of the JDK. */
     public ClientOptions trusting(TrustManagerFactory authorities) {
         return trusting(TrustOptions.wrap(authorities));
+    }
+
+    /** As {@link #trusting(TrustOptions)}, with a PEM file of one or more certificates. */
+    public ClientOptions trusting(Path authorities) {
+        return trusting(new PemTrustOptions().addCertPath(authorities.toString()));
+    }
+
+    /** As {@link #withCertificate(KeyCertOptions)}, with the PEM files of the certificate and its key. */
+    public ClientOptions withCertificate(Path certificate, Path key) {
+        return withCertificate(
+                new PemKeyCertOptions().addCertPath(certificate.toString()).addKeyPath(key.toString()));
     }
 
     /** As {@link #withCertificate(KeyCertOptions)}, with an initialized factory of the JDK. */
