@@ -188,6 +188,7 @@ public record LockOptions(
      * The same options, for a lease that ends with the verticle that acquired it, as a lease of
      * {@link Locks#withLock} does. If the lease is still held after the verticle's {@code stop()},
      * {@link Lease#lost} completes and the lease is released. Has no effect outside a verticle.
+     * {@code AsyncClient} and the artifact {@code carabiner-client} know no verticles, and refuse it.
      */
     public LockOptions endingWithVerticle() {
         return with(copy -> copy.endsWithVerticle = true);

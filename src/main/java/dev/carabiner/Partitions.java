@@ -18,6 +18,16 @@ public interface Partitions {
      */
     Future<Void> ready();
 
+    /**
+     * Waits for {@link #ready}, on a thread that may block. {@link BlockingLocks#partitions} has done
+     * so already.
+     *
+     * @throws LockException as {@link #ready} fails
+     */
+    default void awaitReady() throws InterruptedException {
+        ready().await();
+    }
+
     /** The partitions that run here now. */
     Set<Integer> running();
 
@@ -37,4 +47,13 @@ public interface Partitions {
      * @return completes when all have stopped and their leases are released; it does not wait for those whose lease is lost
      */
     Future<Void> close();
+
+    /**
+     * Calls {@link #close} and waits for it, on a thread that may block.
+     *
+     * @throws InterruptedException if the thread is interrupted. The partitions still stop
+     */
+    default void closeAndWait() throws InterruptedException {
+        close().await();
+    }
 }

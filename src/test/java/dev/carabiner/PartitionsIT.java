@@ -10,8 +10,10 @@ import dev.carabiner.client.CarabinerClient;
 import dev.carabiner.client.JavaScript;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.cli.ChildProcess;
+import io.vertx.core.DeploymentOptions;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +28,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @ExtendWith(SharedMembers.class)
 final class PartitionsIT {
@@ -142,14 +146,19 @@ final class PartitionsIT {
         assertThat(work.overlaps()).isEmpty();
     }
 
-    @Test
-    void blockingStart_thatWaitsForTheClose_returns_andAnotherGetsThePartition() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void blockingStart_thatWaitsForTheClose_returns_andAnotherGetsThePartition(boolean plainly) throws Exception {
         Promise<Partitions> own = Promise.promise();
         Promise<Void> returned = Promise.promise();
         own.complete(locks.blocking().partitions(name, 1, new BlockingPartitionHandler() {
             @Override
-            public void start(int partition, BlockingLease lease) {
-                await(await(own.future()).close());
+            public void start(int partition, BlockingLease lease) throws InterruptedException {
+                if (plainly) {
+                    await(own.future()).closeAndWait();
+                } else {
+                    await(await(own.future()).close());
+                }
                 returned.tryComplete();
             }
 
@@ -162,6 +171,37 @@ final class PartitionsIT {
 
         awaitUntil("the next runs it", () -> next.running().size() == 1);
         await(next.close());
+    }
+
+    @Test
+    void closeAndWait_inAWorkerVerticle_returnsWhenThePartitionHasStopped() {
+        AtomicInteger running = new AtomicInteger();
+        BlockingPartitionHandler counting = new BlockingPartitionHandler() {
+            @Override
+            public void start(int partition, BlockingLease lease) {
+                running.incrementAndGet();
+            }
+
+            @Override
+            public void stop(int partition) {
+                running.decrementAndGet();
+            }
+        };
+        Vertx vertx = cluster.member(0).vertx();
+
+        await(vertx.deployVerticle(
+                        context -> {
+                            Partitions joined = locks.blocking().partitions(name, 1, counting);
+                            joined.awaitReady();
+                            awaitUntil("it runs", () -> running.get() == 1);
+                            joined.closeAndWait();
+                            assertThat(running).hasValue(0);
+                            return Future.succeededFuture();
+                        },
+                        new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER))
+                .compose(vertx::undeploy));
+
+        assertThat(operator.isFree(lock("group"))).isTrue();
     }
 
     @Test

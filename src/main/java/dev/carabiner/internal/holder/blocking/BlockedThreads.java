@@ -4,8 +4,8 @@ import dev.carabiner.LockException;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.holder.lease.HolderContext;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
+import dev.carabiner.internal.vertx.Relocation;
 import dev.carabiner.internal.vertx.TaskSuspension;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.Objects;
 import java.util.Set;
@@ -35,15 +35,16 @@ public final class BlockedThreads {
      * @param instead the asynchronous method that the exception recommends
      */
     public static void requireMayBlock(String instead) {
-        if (Context.isOnEventLoopThread()) {
+        if (Relocation.isOnEventLoop()) {
             throw new IllegalStateException("thread: " + Thread.currentThread().getName()
                     + " is an event loop, which must not block (expected: another thread, such as that of"
-                    + " executeBlocking; here use " + instead + ", which returns a Future)");
+                    + " executeBlocking; here use "
+                    + (Relocation.isApplied() ? "AsyncClient" : instead + ", which returns a Future") + ")");
         }
     }
 
     /** Runs a step on the holder's context. Fails with {@code unavailable} once the locks close. */
-    <T> CompletableFuture<T> begin(Supplier<Future<T>> step) {
+    public <T> CompletableFuture<T> begin(Supplier<Future<T>> step) {
         CompletableFuture<T> future = new CompletableFuture<>();
         Runnable wake = () -> future.completeExceptionally(ServiceErrors.closed());
         wakeUps.add(wake);

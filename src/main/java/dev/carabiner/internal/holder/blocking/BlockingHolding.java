@@ -11,7 +11,7 @@ import dev.carabiner.internal.holder.lease.LinkedLease;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
 import dev.carabiner.internal.holder.scope.LeasedWork;
 import dev.carabiner.internal.holder.scope.LinkedLeaseSet;
-import io.vertx.core.Context;
+import dev.carabiner.internal.vertx.Relocation;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -72,7 +72,7 @@ abstract sealed class BlockingHolding {
                     return shared.work().release(held);
                 })
                 .exceptionally(closed -> true);
-        return (Context.isOnEventLoopThread() || BlockedThreads.join(lasted)) && heldToTheEnd;
+        return (Relocation.isOnEventLoop() || BlockedThreads.join(lasted)) && heldToTheEnd;
     }
 
     void warnUnlessLost(String request, Throwable failure) {

@@ -5,12 +5,12 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /** Makes pools for callbacks that may block. A pool has threads only while it has work. */
-final class CallbackPools {
+public final class CallbackPools {
     private static final int THREAD_LIMIT = 16;
 
     private CallbackPools() {}
 
-    static ThreadPoolExecutor named(String name) {
+    public static ThreadPoolExecutor named(String name) {
         ThreadGroup group = Thread.currentThread().getThreadGroup(); // Lets the pool's creator find its threads.
         ThreadPoolExecutor threads = new ThreadPoolExecutor(
                 THREAD_LIMIT, THREAD_LIMIT, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {

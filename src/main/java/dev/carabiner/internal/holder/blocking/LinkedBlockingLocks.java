@@ -18,6 +18,7 @@ import dev.carabiner.internal.holder.scope.LeasedWork;
 import dev.carabiner.internal.holder.scope.LinkedLeaseSet;
 import dev.carabiner.internal.holder.scope.ScopedLocks;
 import dev.carabiner.internal.holder.scope.SetAcquisition;
+import dev.carabiner.internal.vertx.Relocation;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -47,6 +48,10 @@ public final class LinkedBlockingLocks implements BlockingLocks {
 
     public ScopedLocks locks() {
         return locks;
+    }
+
+    public BlockedThreads threads() {
+        return shared.threads();
     }
 
     /** Wakes the blocked threads with a failure, and shuts down the threads of loss listeners. */
@@ -116,10 +121,11 @@ public final class LinkedBlockingLocks implements BlockingLocks {
     public Partitions partitions(String name, int count, LockOptions options, BlockingPartitionHandler handler)
             throws InterruptedException {
         BlockedThreads.requireMayBlock("Locks.partitions");
-        Partitions joined = locks.partitions(name, count, options, new ThreadedPartitions(shared, handler));
+        Partitions joined = new AwaitedPartitions(
+                shared.threads(), locks.partitions(name, count, options, new ThreadedPartitions(shared, handler)));
         try {
-            return BlockedThreads.await(
-                    shared.threads().begin(() -> joined.ready().map(joined)));
+            joined.awaitReady();
+            return joined;
         } catch (InterruptedException interrupt) {
             Future<Void> unused = joined.close();
             throw interrupt;
@@ -149,6 +155,10 @@ public final class LinkedBlockingLocks implements BlockingLocks {
 
         Request(List<String> names, LockOptions options) {
             BlockedThreads.requireMayBlock("Locks.withLock or Locks.acquire");
+            if (options.endsWithVerticle() && Relocation.isApplied()) {
+                throw new IllegalArgumentException("endsWithVerticle: true (expected: false, because carabiner-client"
+                        + " knows no verticles; close the lease in stop(), or use withLock)");
+            }
             Optional<CallingVerticle> caller = context.verticle();
             LockOptions holding = options.whileHolding(
                     SetAcquisition.holding(options, shared.threadLeases().get()));

@@ -2,10 +2,10 @@ package dev.carabiner.internal.holder.blocking;
 
 import dev.carabiner.BlockingPartitionHandler;
 import dev.carabiner.Lease;
-import dev.carabiner.PartitionHandler;
 import dev.carabiner.internal.base.trouble.HandlerCalls;
 import dev.carabiner.internal.holder.lease.LinkedLease;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
+import dev.carabiner.internal.holder.scope.ThreadedHandler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Objects;
@@ -15,7 +15,7 @@ import java.util.concurrent.Executor;
  * Runs a partition handler that may block. Each partition is queued at most once. Starts and stops
  * have separate pools, so that a stop never waits behind a start.
  */
-final class ThreadedPartitions implements PartitionHandler {
+final class ThreadedPartitions implements ThreadedHandler {
     private final BlockingHolding.Shared shared;
     private final BlockingPartitionHandler handler;
     private final Executor starts = CallbackPools.named("carabiner-partition-start");

@@ -7,6 +7,7 @@ import dev.carabiner.internal.base.trouble.HandlerCalls;
 import dev.carabiner.internal.holder.lease.HolderContext;
 import dev.carabiner.internal.holder.lease.LinkedLease;
 import dev.carabiner.internal.holder.lease.ServiceErrors;
+import dev.carabiner.internal.holder.scope.ThreadedHandler;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Collections;
@@ -38,7 +39,9 @@ final class PartitionRuns {
     PartitionRuns(HolderContext context, HandlerCalls calls, PartitionHandler handler) {
         this.ports = new LeasedRun.Ports(
                 "partition",
-                new OnCallerContext(context.here(Runnable::run), handler),
+                handler instanceof ThreadedHandler
+                        ? handler
+                        : new OnCallerContext(context.here(Runnable::run), handler),
                 OptionalInt.of(ATTEMPT_LIMIT),
                 calls,
                 context::run,
