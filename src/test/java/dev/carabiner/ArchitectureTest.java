@@ -376,7 +376,7 @@ final class ArchitectureTest {
                     ROOT + ".internal.holder..", ROOT + ".internal.lock.shareddata")
             .and(not(
                     belongToAnyOf(OwnContext.class, VertxDeployer.class, ShardLoops.class, QueueingLockProvider.class)))
-            .and(resideOutsideOfPackage(ROOT + ".internal.holder.blocking"))
+            .and(not(resideInAnyPackage(ROOT + ".internal.holder.async", ROOT + ".internal.holder.blocking")))
             .or(belongToAnyOf(CoordinatorLink.class));
 
     /** Simulations run these production classes. Verticles connect them to a real Vert.x. */

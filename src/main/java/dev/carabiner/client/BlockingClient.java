@@ -5,7 +5,6 @@ import dev.carabiner.EntityType;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.KeyedException;
 import dev.carabiner.LockException;
-import dev.carabiner.internal.holder.LinkedLocks;
 import dev.carabiner.internal.holder.blocking.BlockedThreads;
 import dev.carabiner.internal.vertx.LibraryVersions;
 import io.vertx.core.Future;
@@ -49,7 +48,7 @@ public final class BlockingClient implements AutoCloseable {
      *     {@link ClientOptions#connecting}, or if the thread was interrupted (its interrupt status
      *     stays set); {@code unauthenticated} or {@code forbidden} if a member refused the
      *     credentials. Nothing is left open then
-     * @throws IllegalStateException if the Vert.x or Netty on the class path is too old
+     * @throws IllegalStateException if a library on the class path is missing or too old
      */
     public static BlockingClient connect(ClientOptions options) {
         return connect(own -> CarabinerClient.connect(own, options));
@@ -65,7 +64,7 @@ public final class BlockingClient implements AutoCloseable {
         LibraryVersions.require();
         OwnVertx vertx = new OwnVertx();
         try {
-            return new BlockingClient(vertx, vertx.call(connecting));
+            return new BlockingClient(vertx, BlockedThreads.await(vertx.begin(connecting)));
         } catch (InterruptedException interrupt) {
             vertx.close();
             Thread.currentThread().interrupt();
@@ -91,13 +90,10 @@ public final class BlockingClient implements AutoCloseable {
     public <M, R> R request(EntityType<M, R> type, String key, M message) throws InterruptedException {
         BlockedThreads.requireMayBlock("CarabinerClient.entities");
         try {
-            return client.entities(type)
-                    .request(key, message)
-                    .toCompletionStage()
-                    .toCompletableFuture()
+            return client.request(type, entities -> entities.request(key, message))
                     .get();
         } catch (ExecutionException failed) {
-            throw failed.getCause() instanceof KeyedException known ? known : new IllegalStateException(failed);
+            throw failed.getCause() instanceof RuntimeException known ? known : new IllegalStateException(failed);
         }
     }
 
@@ -114,7 +110,7 @@ public final class BlockingClient implements AutoCloseable {
     public void close() {
         BlockedThreads.requireMayBlock("CarabinerClient.close");
         // The client closes with its Vert.x.
-        if (client.locks() instanceof LinkedLocks locks && locks.isCalledByWork()) {
+        if (client.linkedLocks().isCalledByWork()) {
             vertx.beginToClose();
         } else {
             vertx.close();

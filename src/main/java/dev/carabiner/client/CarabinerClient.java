@@ -26,8 +26,10 @@ import java.lang.System.Logger.Level;
 import java.net.URI;
 import java.util.Optional;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -166,6 +168,10 @@ public final class CarabinerClient {
         return locks;
     }
 
+    LinkedLocks linkedLocks() {
+        return locks;
+    }
+
     /** The election with this name. This client can campaign in it or observe it. */
     public Election election(String name) {
         return locks.election(name);
@@ -178,6 +184,17 @@ public final class CarabinerClient {
      */
     public <M, R> TypedEntities<M, R> entities(EntityType<M, R> type) {
         return new RemoteEntities<>(link, type);
+    }
+
+    /**
+     * Sends to an entity from this client's own context. The reply then does not need the context
+     * of the caller, which may be a worker that waits for it.
+     */
+    <M, R> CompletableFuture<R> request(EntityType<M, R> type, Function<TypedEntities<M, R>, Future<R>> send) {
+        TypedEntities<M, R> entities = entities(type);
+        return CompletableFuture.supplyAsync(
+                        () -> send.apply(entities), task -> Contexts.run(link.context(), task, task))
+                .thenCompose(Future::toCompletionStage);
     }
 
     /**

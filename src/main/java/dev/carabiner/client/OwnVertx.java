@@ -1,6 +1,7 @@
 package dev.carabiner.client;
 
 import dev.carabiner.internal.holder.blocking.BlockedThreads;
+import dev.carabiner.internal.vertx.VertxLogging;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -16,7 +17,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * A small Vert.x for callers that block, which leaves no thread and no file behind.
+ * A small Vert.x for callers that have none, which leaves no thread and no file behind.
  *
  * <p>Only threads of its own group call it. So all threads that Vert.x and Netty start are in that
  * group too. And if the caller is a worker of another Vert.x, no result is queued behind that
@@ -31,9 +32,13 @@ final class OwnVertx {
     private final ThreadGroup group = new ThreadGroup("carabiner-client");
     private final CompletableFuture<Vertx> vertx = CompletableFuture.supplyAsync(OwnVertx::create, this::start);
     private final AtomicBoolean closing = new AtomicBoolean();
-    private final CompletableFuture<Boolean> closed = new CompletableFuture<>();
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+    /** Completes when the step has begun. A close waits for that, so that it ends what the step opens. */
+    private volatile CompletableFuture<?> begun = vertx;
 
     private static Vertx create() {
+        VertxLogging.initialize();
         return Vertx.vertx(new VertxOptions()
                 .setEventLoopPoolSize(1)
                 .setUseDaemonThread(true)
@@ -47,23 +52,30 @@ final class OwnVertx {
         thread.start();
     }
 
-    /** Waits for a step. It has begun even if the caller is interrupted, so that {@link #close} ends it. */
-    <T> T call(Function<Vertx, Future<T>> step) throws InterruptedException {
-        Future<T> begun = BlockedThreads.join(vertx.thenApplyAsync(step, this::start));
-        return BlockedThreads.await(begun.toCompletionStage().toCompletableFuture());
+    /** Begins the one step that uses this Vert.x. Call it before any close. */
+    <T> CompletableFuture<T> begin(Function<Vertx, Future<T>> step) {
+        CompletableFuture<Future<T>> running = vertx.thenApplyAsync(step, this::start);
+        begun = running;
+        return running.thenCompose(Future::toCompletionStage);
     }
 
     void beginToClose() {
         if (closing.compareAndSet(false, true)) {
-            var unused = vertx.thenComposeAsync(open -> open.close().toCompletionStage(), this::start)
-                    .whenComplete((result, failure) -> closed.complete(true));
+            var unused = begun.handle((result, failure) -> vertx.join())
+                    .thenComposeAsync(open -> open.close().toCompletionStage(), this::start)
+                    .whenComplete((result, failure) -> closed.complete(null));
         }
+    }
+
+    /** Completes when Vert.x has closed; never fails. */
+    CompletableFuture<Void> closed() {
+        return closed;
     }
 
     /** Returns when Vert.x has closed and its threads have ended. Keeps the interrupt status. */
     void close() {
         beginToClose();
-        boolean unused = BlockedThreads.join(closed);
+        BlockedThreads.join(closed);
         boolean interrupted = false;
         long deadlineNanos = System.nanoTime() + THREADS_TIMEOUT.toNanos();
         for (Optional<Thread> left = anyOtherThread();

@@ -2,10 +2,11 @@
  * The client: gives applications outside the cluster access to its locks, over a WebSocket.
  *
  * <p>May use {@code mapping}, {@code dev.carabiner}, {@code base.timing}, {@code holder},
- * {@code holder.blocking}, {@code holder.lease}, {@code vertx} and {@code protocol}. It knows
- * nothing of how members work.
+ * {@code holder.async}, {@code holder.blocking}, {@code holder.lease}, {@code vertx} and
+ * {@code protocol}. It knows nothing of how members work.
  *
- * <p>Entry class: {@link CarabinerClient}. {@link SocketLink} keeps the calls,
+ * <p>Entry class: {@link CarabinerClient}, which {@link BlockingClient} and {@link AsyncClient} run
+ * on a Vert.x of their own. {@link SocketLink} keeps the calls,
  * {@link Connection} the current socket, {@link AddressRotation} the order in which the client
  * tries the members, {@link SendWindow} the order and pace of sending, and {@link Watcher} the
  * watched topics. One event-loop context owns all state; it belongs to no verticle.

@@ -13,6 +13,8 @@ import dev.carabiner.Partitions;
 import dev.carabiner.SingletonDeployment;
 import dev.carabiner.SingletonOptions;
 import dev.carabiner.internal.base.trouble.HandlerCalls;
+import dev.carabiner.internal.holder.async.LinkedAsyncLocks;
+import dev.carabiner.internal.holder.async.StageDelivery;
 import dev.carabiner.internal.holder.blocking.LinkedBlockingLocks;
 import dev.carabiner.internal.holder.lease.AcquireSpan;
 import dev.carabiner.internal.holder.lease.Acquisition;
@@ -271,6 +273,10 @@ public final class LinkedLocks implements Locks, ScopedLocks {
     @Override
     public BlockingLocks blocking() {
         return blocking;
+    }
+
+    public LinkedAsyncLocks async(StageDelivery delivery) {
+        return new LinkedAsyncLocks(context, this, work, blocking.threads(), delivery);
     }
 
     @Override

@@ -3,9 +3,9 @@
  * detects by its own clock when a lease has expired.
  *
  * <p>May use {@code dev.carabiner}, whose interfaces it implements, {@code values},
- * {@code holder.blocking}, {@code holder.recipes}, {@code holder.scope}, {@code holder.lease},
- * {@code protocol}, {@code base.trouble} and Vert.x. The terms and invariants below hold for the
- * packages of the holder together.
+ * {@code holder.async}, {@code holder.blocking}, {@code holder.recipes}, {@code holder.scope},
+ * {@code holder.lease}, {@code protocol}, {@code base.trouble} and Vert.x. The terms and invariants
+ * below hold for the packages of the holder together.
  *
  * <p>Entry class: {@link LinkedLocks}, which sends its requests over a {@code LockLink}. Each
  * holder runs on one context, which in a member is the coordination context. It responds to callers
