@@ -80,6 +80,12 @@
     <quick.excluded>simulate | heavy</quick.excluded>
     <!-- The failures and times of the tests of this build: see RunReport. -->
     <test.run>${project.build.directory}/test-run</test.run>
+    <it.repository>${project.build.directory}/it-repository</it.repository>
+
+    <!-- The second artifact, carabiner-client. Maven attaches no files of another artifactId, so plugins name them. -->
+    <client.jar>${project.build.directory}/carabiner-client-${project.version}.jar</client.jar>
+    <client.pom>${project.build.directory}/client.pom</client.pom>
+    <client.sources>${project.build.directory}/${project.build.finalName}-sources.jar</client.sources>
   </properties>
 
   <dependencyManagement>
@@ -481,6 +487,26 @@
               </resources>
             </configuration>
           </execution>
+          <execution>
+            <id>client</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <propertiesEncoding>UTF-8</propertiesEncoding>
+              <resources>
+                <resource>
+                  <directory>src/assembly</directory>
+                  <includes>
+                    <include>client.pom</include>
+                  </includes>
+                  <filtering>true</filtering>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
           <!-- A picture lies beside its page, so that the same link works in the repository and on the site. -->
           <execution>
             <id>pictures</id>
@@ -712,6 +738,158 @@
               </transformers>
             </configuration>
           </execution>
+          <!-- carabiner-client: the client with its own copy of its libraries. Not while packaging, which would take longer. -->
+          <execution>
+            <id>client</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <outputFile>${client.jar}</outputFile>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <includes>
+                  <include>io.vertx:vertx-core</include>
+                  <include>io.vertx:vertx-core-logging</include>
+                  <include>io.netty:*</include>
+                  <include>com.fasterxml.jackson.core:jackson-core</include>
+                </includes>
+              </artifactSet>
+              <filters>
+                <!-- ClientJarIT checks that these are all the classes that the client uses. -->
+                <filter>
+                  <artifact>dev.carabiner:carabiner</artifact>
+                  <includes>
+                    <include>dev/carabiner/*.class</include>
+                    <include>dev/carabiner/client/**</include>
+                    <include>dev/carabiner/micrometer/**</include>
+                    <include>dev/carabiner/shedlock/**</include>
+                    <include>dev/carabiner/internal/base/**</include>
+                    <include>dev/carabiner/internal/holder/**</include>
+                    <include>dev/carabiner/internal/mapping/**</include>
+                    <include>dev/carabiner/internal/ports/**</include>
+                    <include>dev/carabiner/internal/protocol/**</include>
+                    <include>dev/carabiner/internal/values/**</include>
+                    <include>dev/carabiner/internal/vertx/**</include>
+                    <include>META-INF/LICENSE</include>
+                  </includes>
+                  <!-- The API of members. -->
+                  <excludes>
+                    <exclude>dev/carabiner/Carabiner*</exclude>
+                    <exclude>dev/carabiner/Entities*</exclude>
+                    <exclude>dev/carabiner/Entity.class</exclude>
+                    <exclude>dev/carabiner/EntityContext*</exclude>
+                    <exclude>dev/carabiner/EntityOptions*</exclude>
+                    <exclude>dev/carabiner/EntityTester*</exclude>
+                    <exclude>dev/carabiner/Identity*</exclude>
+                    <exclude>dev/carabiner/Keyed.class</exclude>
+                    <exclude>dev/carabiner/Keyed$*</exclude>
+                    <exclude>dev/carabiner/KeyedMessage*</exclude>
+                    <exclude>dev/carabiner/KeyedRegistration*</exclude>
+                    <exclude>dev/carabiner/Member*</exclude>
+                    <exclude>dev/carabiner/Ring*</exclude>
+                    <exclude>dev/carabiner/Sole*</exclude>
+                    <exclude>dev/carabiner/Stopped*</exclude>
+                    <exclude>dev/carabiner/TypedEntity*</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>com.fasterxml.jackson.core:jackson-core</artifact>
+                  <excludes>
+                    <exclude>META-INF/LICENSE</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>module-info.class</exclude>
+                    <!-- These would keep their paths, and hide the classes of the application's own libraries. -->
+                    <exclude>META-INF/versions/**</exclude>
+                    <!-- These describe the libraries under their original names. -->
+                    <exclude>META-INF/native-image/**</exclude>
+                    <exclude>META-INF/io.netty.versions.properties</exclude>
+                    <exclude>META-INF/services/reactor.blockhound.*</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <relocations>
+                <relocation>
+                  <pattern>io.vertx</pattern>
+                  <shadedPattern>dev.carabiner.shaded.io.vertx</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.netty</pattern>
+                  <shadedPattern>dev.carabiner.shaded.io.netty</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.fasterxml.jackson</pattern>
+                  <shadedPattern>dev.carabiner.shaded.com.fasterxml.jackson</shadedPattern>
+                </relocation>
+                <!-- Or each Vert.x may read the version of the other. -->
+                <relocation>
+                  <pattern>META-INF/vertx/</pattern>
+                  <shadedPattern>META-INF/dev/carabiner/shaded/vertx/</shadedPattern>
+                </relocation>
+                <!-- Scanners for vulnerabilities find the versions here too, and the application keeps its own. -->
+                <relocation>
+                  <pattern>META-INF/maven/</pattern>
+                  <shadedPattern>META-INF/dev/carabiner/shaded/maven/</shadedPattern>
+                </relocation>
+                <!-- Or the application's system properties for Vert.x would apply to this copy too. -->
+                <relocation>
+                  <pattern>vertx.</pattern>
+                  <shadedPattern>dev.carabiner.shaded.vertx.</shadedPattern>
+                </relocation>
+              </relocations>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
+                  <resource>META-INF/LIBRARIES.txt</resource>
+                  <file>src/assembly/client-LIBRARIES.txt</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                  <manifestEntries>
+                    <Automatic-Module-Name>dev.carabiner</Automatic-Module-Name>
+                    <Implementation-Title>Carabiner client</Implementation-Title>
+                    <Implementation-Version>${project.version}</Implementation-Version>
+                  </manifestEntries>
+                </transformer>
+              </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-install-plugin</artifactId>
+        <version>3.1.4</version>
+        <executions>
+          <execution>
+            <id>client-for-tests</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${client.jar}</file>
+              <pomFile>${client.pom}</pomFile>
+              <localRepositoryPath>${it.repository}</localRepositoryPath>
+            </configuration>
+          </execution>
+          <execution>
+            <id>client</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <file>${client.jar}</file>
+              <pomFile>${client.pom}</pomFile>
+              <sources>${client.sources}</sources>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <!-- Renders src/site: mvn site, then open target/site/index.html. No other goal runs it. -->
@@ -737,7 +915,7 @@
           <systemPropertyVariables>
             <carabiner.run>${test.run}</carabiner.run>
             <carabiner.archive>${it.archive}</carabiner.archive>
-            <!-- For UncheckedBuildIT. -->
+            <!-- For MavenRun. -->
             <maven.home>${maven.home}</maven.home>
           </systemPropertyVariables>
         </configuration>
@@ -783,7 +961,7 @@
         <artifactId>maven-invoker-plugin</artifactId>
         <version>3.10.1</version>
         <configuration>
-          <localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
+          <localRepositoryPath>${it.repository}</localRepositoryPath>
           <settingsFile>src/it/settings.xml</settingsFile>
           <cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
           <pomIncludes>
@@ -809,20 +987,20 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <version>3.12.0</version>
+        <configuration>
+          <!-- Or the name of our module would hide packages of Vert.x that we use. -->
+          <legacyMode>true</legacyMode>
+          <excludePackageNames>dev.carabiner.internal.*</excludePackageNames>
+          <doclint>all,-missing</doclint>
+          <failOnWarnings>true</failOnWarnings>
+          <quiet>true</quiet>
+        </configuration>
         <executions>
           <execution>
             <phase>post-integration-test</phase>
             <goals>
               <goal>jar</goal>
             </goals>
-            <configuration>
-              <!-- Or the name of our module would hide packages of Vert.x that we use. -->
-              <legacyMode>true</legacyMode>
-              <excludePackageNames>dev.carabiner.internal.*</excludePackageNames>
-              <doclint>all,-missing</doclint>
-              <failOnWarnings>true</failOnWarnings>
-              <quiet>true</quiet>
-            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -1148,13 +1326,9 @@
       <id>release</id>
       <properties>
         <maven.install.skip>true</maven.install.skip>
+        <!-- Not in distributionManagement, from where this local path would get into the SBOM. -->
+        <staging.url>${project.baseUri}target/staging</staging.url>
       </properties>
-      <distributionManagement>
-        <repository>
-          <id>staging</id>
-          <url>${project.baseUri}target/staging</url>
-        </repository>
-      </distributionManagement>
       <build>
         <defaultGoal>clean deploy</defaultGoal>
         <plugins>
@@ -1208,6 +1382,53 @@
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-install-plugin</artifactId>
+            <executions>
+              <!-- Its goal ignores maven.install.skip. -->
+              <execution>
+                <id>client</id>
+                <phase>none</phase>
+              </execution>
+            </executions>
+          </plugin>
+          <!-- The Javadoc of carabiner-client: the types that can be used without Vert.x. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>client</id>
+                <phase>post-integration-test</phase>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <attach>false</attach>
+                  <classifier>client-javadoc</classifier>
+                  <outputDirectory>${project.build.directory}/client-javadoc</outputDirectory>
+                  <doctitle>Carabiner client ${project.version}</doctitle>
+                  <sourceFileIncludes>
+                    <include>dev/carabiner/Async*</include>
+                    <include>dev/carabiner/Blocking*</include>
+                    <include>dev/carabiner/EntityType.java</include>
+                    <include>dev/carabiner/KeyedException.java</include>
+                    <include>dev/carabiner/Lease*</include>
+                    <include>dev/carabiner/LockException.java</include>
+                    <include>dev/carabiner/LockOptions.java</include>
+                    <include>dev/carabiner/Participant.java</include>
+                    <include>dev/carabiner/Partitions.java</include>
+                    <include>dev/carabiner/client/AsyncClient.java</include>
+                    <include>dev/carabiner/client/BlockingClient.java</include>
+                    <include>dev/carabiner/client/ClientOptions.java</include>
+                    <include>dev/carabiner/micrometer/LockMetrics.java</include>
+                    <include>dev/carabiner/shedlock/CarabinerLockProvider.java</include>
+                  </sourceFileIncludes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-gpg-plugin</artifactId>
             <version>3.2.8</version>
             <executions>
@@ -1218,12 +1439,31 @@
                   <goal>sign</goal>
                 </goals>
               </execution>
+              <execution>
+                <id>client</id>
+                <phase>deploy</phase>
+                <goals>
+                  <goal>sign-and-deploy-file</goal>
+                </goals>
+                <configuration>
+                  <file>${client.jar}</file>
+                  <pomFile>${client.pom}</pomFile>
+                  <sources>${client.sources}</sources>
+                  <javadoc>${project.build.directory}/${project.build.finalName}-client-javadoc.jar</javadoc>
+                  <ascDirectory>${project.build.directory}/client-signatures</ascDirectory>
+                  <repositoryId>staging</repositoryId>
+                  <url>${staging.url}</url>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-deploy-plugin</artifactId>
             <version>3.1.4</version>
+            <configuration>
+              <altDeploymentRepository>staging::${staging.url}</altDeploymentRepository>
+            </configuration>
           </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>

@@ -19,6 +19,7 @@
     <menu name="Use">
       <item name="Java" href="java.html"/>
       <item name="Blocking code" href="blocking.html"/>
+      <item name="Asynchronous code and Quarkus" href="async.html"/>
       <item name="Spring" href="spring.html"/>
       <item name="A job that runs once" href="run-once.html"/>
       <item name="Testing" href="testing.html"/>

@@ -26,6 +26,8 @@
     <module>spring-4-0</module>
     <module>spring-3</module>
     <module>spring-3-netty</module>
+    <module>beside-vertx-4</module>
+    <module>webflux</module>
     <module>slf4j</module>
     <module>logback</module>
     <module>log4j2</module>

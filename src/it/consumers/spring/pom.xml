@@ -17,14 +17,8 @@
   <dependencies>
     <dependency>
       <groupId>dev.carabiner</groupId>
-      <artifactId>carabiner</artifactId>
+      <artifactId>carabiner-client</artifactId>
       <version>@project.version@</version>
-    </dependency>
-    <dependency>
-      <!-- Only for Boot releases whose Netty is older than 4.2.16, such as 4.0.0 and 4.1.0. -->
-      <groupId>io.vertx</groupId>
-      <artifactId>vertx-core</artifactId>
-      <version>5.1.10</version>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

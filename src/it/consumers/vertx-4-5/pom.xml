@@ -20,6 +20,11 @@
       <version>4.5.21</version>
     </dependency>
     <dependency>
+      <groupId>io.vertx</groupId>
+      <artifactId>vertx-hazelcast</artifactId>
+      <version>4.5.36</version>
+    </dependency>
+    <dependency>
       <groupId>dev.carabiner</groupId>
       <artifactId>carabiner</artifactId>
       <version>@project.version@</version>

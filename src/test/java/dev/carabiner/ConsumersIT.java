@@ -42,9 +42,38 @@ final class ConsumersIT {
         try (ConsumerProcess member =
                 ConsumerProcess.start(logs, List.of("member"), joining(firstPort), "app.Member")) {
             String url = member.await(Pattern.compile("serves (\\S+)")).group(1);
-            try (ConsumerProcess client = ConsumerProcess.start(logs, List.of("client"), Map.of(), "app.Job", url)) {
+            try (ConsumerProcess client = ConsumerProcess.start(logs, List.of("client"), Map.of(), "app.Job", url);
+                    ConsumerProcess script =
+                            ConsumerProcess.start(logs, List.of("client"), Map.of(), "app.Script", url)) {
                 client.await(Pattern.compile("works with token \\d+"));
+                script.await(Pattern.compile("works with token \\d+"));
+                assertThat(script.text()).doesNotContain("SLF4J");
             }
+        }
+    }
+
+    @Test
+    void dropIn_onVertx4_namesItsVersionAndTheClientJar() throws Exception {
+        try (ConsumerProcess application = ConsumerProcess.start(logs, "drop-in", "vertx-4-5", "app.Nightly")) {
+            application.await(Pattern.compile(
+                    "IllegalStateException: Vert.x: 4.5.21 .expected: 5.1 or 5.2.*dev.carabiner:carabiner-client"));
+        }
+    }
+
+    @Test
+    void entries_withoutJackson_nameIt() throws Exception {
+        String line = "IllegalStateException: class path: without com.fasterxml.jackson.core:jackson-core";
+        List<String> jars = ConsumerProcess.libraries("drop-in").stream()
+                .filter(jar -> !jar.contains("jackson-core"))
+                .toList();
+        String nobody = "ws://127.0.0.1:" + firstPort;
+
+        try (ConsumerProcess entries = ConsumerProcess.start(logs, "client", jars, "app.Entries", nobody);
+                ConsumerProcess dropIn = ConsumerProcess.start(logs, "drop-in", jars, "app.Nightly")) {
+            for (String entry : List.of("member", "blocking", "async", "client")) {
+                entries.await(Pattern.compile(entry + ": .*" + line));
+            }
+            dropIn.await(Pattern.compile(line));
         }
     }
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 final class DeclaredDependenciesTest {
     private static final Path CONSUMERS = Path.of("src", "it", "consumers");
     private static final Pattern DEPENDENCIES = Pattern.compile("<dependencies>.*?</dependencies>", Pattern.DOTALL);
+    private static final Pattern SAMPLE = Pattern.compile("(?s)(?<=```java\n).*?(?=```)");
 
     @Test
     void dependencies_inTheDocumentation_areThoseOfTheApplicationsThatTheBuildRuns() throws IOException {
@@ -33,7 +34,7 @@ final class DeclaredDependenciesTest {
         try (Stream<Path> pages = Files.list(Path.of("src", "site", "markdown"))) {
             List<String> shown = Stream.concat(Stream.of(Path.of("README.md")), pages)
                     .flatMap(page -> found(DEPENDENCIES, page))
-                    .filter(block -> block.contains("<artifactId>carabiner</artifactId>"))
+                    .filter(block -> block.contains("<artifactId>carabiner"))
                     .flatMap(DeclaredDependenciesTest::choices)
                     .toList();
             assertThat(shown).containsAll(tried);
@@ -52,25 +53,40 @@ final class DeclaredDependenciesTest {
     @Test
     void springSamples_inTheDocumentation_areThoseOfTheApplicationsThatTheBuildRuns() {
         Path page = Path.of("src", "site", "markdown", "spring.md");
-        Pattern code = Pattern.compile("(?s)import .*");
-        Pattern properties = Pattern.compile("(?s)<properties>.*?</properties>");
 
-        assertThat(found(Pattern.compile("(?s)(?<=```java\n).*?(?=```)"), page))
-                .containsExactlyElementsOf(Stream.of("Application", "Jobs", "Registry")
-                        .flatMap(type -> found(code, CONSUMERS.resolve("spring/src/main/java/app/" + type + ".java")))
-                        .toList());
-        assertThat(found(properties, page))
-                .containsExactlyElementsOf(found(properties, CONSUMERS.resolve("spring-3-netty/pom.xml"))
+        assertThat(found(SAMPLE, page))
+                .containsExactlyElementsOf(Stream.concat(
+                                code(CONSUMERS.resolve("spring"), "Application", "Jobs", "Registry"),
+                                code(CONSUMERS.resolve("webflux"), "Application", "Orders"))
                         .toList());
     }
 
     @Test
-    void launcherSample_inTheDocumentation_isThatOfTheApplicationThatTheBuildRuns() {
-        assertThat(found(Pattern.compile("(?s)(?<=```java\n).*?(?=```)"), Path.of("src/site/markdown/drop-in.md")))
-                .containsAll(found(
-                                Pattern.compile("(?s)import .*"),
-                                CONSUMERS.resolve("launcher/src/main/java/app/Launcher.java"))
+    void nettyProperty_inTheDocumentation_isThatOfTheApplicationThatTheBuildRuns() {
+        Pattern property = Pattern.compile("<netty.version>.*?</netty.version>");
+
+        assertThat(found(property, Path.of("src/site/markdown/compatibility.md")))
+                .containsExactlyElementsOf(found(property, CONSUMERS.resolve("spring-3-netty/pom.xml"))
                         .toList());
+    }
+
+    @Test
+    void quarkusSamples_inTheDocumentation_areThoseOfTheApplicationThatTheBuildRuns() {
+        assertThat(found(SAMPLE, Path.of("src/site/markdown/async.md")))
+                .containsAll(
+                        code(Path.of("src/it/quarkus"), "Clients", "Orders").toList());
+    }
+
+    @Test
+    void launcherSample_inTheDocumentation_isThatOfTheApplicationThatTheBuildRuns() {
+        assertThat(found(SAMPLE, Path.of("src/site/markdown/drop-in.md")))
+                .containsAll(code(CONSUMERS.resolve("launcher"), "Launcher").toList());
+    }
+
+    private static Stream<String> code(Path application, String... types) {
+        return Stream.of(types)
+                .flatMap(type -> found(
+                        Pattern.compile("(?s)import .*"), application.resolve("src/main/java/app/" + type + ".java")));
     }
 
     /** What matches in a file, without white space. */

@@ -38,10 +38,10 @@ final class SpringConsumersIT {
     }
 
     @Test
-    void application_startedOnBoot4AndOnBoot3WithNettySet_runsEachPeriodOnce(ThreeMembers members) throws IOException {
+    void application_withTheClientJarOnBoot4AndTheMainJarOnBoot3_runsEachPeriodOnce(ThreeMembers members)
+            throws IOException {
         String address = "--locks.members=" + String.join(",", members.urls());
-        try (ConsumerProcess four =
-                        ConsumerProcess.start(logs, "spring", withOurVertx("spring"), "app.Application", address);
+        try (ConsumerProcess four = ConsumerProcess.start(logs, "spring", "spring", "app.Application", address);
                 ConsumerProcess three =
                         ConsumerProcess.start(logs, "spring", "spring-3-netty", "app.Application", address)) {
             for (ConsumerProcess application : List.of(four, three)) {
@@ -145,7 +145,7 @@ final class SpringConsumersIT {
     private void assertRefused(List<String> jars, ThreeMembers members, String line) throws IOException {
         try (ConsumerProcess entries = ConsumerProcess.start(
                 logs, "client", jars, "app.Entries", members.urls().get(0))) {
-            for (String entry : List.of("client", "member", "blocking")) {
+            for (String entry : List.of("member", "blocking", "async", "client")) {
                 entries.await(Pattern.compile(entry + ": .*IllegalStateException: " + line));
             }
         }

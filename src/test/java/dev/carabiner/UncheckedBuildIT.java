@@ -7,7 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,8 +26,6 @@ final class UncheckedBuildIT {
     @TempDir
     private Path project;
 
-    private record Build(int status, String output) {}
-
     @BeforeEach
     void createProject() throws IOException {
         Platform.assumeShell();
@@ -41,8 +38,8 @@ final class UncheckedBuildIT {
 
     @Test
     void verify_rightAfterABuildThatSkipsTests_findsALintFault() throws Exception {
-        Build unchecked = maven("-DskipTests", "package");
-        Build checked = maven("verify");
+        MavenRun unchecked = maven("-DskipTests", "package");
+        MavenRun checked = maven("verify");
 
         assertThat(unchecked.status()).as(unchecked.output()).isZero();
         assertThat(unchecked.output()).contains("Compiling 1 source file");
@@ -52,12 +49,12 @@ final class UncheckedBuildIT {
 
     @Test
     void verify_rightAfterAQuickRun_findsALintFault() throws Exception {
-        Build quick = maven("-Pquick", "test");
+        MavenRun quick = maven("-Pquick", "test");
         assertThat(quick.status()).as(quick.output()).isZero();
         assertThat(project.resolve("target/quick/classes/Faulty.class")).exists();
         assertThat(project.resolve("target").toFile().list()).containsExactly("quick");
 
-        Build checked = maven("verify");
+        MavenRun checked = maven("verify");
 
         assertThat(checked.status()).as(checked.output()).isEqualTo(1);
         assertThat(checked.output()).contains("Spotless.Java is keeping 1 files clean", "[SelfEquals]");
@@ -74,9 +71,9 @@ final class UncheckedBuildIT {
                 "src/test/java/OneSimulationTest.java",
                 "class OneSimulationTest { @org.junit.jupiter.api.Test void passes() {} }");
 
-        Build all = maven("-Pquick", "test");
+        MavenRun all = maven("-Pquick", "test");
         write("src/main/java/Other.java", "final class Other { int added; }");
-        Build named = maven("-Pquick", "test", "-Dtest=LongTest,OneSimulationTest");
+        MavenRun named = maven("-Pquick", "test", "-Dtest=LongTest,OneSimulationTest");
 
         assertThat(all.status()).as(all.output()).isZero();
         assertThat(all.output())
@@ -94,27 +91,12 @@ final class UncheckedBuildIT {
         Files.writeString(path, source);
     }
 
-    private Build maven(String... arguments) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("maven.home"), "bin", "mvn").toString(),
-                "--batch-mode",
+    private MavenRun maven(String... arguments) throws IOException, InterruptedException {
+        List<String> words = new ArrayList<>(List.of(
                 "--offline",
                 "-Dmaven.repo.local=" + System.getProperty("localRepository"),
                 "-Dexec.skip")); // The copy has no contract to compile.
-        command.addAll(List.of(arguments));
-        Path output = Files.createTempFile(project, "maven", ".log");
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(project.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile());
-        builder.environment().remove("MAVEN_BASEDIR");
-        builder.environment().merge("MAVEN_OPTS", "-XX:TieredStopAtLevel=1", (given, quick) -> given + " " + quick);
-        Process maven = builder.start();
-        try {
-            assertThat(maven.waitFor(5, TimeUnit.MINUTES)).isTrue();
-            return new Build(maven.exitValue(), Files.readString(output));
-        } finally {
-            maven.destroyForcibly();
-        }
+        words.addAll(List.of(arguments));
+        return MavenRun.of(project, words);
     }
 }

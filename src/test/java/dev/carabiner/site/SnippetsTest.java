@@ -37,9 +37,10 @@ class SnippetsTest {
     void javaSamples_compile(@TempDir Path classes) {
         List<JavaFileObject> samples = new ArrayList<>();
         for (Page page : Page.all()) {
-            // Those for Spring and the launcher are compiled in src/it: see DeclaredDependenciesTest.
+            // Those for Spring, Quarkus and the launcher are compiled in src/it: see DeclaredDependenciesTest.
             page.blocks("java").stream()
                     .filter(code -> !code.contains("import org.springframework."))
+                    .filter(code -> !code.contains("import jakarta."))
                     .filter(code -> !code.contains("import io.vertx.launcher."))
                     .forEach(code -> samples.add(sample(page, samples.size(), code)));
         }

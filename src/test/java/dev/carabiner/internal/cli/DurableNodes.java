@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Three {@code node} processes of a strict cluster, {@code n0} to {@code n2}, each with a data directory. */
-final class DurableNodes implements AutoCloseable {
+public final class DurableNodes implements AutoCloseable {
     static final int COUNT = 3;
 
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -26,12 +26,12 @@ final class DurableNodes implements AutoCloseable {
     private List<Integer> ports = List.copyOf(TestCluster.freePorts(2 * COUNT));
     private List<Integer> listed = List.copyOf(ports.subList(0, COUNT));
 
-    DurableNodes(Path folder) {
+    public DurableNodes(Path folder) {
         this.folder = folder;
     }
 
     /** Starts these members, and does not wait for them. */
-    void start(int... members) {
+    public void start(int... members) {
         String join = listed.stream().map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
         for (int i : members) {
             Map<String, String> environment = Map.of(
@@ -51,7 +51,7 @@ final class DurableNodes implements AutoCloseable {
     }
 
     /** Waits until all are ready, and say that all voters are present. */
-    void awaitWhole() throws InterruptedException {
+    public void awaitWhole() throws InterruptedException {
         for (ChildProcess process : processes.values()) {
             process.awaitLine(line -> line.startsWith("carabiner ready "), TIMEOUT);
         }
@@ -70,7 +70,7 @@ final class DurableNodes implements AutoCloseable {
     }
 
     /** Ends these members at once, as {@code kill -9} does. */
-    void kill(int... members) throws InterruptedException {
+    public void kill(int... members) throws InterruptedException {
         IntStream.of(members).mapToObj(this::process).forEach(ChildProcess::close);
         for (int i : members) {
             assertThat(process(i).awaitExit(TIMEOUT)).isNotZero();
@@ -86,7 +86,7 @@ final class DurableNodes implements AutoCloseable {
     }
 
     /** Returns the member that leads, as {@code n0} knows. */
-    int leader() {
+    public int leader() {
         return Integer.parseInt(at(0).raft().getString("leader").substring(1));
     }
 
@@ -98,7 +98,7 @@ final class DurableNodes implements AutoCloseable {
                 .orElseThrow();
     }
 
-    HttpMember at(int member) {
+    public HttpMember at(int member) {
         return new HttpMember("http://127.0.0.1:" + ports.get(COUNT + member));
     }
 

@@ -1,0 +1,24 @@
+package app;
+
+import dev.carabiner.client.AsyncClient;
+import dev.carabiner.client.ClientOptions;
+import io.quarkus.runtime.Startup;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+import jakarta.enterprise.inject.Disposes;
+import jakarta.enterprise.inject.Produces;
+import jakarta.inject.Singleton;
+import org.eclipse.microprofile.config.inject.ConfigProperty;
+
+public class Clients {
+    @Produces
+    @Singleton
+    @Startup
+    AsyncClient connect(@ConfigProperty(name = "locks.members") String[] members) {
+        ClientOptions options = ClientOptions.of(members).connectingInBackground();
+        return AsyncClient.connect(options, Infrastructure.getDefaultExecutor()).toCompletableFuture().join();
+    }
+
+    void close(@Disposes AsyncClient carabiner) {
+        carabiner.close().toCompletableFuture().join();
+    }
+}
