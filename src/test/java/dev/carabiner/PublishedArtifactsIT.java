@@ -7,8 +7,10 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -40,7 +42,9 @@ final class PublishedArtifactsIT {
         for (String part : List.of("pom.xml", ".mvn", "LICENSE", "conf", "src/main", "src/assembly")) {
             MavenRun.copy(Path.of(part), project.resolve(part));
         }
-        Path keys = Files.createDirectory(folder.resolve("keys"));
+        Path keys = Files.createDirectory(
+                folder.resolve("keys"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         gnupg("gpg", "--batch", "--passphrase", "", "--quick-generate-key", "Test <test@example.org>", "ed25519");
         builds = List.of(
                 MavenRun.apart(project, folder.resolve("repository"), "-DskipTests", "install"),
@@ -72,7 +76,7 @@ final class PublishedArtifactsIT {
     void install_withoutTests_installsTheSameClientAsTheReleaseHas() {
         Path repository = folder.resolve("repository");
 
-        assertThat(repository.resolve(client + ".jar")).hasBinaryContent(bundle.get(client + ".jar"));
+        assertThat(repository.resolve(client + ".jar")).hasBinaryContent(bundled(client + ".jar"));
         assertThat(repository.resolve(client + ".pom")).content().doesNotContain("<dependency>", "${", "example.org");
         assertThat(repository.resolve(client + "-sources.jar")).exists();
     }
@@ -82,14 +86,14 @@ final class PublishedArtifactsIT {
         for (String ending : List.of(".jar", ".pom", "-sources.jar", "-javadoc.jar")) {
             String name = client + ending;
             assertThat(bundle).containsKeys(name, name + ".asc", name + ".md5", name + ".sha1");
-            Path signed = Files.write(folder.resolve("signed"), bundle.get(name));
-            Path signature = Files.write(folder.resolve("signature"), bundle.get(name + ".asc"));
+            Path signed = Files.write(folder.resolve("signed"), bundled(name));
+            Path signature = Files.write(folder.resolve("signature"), bundled(name + ".asc"));
             gnupg("gpg", "--verify", signature.toString(), signed.toString());
         }
-        assertThat(new String(bundle.get(client + ".pom"), ISO_8859_1))
+        assertThat(new String(bundled(client + ".pom"), ISO_8859_1))
                 .contains("<url>https://example.org/carabiner</url>", "<licenses>", "<developers>", "<scm>");
-        assertThat(entries(bundle.get(client + "-sources.jar"))).containsKey("dev/carabiner/client/AsyncClient.java");
-        assertThat(entries(bundle.get(client + "-javadoc.jar")))
+        assertThat(entries(bundled(client + "-sources.jar"))).containsKey("dev/carabiner/client/AsyncClient.java");
+        assertThat(entries(bundled(client + "-javadoc.jar")))
                 .containsKey("dev/carabiner/client/AsyncClient.html")
                 .doesNotContainKey("dev/carabiner/Carabiner.html");
     }
@@ -98,6 +102,10 @@ final class PublishedArtifactsIT {
     void bundle_namesNoFolderOfItsBuilder() throws IOException {
         assertThat(bundle.keySet()).anyMatch(name -> name.endsWith("-cyclonedx.xml"));
         assertNoLocalPath(bundle);
+    }
+
+    private static byte[] bundled(String name) {
+        return Objects.requireNonNull(bundle.get(name), name);
     }
 
     private static void assertNoLocalPath(Map<String, byte[]> files) throws IOException {

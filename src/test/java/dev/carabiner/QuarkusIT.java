@@ -42,7 +42,7 @@ final class QuarkusIT {
         try (DurableNodes members = new DurableNodes(folder)) {
             members.start(0, 1, 2);
             members.awaitWhole();
-            members.at(0).acquire("ready", "test");
+            assertThat(members.at(0).acquire("ready", "test")).isPositive();
             try (ChildProcess application = start(built, members)) {
                 application.awaitLine(line -> line.contains("Listening on"), TestCluster.TIMEOUT);
                 CompletableFuture<HttpResponse<String>> billed = post("/orders/42");

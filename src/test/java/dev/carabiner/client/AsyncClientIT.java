@@ -110,7 +110,7 @@ final class AsyncClientIT {
         TestCluster.await(host.ready());
 
         try (BlockingClient blocking = BlockingClient.connect(cluster.urls().get(1))) {
-            TestCluster.await(vertx.deployVerticle(
+            String unusedId = TestCluster.await(vertx.deployVerticle(
                     context -> {
                         assertThat(await(client.request(type, "key", "async"))).isEqualTo("async!");
                         assertThat(blocking.request(type, "key", "blocking")).isEqualTo("blocking!");

@@ -27,9 +27,11 @@ final class FencingSqlIT {
 
         try (Postgres server = new Postgres(folder)) {
             Pool pool = Postgres.connect(vertx, server.port);
-            await(pool.query("CREATE TABLE t (id int, text text, token bigint)").execute());
+            var unusedTable = await(pool.query("CREATE TABLE t (id int, text text, token bigint)")
+                    .execute());
             for (String statement : statements) {
-                await(pool.query("DELETE FROM t; INSERT INTO t (id) VALUES (1)").execute());
+                var unusedRow = await(pool.query("DELETE FROM t; INSERT INTO t (id) VALUES (1)")
+                        .execute());
 
                 assertThat(List.of(7, 7, 6, 8))
                         .map(token -> changedRows(pool, statement, token))
