@@ -11,6 +11,7 @@ import dev.carabiner.internal.cli.terminal.Terminal;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +20,8 @@ import java.util.concurrent.TimeoutException;
 /** Connects to the cluster, lets a command do its work there, and disconnects. */
 final class ConnectedCommand {
     private static final long CLOSE_TIMEOUT_SECONDS = 5;
+    /** The time to allow for a first TLS connection, as a multiple of the start of Vert.x. */
+    private static final int HANDSHAKE_COST = 8;
 
     private final Terminal terminal;
     private final ClientFlags flags;
@@ -45,7 +48,9 @@ final class ConnectedCommand {
             return ExitStatus.USAGE;
         }
         ProcessLog.quiet(terminal.environment());
+        long begunNanos = System.nanoTime();
         Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+        options = withTimeForTls(options, Duration.ofNanos(System.nanoTime() - begunNanos));
         try {
             CarabinerClient client = result(CarabinerClient.connect(vertx, options));
             ProcessLog.started();
@@ -56,6 +61,17 @@ final class ConnectedCommand {
         } finally {
             leave(vertx);
         }
+    }
+
+    /**
+     * Gives a busy host more time to connect. The first TLS handshake of a JVM loads so many classes
+     * that it could use up the usual time by itself. The start of Vert.x shows how busy the host is.
+     */
+    static ClientOptions withTimeForTls(ClientOptions options, Duration vertxStart) {
+        Duration needed = vertxStart.multipliedBy(HANDSHAKE_COST);
+        boolean tls =
+                options.addresses().stream().anyMatch(url -> url.getScheme().matches("(?i)https|wss"));
+        return tls && needed.compareTo(options.connecting()) > 0 ? options.connectingFor(needed) : options;
     }
 
     static <T> T result(Future<T> future) throws InterruptedException, ExecutionException {

@@ -107,7 +107,7 @@ final class CommandTlsIT {
         String[] args = Stream.concat(Stream.of("members"), Stream.of(flags)).toArray(String[]::new);
         TestCluster.awaitUntil("a handshake ends in time", SingleNode.TIMEOUT, () -> {
             CommandRun run = CommandRun.of(environment, args);
-            if (String.join("", run.err()).matches(".*(?:within 5000 ms|silent for.*|timed out.*)")) {
+            if (String.join("", run.err()).matches(".*(?:within \\d+ ms|silent for.*|timed out.*)")) {
                 return false;
             }
             assertThat(run).matches(expected);
