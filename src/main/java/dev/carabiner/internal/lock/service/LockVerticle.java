@@ -69,7 +69,7 @@ public final class LockVerticle extends VerticleBase {
             member = Optional.of(started);
             started.start();
             if (observer != LockObserver.NONE) {
-                RingShifts.follow(ring, started.shards(), observer);
+                RingShifts.follow(memberId, ring, started.shards(), observer);
                 LoopDelay.measure(timers(), observer::loopDelay);
             }
             return Future.succeededFuture();

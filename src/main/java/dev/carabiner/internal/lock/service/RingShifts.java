@@ -8,21 +8,23 @@ import dev.carabiner.internal.ports.SharedRing;
 
 /** Reports to an observer what each new ring moves. */
 final class RingShifts {
+    private final String memberId;
     private final Shards shards;
     private final LockObserver observer;
 
     // Owned by the context on which following began.
     private RingView last;
 
-    private RingShifts(RingView first, Shards shards, LockObserver observer) {
+    private RingShifts(String memberId, RingView first, Shards shards, LockObserver observer) {
+        this.memberId = memberId;
         this.last = first;
         this.shards = shards;
         this.observer = observer;
     }
 
     /** Starts to report each new ring. */
-    static void follow(SharedRing ring, Shards shards, LockObserver observer) {
-        RingShifts shifts = new RingShifts(ring.view(), shards, observer);
+    static void follow(String memberId, SharedRing ring, Shards shards, LockObserver observer) {
+        RingShifts shifts = new RingShifts(memberId, ring.view(), shards, observer);
         ring.onChange(shifts::changed);
     }
 
@@ -32,6 +34,9 @@ final class RingShifts {
         }
         RingView before = last;
         last = view;
-        observer.ringChanged(RingShift.between(before, view, shards));
+        // A member that joins a cluster first sees a ring that was there before, which moves nothing.
+        boolean joins = before.members().isEmpty()
+                && view.members().stream().anyMatch(member -> !member.id().equals(memberId));
+        observer.ringChanged(RingShift.between(joins ? view : before, view, shards));
     }
 }
