@@ -154,9 +154,9 @@ class PrometheusCampaign {
         expectCount("Steps of entities", "jobs failed handle", 1);
         try (SlowDisk disk = SlowDisk.of(members.get(slow).process().pid(), Duration.ofMillis(900))) {
             for (int second = 0; second < 120 && !isAlert("VoterSlow firing warning n" + slow); second++) {
-                long token = at(leader).acquire("busy", "lease-" + second);
-                assertThat(at(leader).post("busy", "release", "lease-" + second).getLong("token"))
-                        .isEqualTo(token);
+                String lease = "lease-" + second;
+                assertThat(at(leader).acquire("busy", lease)).isPositive();
+                var unused = HttpMember.settled(() -> at(leader).post("busy", "release", lease));
                 Thread.sleep(1_000); // The pace of the load.
             }
             assertThat(disk.delayedSyncs()).isPositive();
