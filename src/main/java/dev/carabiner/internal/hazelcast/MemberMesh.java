@@ -12,6 +12,7 @@ import dev.carabiner.internal.vertx.CallerPromise;
 import dev.carabiner.internal.vertx.SystemTicker;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +91,10 @@ final class MemberMesh {
                 sockets);
         return Mesh.open(vertx, own, new SystemTicker())
                 .recover(failure -> Future.failedFuture(new IllegalStateException(
-                        "cluster.meshPort: " + port.number() + " (expected: a free port on " + host + ")", failure)))
+                        failure instanceof UnknownHostException
+                                ? "cluster.host: " + host + " (expected: an address, or a name that resolves here)"
+                                : "cluster.meshPort: " + port.number() + " (expected: a free port on " + host + ")",
+                        failure)))
                 .onSuccess(opened -> {
                     address = Optional.of(opened.address());
                     open = Optional.of(opened);
