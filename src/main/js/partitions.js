@@ -37,6 +37,8 @@ const GROUP_INTERVAL = 2_000;
 /** A group that is several times this size stretches both intervals by that factor, up to a limit. */
 const SMALL_GROUP = 40;
 const STRETCH_LIMIT = 5;
+/** What a large group adds to this by stretching it is the time for which it collects events before one read. */
+const EVENT_DELAY = 500;
 
 /**
  * @param {string} name
@@ -89,6 +91,7 @@ export class Partitions {
   /** @type {Error | null} */
   #end = null;
   #isRefused = false;
+  #isWakeDue = false;
   #nextListAt = 0;
   /** @type {(value?: unknown) => void} Ends the pause after the present round. */
   #wake = () => {};
@@ -168,7 +171,7 @@ export class Partitions {
     // A refused participant changes the group with each attempt, and must not wake itself.
     const unwatch = watches.add([`lock:${this.#prefix}group`],
       (/** @type {string} */ _, /** @type {{cause?: string}} */ { cause }) =>
-        cause === 'renewed' || this.#isRefused || this.#wake());
+        cause === 'renewed' || this.#isRefused || this.#wakeSoon(), { polled: false });
     while (!this.#end && !this.#context.closing && !this.#context.closed) {
       const woken = new Promise(resolve => (this.#wake = resolve));
       const pause = await this.#round().catch(failure => this.#failed(failure));
@@ -210,8 +213,21 @@ export class Partitions {
     return this.#share.yields(now) && !this.#hasQuota() ? YIELD_DELAY : this.#backoff.next();
   }
 
+  #wakeSoon() {
+    const delay = this.#stretched(EVENT_DELAY) - EVENT_DELAY;
+    if (delay === 0) {
+      this.#wake();
+    } else if (!this.#isWakeDue) {
+      this.#isWakeDue = true;
+      this.#context.alarms.after(delay, () => {
+        this.#isWakeDue = false;
+        this.#wake();
+      });
+    }
+  }
+
   /**
-   * @param {number} pause between two reads at rest
+   * @param {number} pause between two reads
    * @returns {number} that pause, longer in a large group, where the members' work would grow with the square of its size
    */
   #stretched(pause) {

@@ -114,9 +114,12 @@ export class Watches {
     context.alarms.after(WATCH_INTERVAL, () => this.#readAgain());
   }
 
-  /** @param {{everyRead?: boolean}} options whether the listener also gets a state that it knows already */
-  add(topics, listener, { everyRead = false } = {}) {
-    const watch = { topics: [...topics], listener, everyRead, told: null };
+  /**
+   * @param {{everyRead?: boolean, polled?: boolean}} options whether the listener also gets a state that it knows
+   *   already; and whether to read the topics again, unless the caller does so by itself
+   */
+  add(topics, listener, { everyRead = false, polled = true } = {}) {
+    const watch = { topics: [...topics], listener, everyRead, polled, told: null };
     this.#all.add(watch);
     if (this.#context.link.isUp) {
       this.#start(watch);
@@ -137,7 +140,7 @@ export class Watches {
       this.#context.alarms.after(WATCH_INTERVAL, () => this.#readAgain());
     }
     if (this.#context.link.isUp) {
-      [...this.#all].filter(watch => watch.told !== null).forEach(watch => this.#start(watch));
+      [...this.#all].filter(watch => watch.polled && watch.told !== null).forEach(watch => this.#start(watch));
     }
   }
 

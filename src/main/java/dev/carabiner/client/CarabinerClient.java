@@ -112,7 +112,7 @@ public final class CarabinerClient {
         warnOfOpenCredential(options);
         Context owner = vertx.getOrCreateContext();
         SocketLink link = new SocketLink(vertx, options, credentials, new Random());
-        JsonLink json = new JsonLink(link::call, link::bulkBytes, link::welcome, link::outage);
+        JsonLink json = new JsonLink(link::callForLocks, link::bulkBytes, link::welcome, link::outage);
         link.onDisconnect(json::disconnected);
         link.onEvent(json::onEvent);
         link.onReconnect(json::reconnected);

@@ -214,6 +214,15 @@ final class SocketLink {
     }
 
     Future<JsonObject> call(String op, JsonObject args) {
+        return call(op, args, watcher::following);
+    }
+
+    /** The same for the client's own locks, which read what they watch at their own pace. */
+    Future<JsonObject> callForLocks(String op, JsonObject args) {
+        return call(op, args, watcher::followingUnpolled);
+    }
+
+    private Future<JsonObject> call(String op, JsonObject args, Watcher.Following following) {
         CallerPromise<JsonObject> response = CallerPromise.here(vertx);
         long now = System.nanoTime();
         JsonObject own;
@@ -223,7 +232,7 @@ final class SocketLink {
             return Future.failedFuture(refused);
         }
         return response.completedBy(context, () -> {
-            Request.Outcome outcome = watcher.following(op, own, new CallerOutcome(response));
+            Request.Outcome outcome = following.of(op, own, new CallerOutcome(response));
             admit(new Request(op, own, now, outcome), true);
         });
     }

@@ -20,7 +20,7 @@ import java.util.function.Consumer;
  * Keeps the watched topics, and watches them again over each new socket. It stores topics as the
  * caller wrote them; the member checks their form. Owned by the context of the link.
  *
- * <p>Events can be lost on an open socket too, so it reads all topics again every 5 s (rule R5),
+ * <p>Events can be lost on an open socket too, so it reads the application's topics again every 5 s (rule R5),
  * and notifies the listeners of each topic whose state differs from the one they know.
  */
 final class Watcher {
@@ -44,6 +44,9 @@ final class Watcher {
     /** The topics whose state the listeners have not got since the socket changed. */
     private final Set<String> interrupted = new HashSet<>();
 
+    /** The topics of the application. The client's elections and partitions read their own at their own pace. */
+    private final Set<String> polled = new HashSet<>();
+
     private OptionalLong readTimer = OptionalLong.empty();
     /** Counts sockets, so that responses and retries of an earlier one are ignored. */
     private long socket;
@@ -51,6 +54,11 @@ final class Watcher {
     /** Sends a request to the member. */
     interface RequestSender {
         void send(String op, JsonObject args, Request.Outcome outcome);
+    }
+
+    /** Either {@link #following} or {@link #followingUnpolled}. */
+    interface Following {
+        Request.Outcome of(String op, JsonObject args, Request.Outcome caller);
     }
 
     Watcher(Vertx vertx, RequestSender sender, BiConsumer<String, JsonObject> events) {
@@ -65,6 +73,13 @@ final class Watcher {
      * @return the outcome to use for the request; it passes the response on to {@code caller}
      */
     Request.Outcome following(String op, JsonObject args, Request.Outcome caller) {
+        boolean starts = op.equals(Op.WATCH_START.label());
+        return followingUnpolled(
+                op, args, starts ? new Followed(result -> polled.addAll(named(args)), caller) : caller);
+    }
+
+    /** The same for a caller that reads its topics again by itself. */
+    Request.Outcome followingUnpolled(String op, JsonObject args, Request.Outcome caller) {
         List<String> named = named(args);
         if (op.equals(Op.WATCH_START.label())) {
             return new Followed(result -> started(named, result), caller);
@@ -112,6 +127,7 @@ final class Watcher {
     private void stopped(List<String> some) {
         some.forEach(topics::remove);
         some.forEach(interrupted::remove);
+        some.forEach(polled::remove);
     }
 
     /** Applies an event that the listeners receive. */
@@ -129,7 +145,7 @@ final class Watcher {
     /** Reads the topics again, except those that are still being started over a new socket. */
     void readAgain() {
         startInParts(topics.keySet().stream()
-                .filter(topic -> !interrupted.contains(topic))
+                .filter(topic -> polled.contains(topic) && !interrupted.contains(topic))
                 .toList());
     }
 
@@ -210,6 +226,7 @@ final class Watcher {
         socket++;
         topics.clear();
         interrupted.clear();
+        polled.clear();
         readTimer.ifPresent(vertx::cancelTimer);
     }
 }

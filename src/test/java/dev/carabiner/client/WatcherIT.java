@@ -92,6 +92,20 @@ final class WatcherIT {
         assertThat(resumed).containsExactly(state);
     }
 
+    @Test
+    void readAgain_leavesOutATopicThatItsCallerReadsByItself() {
+        hold("lock:orders/1", 6);
+        JsonObject args = JsonObject.of("topics", JsonArray.of("lock:orders/1"));
+        answer(watcher.followingUnpolled("watch.start", args, Request.IGNORED));
+        hold("lock:orders/1", 7);
+
+        watcher.readAgain();
+        assertThat(resumed).isEmpty();
+
+        watcher.startAgain();
+        assertThat(resumed).hasSize(1);
+    }
+
     private void start(String... topics) {
         JsonObject args = new JsonObject().put("topics", new JsonArray(List.of(topics)));
         answer(watcher.following("watch.start", args, Request.IGNORED));

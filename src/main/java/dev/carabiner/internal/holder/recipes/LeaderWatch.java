@@ -78,8 +78,19 @@ final class LeaderWatch {
     void refresh() {
         if (reading) {
             readAgain = true; // The response in flight may be older than this change.
-        } else if (!stopped) {
+        } else if (!stopped && !readAgain) {
+            readSoon();
+        }
+    }
+
+    private void readSoon() {
+        Duration delay = PollPace.afterEvent(holderCount());
+        if (delay.isZero()) {
             read(this::get);
+        } else {
+            readAgain = true;
+            timer.ifPresent(Timers.Timer::cancel);
+            timer = Optional.of(context.after(delay, () -> read(this::get)));
         }
     }
 
@@ -104,7 +115,7 @@ final class LeaderWatch {
                                 leader.result().stream().limit(kind.holders).toList());
                     }
                     if (readAgain) {
-                        read(this::get);
+                        readSoon();
                     } else {
                         timer = Optional.of(
                                 context.after(leader.succeeded() ? pollInterval() : RETRY_DELAY, this::subscribe));
@@ -113,8 +124,11 @@ final class LeaderWatch {
     }
 
     private Duration pollInterval() {
-        return PollPace.stretched(
-                kind.pollInterval, lastNotified.map(List::size).orElse(0));
+        return PollPace.stretched(kind.pollInterval, holderCount());
+    }
+
+    private int holderCount() {
+        return lastNotified.map(List::size).orElse(0);
     }
 
     private void notifyIfChanged(List<Leader> leader) {

@@ -3,7 +3,7 @@ package dev.carabiner.internal.holder.recipes;
 import java.time.Duration;
 
 /**
- * Stretches the pauses of a large group at rest. Each participant reads a list that grows with the
+ * Stretches the pauses between the reads of a large group. Each participant reads a list that grows with the
  * group, so at a fixed pace the work of the members would grow with the square of its size.
  */
 final class PollPace {
@@ -13,7 +13,14 @@ final class PollPace {
     /** Bounds how long a lost event may hide a change. */
     private static final int STRETCH_LIMIT = 5;
 
+    private static final Duration EVENT_DELAY = Duration.ofMillis(500);
+
     private PollPace() {}
+
+    /** Returns how long to collect events before one read of the group; zero for a small one. */
+    static Duration afterEvent(int participants) {
+        return stretched(EVENT_DELAY, participants).minus(EVENT_DELAY);
+    }
 
     static Duration stretched(Duration pause, int participants) {
         return pause.multipliedBy(Math.max(1, Math.min(participants / SMALL_GROUP, STRETCH_LIMIT)));

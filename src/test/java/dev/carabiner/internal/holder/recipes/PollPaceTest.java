@@ -1,0 +1,16 @@
+package dev.carabiner.internal.holder.recipes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+final class PollPaceTest {
+    @ParameterizedTest
+    @CsvSource({"0, 2, 0", "79, 2, 0", "80, 4, 500", "200, 10, 2000", "10000, 10, 2000"})
+    void pauses_growWithALargeGroup_upToALimit(int participants, int seconds, int millisAfterEvent) {
+        assertThat(PollPace.stretched(Duration.ofSeconds(2), participants)).hasSeconds(seconds);
+        assertThat(PollPace.afterEvent(participants)).hasMillis(millisAfterEvent);
+    }
+}
