@@ -2,13 +2,17 @@ package dev.carabiner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.carabiner.client.AsyncClient;
 import dev.carabiner.client.BlockingClient;
 import dev.carabiner.client.CarabinerClient;
+import dev.carabiner.client.ClientOptions;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.config.CarabinerOptions;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.eventbus.DeliveryOptions;
@@ -26,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -38,9 +43,15 @@ import org.junit.jupiter.params.provider.ValueSource;
  * reflection, and fails at a type that it has no object or argument for.
  */
 final class AfterCloseIT {
-    /** What a caller implements, or what only carries a value. */
-    private static final Set<String> PASSIVE =
-            Set.of("ShardHandler", "PartitionHandler", "Entity", "KeyedMessage", "BlockingLocks.Work");
+    /** What a caller implements, what only carries a value, or what has no member. */
+    private static final Set<String> PASSIVE = Set.of(
+            "ShardHandler",
+            "PartitionHandler",
+            "Entity",
+            "KeyedMessage",
+            "BlockingLocks.Work",
+            "EntityType",
+            "EntityTester");
 
     private static final Pattern NEVER_FAILS = Pattern.compile(".*\\.(close|closed|cancel|withdraw|unregister)");
     private static final Pattern MAY_SUCCEED = Pattern.compile(".*\\.lost");
@@ -73,6 +84,8 @@ final class AfterCloseIT {
             CarabinerClient client = TestCluster.await(CarabinerClient.connect(vertx, member.http()));
             use(client.locks(), client.election(name()));
             use(member.locks(), member.election(name()));
+            useTypedEntities(member, client);
+            useAndCloseAsyncClient(member.http());
             objects.addAll(List.of(
                     client,
                     client.onEvent((event, data) -> {}),
@@ -122,6 +135,36 @@ final class AfterCloseIT {
         }
     }
 
+    private void useTypedEntities(Carabiner member, CarabinerClient client) {
+        EntityType<String, String> type = entityType();
+        Promise<EntityContext> loaded = Promise.promise();
+        TypedEntities<String, String> hosted = member.keyed()
+                .entities(type, EntityOptions.defaults().withPartitions(1), context -> {
+                    loaded.tryComplete(context);
+                    return Future.<TypedEntity<String, String>>succeededFuture(Future::succeededFuture);
+                });
+        assertThat(TestCluster.await(hosted.request("key", "echo"))).isEqualTo("echo");
+        objects.addAll(List.of(hosted, client.entities(type), loaded.future().result()));
+    }
+
+    private void useAndCloseAsyncClient(String url) {
+        AsyncClient client = await(AsyncClient.connect(ClientOptions.of(url), Runnable::run));
+        AsyncLeaseSet set = await(client.acquireAll(
+                List.of("name"), LockOptions.defaults().waitingForEver().shared()));
+        objects.addAll(List.of(client, set, set.get("name")));
+        await(set.release());
+        await(client.close());
+    }
+
+    @CanIgnoreReturnValue
+    private static <T> T await(CompletionStage<T> stage) {
+        return TestCluster.await(Future.fromCompletionStage(stage));
+    }
+
+    private static EntityType<String, String> entityType() {
+        return EntityType.of(name(), String.class, String.class);
+    }
+
     private static String name() {
         return UUID.randomUUID().toString();
     }
@@ -163,11 +206,15 @@ final class AfterCloseIT {
 
     private static void call(String name, Method method, Object object, Object[] arguments) throws Throwable {
         try {
-            if (method.invoke(object, arguments) instanceof Future<?> future) {
+            Object result = method.invoke(object, arguments);
+            if (result instanceof Future<?> future) {
                 check(name, future);
+            } else if (result instanceof CompletionStage<?> stage
+                    && !MAY_SUCCEED.matcher(name).matches()) {
+                check(name, Future.fromCompletionStage(stage));
             }
         } catch (InvocationTargetException thrown) {
-            boolean mayThrow = name.matches("(Blocking|LeasedLock).*")
+            boolean mayThrow = name.matches("(Blocking|LeasedLock).*|Partitions.awaitReady")
                     && !NEVER_FAILS.matcher(name).matches();
             if (!mayThrow) {
                 throw thrown.getCause();
@@ -175,6 +222,7 @@ final class AfterCloseIT {
             assertThat(thrown.getCause())
                     .isInstanceOfAny(
                             LockException.class,
+                            KeyedException.class,
                             IllegalMonitorStateException.class,
                             UnsupportedOperationException.class);
         }
@@ -221,6 +269,7 @@ final class AfterCloseIT {
                         SingletonOptions.defaults(),
                         SoleOptions.defaults(),
                         EntityOptions.defaults(),
+                        entityType(),
                         new DeliveryOptions(),
                         new JsonObject())
                 .filter(type::isInstance)

@@ -90,7 +90,8 @@ final class JavaScriptClientIT {
                     .filter(Files::isRegularFile)
                     .toList()) {
                 Optional.of(Files.readString(page))
-                        .filter(text -> text.contains(name))
+                        // The Maven artifact has the same name, but is neither imported by it nor installed with npm.
+                        .filter(text -> text.contains("'" + name + "'") || text.contains("npm install"))
                         .ifPresent(naming::add);
             }
         }

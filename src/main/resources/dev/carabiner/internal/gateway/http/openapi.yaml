@@ -955,7 +955,8 @@ paths:
       tags: [members]
       summary: Makes a member leave gracefully
       description: |
-        Responds once other members have taken over its locks. The member's process then exits. Safe to retry.
+        Responds once other members have taken over its locks. The member's process then exits. Do not retry it,
+        because the retry could stop the member again after its restart.
       security: [{}, {token: [admin]}]
       parameters:
         - name: name
