@@ -76,11 +76,11 @@ class MessageContractIT {
         String[] target = request.target().split("\\?", 2);
         Map<String, String> names = new LinkedHashMap<>();
         Matcher variable = Pattern.compile("\\{(\\w+)}").matcher(endpoint.path());
-        if (variable.find()) {
+        for (int group = 1; variable.find(); group++) {
             Matcher value = Pattern.compile(endpoint.path().replaceAll("\\{\\w+}", "([^/]+)"))
                     .matcher(target[0]);
             assertThat(value.matches()).isTrue();
-            names.put(variable.group(1), decoded(value.group(1)));
+            names.put(variable.group(1), decoded(value.group(group)));
         }
         Map<String, String> query = new LinkedHashMap<>();
         if (target.length > 1) {
