@@ -2,6 +2,8 @@ package dev.carabiner.internal.keyed;
 
 import dev.carabiner.Entity;
 import dev.carabiner.EntityContext;
+import dev.carabiner.ErrorCode;
+import dev.carabiner.KeyedException;
 import dev.carabiner.PartitionHandler;
 import dev.carabiner.Partitions;
 import dev.carabiner.TypedEntities;
@@ -14,6 +16,7 @@ import io.vertx.core.eventbus.DeliveryOptions;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Typed entities at a member, on top of the untyped ones. May be used from any context.
@@ -37,8 +40,9 @@ public final class TypedMessaging<M, R> implements TypedEntities<M, R> {
             Optional<TypedMessages<M, R>> ofClients,
             Function<PartitionHandler, Partitions> join) {
         EntityInbox.Reader ofMembers = delivery -> {
-            Function<Entity, Future<Object>> call = TypedInstance.read(messages, delivery.body(), Optional.empty());
-            return (entity, answerable) -> call.apply(entity);
+            Function<Entity, Future<Object>> call =
+                    TypedInstance.read(messages, PackedJson.unpack(delivery.body()), Optional.empty());
+            return (entity, answerable) -> call.apply(entity).map(PackedJson::pack);
         };
 
         entities.host(TypedInstance.factory(factory), ofMembers, ofClients.map(TypedMessaging::readerOfClients), join);
@@ -56,7 +60,17 @@ public final class TypedMessaging<M, R> implements TypedEntities<M, R> {
     @Override
     public Future<R> request(String key, M message, Duration timeout) {
         DeliveryOptions delivery = new DeliveryOptions().setSendTimeout(EntityArgs.requireMillis(timeout));
-        return entities.request(key, messages.write(message), delivery).map(reply -> messages.readReply(reply.body()));
+        return entities.request(key, PackedJson.pack(messages.write(message)), delivery)
+                .map(reply -> messages.readReply(unpackReply(reply.body())));
+    }
+
+    private static @Nullable Object unpackReply(@Nullable Object body) {
+        try {
+            return PackedJson.unpack(body);
+        } catch (IllegalArgumentException untyped) {
+            throw new KeyedException(
+                    KeyedException.Reason.HANDLER, ErrorCode.INTERNAL.status(), String.valueOf(untyped.getMessage()));
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.carabiner.internal.mapping;
 
+import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.protocol.WholeNumber;
 import java.math.BigDecimal;
 import java.time.DateTimeException;
@@ -117,10 +118,7 @@ final class PlainShapes {
 
     /** An unpaired surrogate has no form in UTF-8, so another member would read another text. */
     private static @Nullable Object string(Object json) {
-        return json instanceof String text
-                        && text.codePoints().noneMatch(point -> Character.getType(point) == Character.SURROGATE)
-                ? text
-                : null;
+        return json instanceof String text && EntityArgs.isUnicode(text) ? text : null;
     }
 
     /** The JDK also reads {@code 1-1-1-1-1}. */

@@ -78,7 +78,8 @@ public record EntityArgs(String entity, String key, Object message, Duration max
         return TimeUnit.MILLISECONDS.convert(timeout);
     }
 
-    private static boolean isUnicode(String text) {
+    /** Whether the text has no unpaired surrogate, and so has a form in UTF-8. */
+    public static boolean isUnicode(String text) {
         for (int at = 0; at < text.length(); at++) {
             if (Character.isSurrogate(text.charAt(at))) {
                 return StandardCharsets.UTF_8.newEncoder().canEncode(text);
