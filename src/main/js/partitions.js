@@ -34,7 +34,7 @@ const LIMIT_BASE = 10_000;
 const ROUND_INTERVAL = 5_000;
 /** How long a lost event may hide a change of the group. */
 const GROUP_INTERVAL = 2_000;
-/** A group that is several times this size stretches both intervals by that factor, up to a limit. */
+/** A group that is several times this size stretches the intervals by that factor, up to a limit. */
 const SMALL_GROUP = 40;
 const STRETCH_LIMIT = 5;
 /** What a large group adds to this by stretching it is the time for which it collects events before one read. */
@@ -193,7 +193,7 @@ export class Partitions {
     const place = this.#place ?? await this.#join();
     await this.#readGroup(place);
     if (this.#admitted === place && this.#hasQuota() && this.#context.clock.now() < this.#nextListAt) {
-      return this.#stretched(GROUP_INTERVAL);
+      return Math.min(this.#stretched(this.#stretched(GROUP_INTERVAL)), this.#stretched(ROUND_INTERVAL));
     }
     const free = await this.#readFree(place);
     if (this.#place !== place || this.#end) {

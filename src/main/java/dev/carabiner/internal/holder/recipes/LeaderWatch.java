@@ -124,7 +124,7 @@ final class LeaderWatch {
     }
 
     private Duration pollInterval() {
-        return PollPace.stretched(kind.pollInterval, holderCount());
+        return PollPace.betweenGroupReads(kind.pollInterval, holderCount());
     }
 
     private int holderCount() {

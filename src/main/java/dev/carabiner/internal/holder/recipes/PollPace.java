@@ -17,6 +17,11 @@ final class PollPace {
 
     private PollPace() {}
 
+    /** Stretches twice, so that the reads of all participants cost a member the same in any large group. */
+    static Duration betweenGroupReads(Duration pause, int participants) {
+        return stretched(stretched(pause, participants), participants);
+    }
+
     /** Returns how long to collect events before one read of the group; zero for a small one. */
     static Duration afterEvent(int participants) {
         return stretched(EVENT_DELAY, participants).minus(EVENT_DELAY);

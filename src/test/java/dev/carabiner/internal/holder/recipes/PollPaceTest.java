@@ -8,9 +8,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class PollPaceTest {
     @ParameterizedTest
-    @CsvSource({"0, 2, 0", "79, 2, 0", "80, 4, 500", "200, 10, 2000", "10000, 10, 2000"})
+    @CsvSource({"0, 2, 0", "79, 2, 0", "80, 8, 500", "200, 50, 2000", "10000, 50, 2000"})
     void pauses_growWithALargeGroup_upToALimit(int participants, int seconds, int millisAfterEvent) {
-        assertThat(PollPace.stretched(Duration.ofSeconds(2), participants)).hasSeconds(seconds);
+        assertThat(PollPace.betweenGroupReads(Duration.ofSeconds(2), participants))
+                .hasSeconds(seconds);
         assertThat(PollPace.afterEvent(participants)).hasMillis(millisAfterEvent);
     }
 }
