@@ -604,7 +604,7 @@ public final class Mesh {
             if (outcome != null && (crossed || isKnown(connection.incarnation()))) {
                 outcome.complete(connection.incarnation());
             } else if (outcome != null && isUnknownPeer(connection)) {
-                outcome.fail(new UnknownPeerException(reason));
+                outcome.fail(new UnknownPeerException(reason, connection.reads() == 0));
             } else if (outcome != null) {
                 outcome.fail(reason);
             }

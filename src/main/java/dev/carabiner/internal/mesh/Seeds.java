@@ -33,10 +33,10 @@ final class Seeds {
     /** How long a seed may lack a member before a warning. Members need that long to restart. */
     private static final long REPORT_DELAY_NANOS = Duration.ofSeconds(30).toNanos();
     /**
-     * How often a guessed address is dialled while something listens there but sends no hello. On a
-     * busy host, a starting member can miss the timeout of the handshake.
+     * How long a guessed address is dialled while it is unclear who listens there. On a busy host,
+     * either member can miss the timeout of the handshake many times in a row.
      */
-    private static final int GUESS_DIAL_LIMIT = 4;
+    private static final long GUESS_TIMEOUT_NANOS = Duration.ofMinutes(2).toNanos();
 
     private final List<SeedState> states = new ArrayList<>();
     private final Resolver resolver;
@@ -68,10 +68,9 @@ final class Seeds {
         private int addresses;
 
         private boolean dialling;
-        /** Whether a dial has ended. The first unclear failures of a guess do not count. */
+        /** Whether a dial has ended. For a guess, it must have shown who listens there, if anyone. */
         private boolean dialled;
 
-        private int dials;
         /** Whether a member was connected at each address after the last attempt. */
         private boolean allConnected;
 
@@ -183,9 +182,9 @@ final class Seeds {
     /** Starts the dials that are due. */
     void tick(long nowNanos) {
         for (SeedState state : states) {
-            // A guessed address is not dialled again, unless its member responded but is not
-            // connected, and the search is still open.
-            boolean over = state.seed.guessed() && state.dialled && (isConnected(state) || areOverdue(nowNanos));
+            // A guess is not dialled again once it has no member, or while its member is connected.
+            boolean over = state.seed.guessed()
+                    && ((state.dialled && isConnected(state)) || nowNanos - sinceNanos > GUESS_TIMEOUT_NANOS);
             if (state.allConnected && !isConnected(state)) {
                 // A member has gone. Its next incarnation may be there soon.
                 state.allConnected = false;
@@ -210,9 +209,7 @@ final class Seeds {
                 })
                 .onComplete(outcome -> {
                     state.dialling = false;
-                    state.dials++;
-                    boolean unclear = outcome.failed() && !Mesh.isRefused(outcome.cause());
-                    state.dialled |= !state.seed.guessed() || !unclear || state.dials >= GUESS_DIAL_LIMIT;
+                    state.dialled |= !state.seed.guessed() || outcome.succeeded() || showsNoMember(outcome.cause());
                     state.hasUnknownPeer = outcome.cause() instanceof UnknownPeerException;
                     if (outcome.succeeded() && isConnected(state)) {
                         state.backoff.reset();
@@ -229,6 +226,11 @@ final class Seeds {
                         report(state, nowNanos);
                     }
                 });
+    }
+
+    /** Whether nothing listens, or what listens has shown that it is not of this cluster. */
+    private static boolean showsNoMember(Throwable failure) {
+        return Mesh.isRefused(failure) || (failure instanceof UnknownPeerException unknown && !unknown.isSilent());
     }
 
     private Future<String> dialUnlessConnected(SeedState state, String host) {

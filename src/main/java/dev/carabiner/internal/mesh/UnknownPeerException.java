@@ -7,7 +7,19 @@ package dev.carabiner.internal.mesh;
 final class UnknownPeerException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    private final boolean silent;
+
     UnknownPeerException(String reason) {
+        this(reason, false);
+    }
+
+    UnknownPeerException(String reason, boolean silent) {
         super(reason, null, false, false);
+        this.silent = silent;
+    }
+
+    /** Whether the peer has sent nothing. It may be a member on a busy host. */
+    boolean isSilent() {
+        return silent;
     }
 }

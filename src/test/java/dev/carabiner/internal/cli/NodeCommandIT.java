@@ -1,5 +1,6 @@
 package dev.carabiner.internal.cli;
 
+import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class NodeCommandIT {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration MEETING_TIMEOUT = Duration.ofSeconds(100);
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
     private static final int NOT_FOUND = 404;
     private static final int UNAVAILABLE = 503;
@@ -36,7 +38,9 @@ class NodeCommandIT {
         try (ChildProcess first = node();
                 ChildProcess second = nodeAfter(first, "members=1")) {
             second.awaitStart(START_TIMEOUT);
-            second.awaitLine(line -> line.startsWith("carabiner ready ") && line.endsWith(" members=2"), START_TIMEOUT);
+            // On a busy machine, the second may be ready before the two have met.
+            awaitUntil("both members in the ring", MEETING_TIMEOUT, () -> second.err().stream()
+                    .anyMatch(line -> line.matches(".* members now: \\S+, \\S+")));
 
             second.terminate();
             first.terminate();

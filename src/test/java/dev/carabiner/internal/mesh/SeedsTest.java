@@ -101,13 +101,14 @@ final class SeedsTest {
         assertThat(dials.get()).isBetween(4, 12);
     }
 
-    /** On a busy host, a member that starts can miss the time-out of a greeting. */
-    @Test
-    void look_aGuessedMemberGreetsTooLate_dialsItAgainBeforeTheSearchEnds() {
+    /** On a busy host, the handshake can time out many times in a row. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 10})
+    void look_aGuessedMemberGreetsTooLate_dialsItUntilItIsConnected(int timeouts) {
         AtomicInteger dials = new AtomicInteger();
         Seeds seeds = seeds(true, () -> {
-            if (dials.incrementAndGet() == 1) {
-                return Future.failedFuture(new UnknownPeerException("no greeting within 2000 ms"));
+            if (dials.incrementAndGet() <= timeouts) {
+                return Future.failedFuture(new UnknownPeerException("no greeting within 2000 ms", true));
             }
             connected.add("b");
             return Future.succeededFuture("b");
@@ -115,16 +116,52 @@ final class SeedsTest {
         seeds.tick(0);
         assertThat(seeds.areDialled()).isFalse();
 
-        seeds.tick(Duration.ofSeconds(5).toNanos());
+        tickSeconds(seeds, 1, 60);
 
         assertThat(connected).containsExactly("b");
         assertThat(seeds.areDialled()).isTrue();
     }
 
     @Test
-    void look_aStrangerListensAtAGuess_dialsItAFewTimesOnly() {
+    void look_connectionsToAGuessCrossUntilTheSearchIsOver_dialsItUntilItIsConnected() {
+        AtomicInteger dials = new AtomicInteger();
+        Seeds seeds = seeds(true, () -> {
+            if (dials.incrementAndGet() == 10) {
+                connected.add("b");
+            }
+            return Future.succeededFuture("b");
+        });
+
+        tickSeconds(seeds, 0, 60);
+
+        assertThat(connected).containsExactly("b");
+    }
+
+    @Test
+    void look_aGuessStaysSilent_givesUpAfterTwoMinutes() {
+        AtomicInteger dials = new AtomicInteger();
+        Seeds seeds = seeds(true, () -> {
+            dials.incrementAndGet();
+            return Future.failedFuture(new UnknownPeerException("no greeting within 2000 ms", true));
+        });
+        tickSeconds(seeds, 0, 121);
+        int untilThen = dials.get();
+
+        tickSeconds(seeds, 121, 300);
+
+        assertThat(dials).hasValue(untilThen);
+    }
+
+    private static void tickSeconds(Seeds seeds, int from, int to) {
+        for (int second = from; second < to; second++) {
+            seeds.tick(Duration.ofSeconds(second).toNanos());
+        }
+    }
+
+    @Test
+    void look_anUnknownPeerRespondsAtAGuess_dialsItOnce() {
         assertThat(dialsOfAGuessThatFailsWith(new UnknownPeerException("another cluster")))
-                .isEqualTo(4);
+                .isEqualTo(1);
     }
 
     @Test
@@ -139,9 +176,7 @@ final class SeedsTest {
             dials.incrementAndGet();
             return Future.failedFuture(failure);
         });
-        for (int second = 0; second < 60; second++) {
-            seeds.tick(Duration.ofSeconds(second).toNanos());
-        }
+        tickSeconds(seeds, 0, 60);
         assertThat(seeds.areDialled()).isTrue();
         return dials.get();
     }
