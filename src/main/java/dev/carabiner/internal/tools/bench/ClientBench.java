@@ -18,6 +18,8 @@ record ClientBench(Stage stage) {
         play(order -> List.of(
                 side("Java client", Setup.CARABINER, order),
                 stage.clusters().side(Setup.REDISSON, order),
+                stage.clusters().side(Setup.REDISSON_REPLICA, order),
+                side("0.2.0, Java client", Setup.PREVIOUS, order),
                 side("baseline, Java client", Setup.BASELINE, order)));
     }
 
@@ -45,8 +47,8 @@ record ClientBench(Stage stage) {
 
     private Side side(String name, Setup setup, JsonObject order) {
         return new Side(name, turn -> {
-            List<BenchProcess> all =
-                    new ArrayList<>(stage.clusters().started(setup).members());
+            MeasuredCluster cluster = stage.clusters().started(setup);
+            List<BenchProcess> all = new ArrayList<>(cluster.members());
             List<String> urls = new ArrayList<>();
             for (BenchProcess member : all) {
                 urls.add(member.ask(Order.DESCRIBE.json()).getString("url"));
@@ -57,10 +59,10 @@ record ClientBench(Stage stage) {
             if (setup == Setup.PRODUCTION) {
                 addressed.mergeIn(stage.clusters().certificate().access());
             }
-            Setup outside = setup == Setup.BASELINE ? Setup.BASELINE_CLIENT : Setup.CLIENT;
-            BenchProcess client = stage.clusters().started(outside).members().get(0);
+            BenchProcess client =
+                    stage.clusters().started(setup.client()).members().get(0);
             all.add(client);
-            return Cost.ofWork(all, client, addressed, turn);
+            return Cost.ofWork(all, cluster.roles(), client, addressed, turn);
         });
     }
 }

@@ -53,7 +53,7 @@ final class Clusters implements AutoCloseable {
             // Members that wait for a disk run their code less often, so the compilers begin later.
             Duration whole = rounds.warmUp()
                     .multipliedBy(setup == Setup.DURABLE ? 2 : 1)
-                    .dividedBy(setup == Setup.REDISSON ? 2 : 1);
+                    .dividedBy(setup == Setup.REDISSON || setup == Setup.REDISSON_REPLICA ? 2 : 1);
             Duration part =
                     whole.dividedBy(mix.size()).dividedBy(cluster.members().size());
             for (JsonObject order : mix) {

@@ -3,13 +3,21 @@ package dev.carabiner.internal.tools.bench;
 import dev.carabiner.internal.tools.bench.driver.Order;
 import dev.carabiner.internal.tools.bench.report.Figure;
 import dev.carabiner.internal.tools.bench.report.Sample;
+import dev.carabiner.internal.tools.bench.report.ThreadFigure;
+import dev.carabiner.internal.tools.bench.report.ThreadFigure.Measure;
+import dev.carabiner.internal.tools.bench.report.ThreadFigure.Role;
+import dev.carabiner.internal.tools.bench.report.ThreadKind;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Measures what processes use, together with the servers that they have started. */
@@ -34,7 +42,19 @@ final class Cost {
     /** Lets the callers in one of the processes follow an order for a turn. */
     static Sample ofWork(List<BenchProcess> all, BenchProcess callers, JsonObject order, Turn turn)
             throws TimeoutException {
-        long allocatedBefore = allocated(all);
+        return ofWork(all, process -> process == callers ? Role.CALLERS : Role.OTHERS, callers, order, turn);
+    }
+
+    /** The same, where the role of each process is known. */
+    static Sample ofWork(
+            List<BenchProcess> all,
+            Function<BenchProcess, Role> roles,
+            BenchProcess callers,
+            JsonObject order,
+            Turn turn)
+            throws TimeoutException {
+        List<JsonObject> allocatedBefore = allocated(all);
+        List<ThreadUsage> threadsBefore = threads(all, allocatedBefore);
         Optional<Usage> before = usage(all);
         JsonObject done = callers.ask(order.copy().put("millis", turn.length().toMillis()));
         Optional<Usage.Difference> used = since(before, all);
@@ -47,13 +67,32 @@ final class Cost {
         REPORTED_FIGURES.forEach((field, figure) ->
                 Optional.ofNullable(done.getDouble(field)).ifPresent(value -> figures.put(figure, value)));
         // This fails if a member has ended, which the callers need not have noticed.
-        figures.put(Figure.ALLOCATED, (allocated(all) - allocatedBefore) / operations);
+        List<JsonObject> allocated = allocated(all);
+        figures.put(Figure.ALLOCATED, (sum(allocated) - sum(allocatedBefore)) / operations);
+        List<ThreadUsage> threads = threads(all, allocated);
+        Map<ThreadFigure, Double> byThread = new HashMap<>();
+        for (int i = 0; i < all.size(); i++) {
+            Role role = roles.apply(all.get(i));
+            threads.get(i)
+                    .microsSince(threadsBefore.get(i))
+                    .forEach((kind, micros) -> byThread.merge(
+                            new ThreadFigure(Measure.CPU, role, kind), micros / operations, Double::sum));
+            threads.get(i)
+                    .bytesSince(threadsBefore.get(i))
+                    .forEach((kind, bytes) -> byThread.merge(
+                            new ThreadFigure(Measure.ALLOCATED, role, kind), bytes / operations, Double::sum));
+        }
+        byThread.forEach((figure, micros) -> {
+            if (figure.measure() == Measure.CPU && figure.kind() != ThreadKind.COMPILERS) {
+                figures.merge(Figure.CPU_WITHOUT_COMPILERS, micros, Double::sum);
+            }
+        });
         used.ifPresent(sum -> {
             figures.put(Figure.CPU, sum.cpu().toNanos() / 1e6 / operations);
             figures.put(Figure.SWITCHES, sum.switches() / operations);
             sum.writtenBytes().ifPresent(bytes -> figures.put(Figure.WRITTEN, bytes / operations));
         });
-        return Sample.of(figures);
+        return new Sample(figures, byThread, Optional.empty());
     }
 
     /** Waits, and returns what one of the members has used meanwhile, on average. */
@@ -84,11 +123,24 @@ final class Cost {
         return before.flatMap(then -> usage(processes).map(now -> now.since(then)));
     }
 
-    private static long allocated(List<BenchProcess> processes) throws TimeoutException {
-        long bytes = 0;
+    private static List<JsonObject> allocated(List<BenchProcess> processes) throws TimeoutException {
+        List<JsonObject> answers = new ArrayList<>();
         for (BenchProcess process : processes) {
-            bytes += process.ask(Order.ALLOCATED.json()).getLong("allocated");
+            answers.add(process.ask(Order.ALLOCATED.json()));
         }
-        return bytes;
+        return answers;
+    }
+
+    private static long sum(List<JsonObject> allocated) {
+        return allocated.stream()
+                .mapToLong(answer -> answer.getLong("allocated"))
+                .sum();
+    }
+
+    private static List<ThreadUsage> threads(List<BenchProcess> processes, List<JsonObject> allocated) {
+        return IntStream.range(0, processes.size())
+                .mapToObj(i -> ThreadUsage.of(
+                        processes.get(i).handle(), allocated.get(i).getJsonObject("byThread", new JsonObject())))
+                .toList();
     }
 }

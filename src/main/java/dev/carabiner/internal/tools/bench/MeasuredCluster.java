@@ -5,6 +5,7 @@ import dev.carabiner.internal.tools.bench.driver.Order;
 import dev.carabiner.internal.tools.bench.report.Figure;
 import dev.carabiner.internal.tools.bench.report.Place;
 import dev.carabiner.internal.tools.bench.report.Sample;
+import dev.carabiner.internal.tools.bench.report.ThreadFigure.Role;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 /** A cluster whose members have processes of their own, or the one driver of a peer's servers. */
 final class MeasuredCluster implements AutoCloseable {
@@ -63,8 +65,20 @@ final class MeasuredCluster implements AutoCloseable {
     @CanIgnoreReturnValue
     Sample work(JsonObject order, Turn turn) throws TimeoutException, InterruptedException {
         return setup.isCarabiner()
-                ? Cost.ofWork(members, at(turn.callers(), turn), order, turn).at(turn.callers())
+                ? Cost.ofWork(members, roles(), at(turn.callers(), turn), order, turn)
+                        .at(turn.callers())
                 : Cost.ofWork(members, members.get(turn.number() % members.size()), order, turn);
+    }
+
+    /** Returns the role of each process now. One that is no member has the callers. */
+    Function<BenchProcess, Role> roles() throws TimeoutException, InterruptedException {
+        BenchProcess leader = leader();
+        return process -> {
+            if (!members.contains(process)) {
+                return Role.CALLERS;
+            }
+            return process == leader ? Role.LEADER : Role.FOLLOWERS;
+        };
     }
 
     /** Measures what a member uses while no caller works. */

@@ -28,10 +28,14 @@ enum Setup {
     /** One process that is no member, with callers that use a gateway. */
     CLIENT("client"),
     BASELINE_CLIENT("baseline's client"),
+    PREVIOUS_CLIENT("client of 0.2.0"),
     /** Three members of a release. They follow the same orders, so those must stay compatible. */
     BASELINE("baseline"),
+    /** The same of the latest release. */
+    PREVIOUS("0.2.0"),
     PLAIN("plain `SharedData`"),
     REDISSON("Redisson"),
+    REDISSON_REPLICA("Redisson with a replica"),
     FENCED_LOCK("Hazelcast `FencedLock`"),
     ETCD("etcd"),
     ETCD_ON_DISK("etcd on the same disk"),
@@ -55,13 +59,25 @@ enum Setup {
 
     /** Whether the members can say who leads, and which locks they own. */
     boolean isCarabiner() {
-        return this == BASELINE || EnumSet.range(CARABINER, REGISTERS_TLS).contains(this);
+        return this == BASELINE
+                || this == PREVIOUS
+                || EnumSet.range(CARABINER, REGISTERS_TLS).contains(this);
+    }
+
+    /** Returns the client that is of the same release as this cluster. */
+    Setup client() {
+        return switch (this) {
+            case BASELINE -> BASELINE_CLIENT;
+            case PREVIOUS -> PREVIOUS_CLIENT;
+            default -> CLIENT;
+        };
     }
 
     ProcessBuilder process(Launcher launcher) throws Side.AbsentException {
         return switch (this) {
             case BASELINE, BASELINE_CLIENT -> launcher.ofRelease("49e6137/carabiner.jar");
-            case REDISSON -> launcher.ofPeer("redisson", "redis-server");
+            case PREVIOUS, PREVIOUS_CLIENT -> launcher.ofRelease("2afcf25b/carabiner.jar");
+            case REDISSON, REDISSON_REPLICA -> launcher.ofPeer("redisson", "redis-server");
             case FENCED_LOCK -> launcher.ofPeer("fenced-lock");
             case ETCD, ETCD_ON_DISK -> launcher.ofPeer("etcd", "etcd");
             case PEKKO -> launcher.ofPeer("pekko");
@@ -73,7 +89,7 @@ enum Setup {
     /** Returns the order with which each process starts. */
     List<JsonObject> starts(Callable<BenchCertificate> certificate, Callable<BenchDisk> disk) throws Exception {
         return switch (this) {
-            case CARABINER, BASELINE -> BenchSettings.ofCluster(Software.CARABINER, 3, 3, Map.of());
+            case CARABINER, BASELINE, PREVIOUS -> BenchSettings.ofCluster(Software.CARABINER, 3, 3, Map.of());
             case TLS ->
                 BenchSettings.ofCluster(
                         Software.CARABINER, 3, 3, certificate.call().settings());
@@ -93,9 +109,10 @@ enum Setup {
                 BenchSettings.ofCluster(
                         Software.REGISTERS, 3, 3, certificate.call().settings());
             case PLAIN -> BenchSettings.ofCluster(Software.PLAIN, 3, 3, Map.of());
-            case CLIENT, BASELINE_CLIENT -> List.of(Software.CLIENT.order(Map.of(), 0));
+            case CLIENT, BASELINE_CLIENT, PREVIOUS_CLIENT -> List.of(Software.CLIENT.order(Map.of(), 0));
             case FENCED_LOCK, PEKKO -> BenchSettings.ofPeer(3);
             case REDISSON, ETCD, CURATOR -> BenchSettings.ofPeer(1);
+            case REDISSON_REPLICA -> List.of(BenchSettings.ofPeer(1).get(0).put("replica", true));
             case ETCD_ON_DISK -> BenchSettings.ofDurablePeer(disk.call());
         };
     }

@@ -3,25 +3,32 @@ package dev.carabiner.internal.tools.bench.driver;
 import com.sun.management.ThreadMXBean;
 import io.vertx.core.json.JsonObject;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
 import java.util.HashMap;
 import java.util.Map;
 
 /** What this JVM has allocated, and what it keeps. */
 final class JvmMemory {
-    /** Remembers threads that have ended, so that the sum never falls. */
-    private final Map<Long, Long> bytesByThread = new HashMap<>();
+    /** Remembers threads that have ended, so that no sum ever falls. */
+    private final Map<Long, Allocation> byThread = new HashMap<>();
+
+    private record Allocation(String thread, long bytes) {}
 
     JsonObject allocated() {
         ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
-        for (long id : threads.getAllThreadIds()) {
-            bytesByThread.merge(id, threads.getThreadAllocatedBytes(id), Math::max);
+        for (ThreadInfo thread : threads.getThreadInfo(threads.getAllThreadIds())) {
+            long bytes = thread == null ? -1 : threads.getThreadAllocatedBytes(thread.getThreadId());
+            if (bytes >= 0) { // Otherwise the thread has just ended.
+                byThread.put(thread.getThreadId(), new Allocation(thread.getThreadName(), bytes));
+            }
         }
-        return new JsonObject()
-                .put(
-                        "allocated",
-                        bytesByThread.values().stream()
-                                .mapToLong(Long::longValue)
-                                .sum());
+        JsonObject byName = new JsonObject();
+        long sum = 0;
+        for (Allocation each : byThread.values()) {
+            byName.put(each.thread(), byName.getLong(each.thread(), 0L) + each.bytes());
+            sum += each.bytes();
+        }
+        return new JsonObject().put("allocated", sum).put("byThread", byName);
     }
 
     static JsonObject weigh() {

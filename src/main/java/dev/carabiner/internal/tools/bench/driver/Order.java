@@ -6,7 +6,7 @@ import io.vertx.core.json.JsonObject;
 public enum Order {
     /** Starts the software. The fields depend on the driver. */
     START,
-    /** Answers with the bytes that the JVM has {@code allocated} so far. */
+    /** Answers with the bytes that the JVM has {@code allocated} so far, and the same {@code byThread}. */
     ALLOCATED,
     /** Collects the garbage, and answers with the bytes of {@code heap} and the {@code threads}. */
     WEIGH,

@@ -11,6 +11,7 @@ public enum Figure {
     OVERTAKEN("waits overtaken by a later one"),
     HOLDERS("most holders at once"),
     CPU("CPU seconds for 1,000 operations"),
+    CPU_WITHOUT_COMPILERS("CPU us for one, without compilers"),
     SWITCHES("context switches for one"),
     ALLOCATED("bytes allocated for one, in JVMs"),
     WRITTEN("bytes written for one"),

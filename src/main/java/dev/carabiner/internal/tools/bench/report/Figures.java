@@ -55,6 +55,15 @@ public final class Figures {
         for (Figure figure : EnumSet.complementOf(EnumSet.of(Figure.RATE))) {
             row(work, figure.label(), sides, side -> side.values(figure));
         }
+        if (sides.size() > 1) {
+            Values first = sides.get(0).values(Figure.CPU_WITHOUT_COMPILERS);
+            row(
+                    work,
+                    "CPU of the first side over this one, without compilers",
+                    sides,
+                    side -> first.over(side.values(Figure.CPU_WITHOUT_COMPILERS)));
+        }
+        byThread(work, sides);
         cells(
                 "callers, round by round",
                 sides,
@@ -138,6 +147,18 @@ public final class Figures {
             Values first = sides.get(0).values(Figure.RATE);
             row(work, "rate of the first side over this one", sides, side -> first.over(side.values(Figure.RATE)));
         }
+    }
+
+    /** Leaves out the threads that have done nothing. */
+    private void byThread(String work, List<Series> sides) {
+        sides.stream()
+                .flatMap(side -> side.rounds().stream())
+                .flatMap(round -> round.byThread().entrySet().stream())
+                .filter(figure -> figure.getValue() > 0)
+                .map(Map.Entry::getKey)
+                .distinct()
+                .sorted(ThreadFigure.ORDER)
+                .forEach(figure -> row(work, figure.label(), sides, side -> side.values(figure)));
     }
 
     private void row(String work, String figure, List<Series> sides, Function<Series, Values> values) {

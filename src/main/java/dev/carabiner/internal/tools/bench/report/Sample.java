@@ -8,17 +8,18 @@ import java.util.Optional;
  *
  * @param callers where they were; empty if the side has no leader, or does not tell
  */
-public record Sample(Map<Figure, Double> figures, Optional<Place> callers) {
+public record Sample(Map<Figure, Double> figures, Map<ThreadFigure, Double> byThread, Optional<Place> callers) {
     public Sample {
         figures = Map.copyOf(figures);
+        byThread = Map.copyOf(byThread);
     }
 
     public static Sample of(Map<Figure, Double> figures) {
-        return new Sample(figures, Optional.empty());
+        return new Sample(figures, Map.of(), Optional.empty());
     }
 
     /** Returns the same figures, measured by callers at that place. */
     public Sample at(Place place) {
-        return new Sample(figures, Optional.of(place));
+        return new Sample(figures, byThread, Optional.of(place));
     }
 }

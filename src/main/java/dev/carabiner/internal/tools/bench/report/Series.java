@@ -1,7 +1,9 @@
 package dev.carabiner.internal.tools.bench.report;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** What one side has measured, round by round. A side that has failed has no rounds. */
@@ -24,8 +26,16 @@ public record Series(String side, List<Sample> rounds, Optional<String> failure)
 
     /** Returns one figure of all rounds. It is missing if one round lacks it. */
     public Values values(Figure figure) {
+        return values(figure, Sample::figures);
+    }
+
+    Values values(ThreadFigure figure) {
+        return values(figure, Sample::byThread);
+    }
+
+    private <K> Values values(K figure, Function<Sample, Map<K, Double>> figures) {
         List<Double> found = rounds.stream()
-                .flatMap(round -> Stream.ofNullable(round.figures().get(figure)))
+                .flatMap(round -> Stream.ofNullable(figures.apply(round).get(figure)))
                 .toList();
         return found.isEmpty() || found.size() < rounds.size()
                 ? Values.missing(side + ": " + failure.orElse("not available on this system"))
