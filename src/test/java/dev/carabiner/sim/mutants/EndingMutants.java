@@ -26,10 +26,7 @@ final class EndingMutants {
             Mutant.of(
                     "no tombstones",
                     "A late copy of a request whose lease has ended revives nothing.",
-                    edit(
-                            "Tombstones",
-                            "Flat flat = Flat.of(ended);",
-                            "Flat flat = Flat.of(ended); if (true) { return; }")),
+                    edit("Tombstones", "memory.freed(log.add(ended));", "if (true) { return; }")),
             Mutant.of(
                     "tombstones last a second",
                     "Tombstones last a minute.",
@@ -116,7 +113,7 @@ final class EndingMutants {
                     "tombstones of a lost shard take memory for ever",
                     "A member that has given a shard up remembers as much of its other shards as before.",
                     failing("TombstoneMemoryTest#clear_givesItsBytesBack"),
-                    edit("Tombstones", "byKey.values().forEach(flat -> memory.freed(flat.bytes()));", "")),
+                    edit("Tombstones", "while (!isEmpty()) {", "if (!isEmpty()) {")),
             Mutant.of(
                     "a repeated break looks for holders again",
                     "A break ends the leases that were held when it was asked for, however often it is repeated.",

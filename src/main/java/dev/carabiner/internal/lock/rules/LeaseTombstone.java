@@ -30,7 +30,7 @@ public record LeaseTombstone(
     /** The most coordinators in a tombstone. No client reconnects through more in a minute. */
     private static final int COORDINATOR_LIMIT = 16;
 
-    /** The heap size without texts, measured with compressed pointers and rounded up. */
+    /** What a tombstone counts without its texts. This covers the free room of its {@link TombstoneLog}. */
     private static final int OBJECTS_BYTES = 320;
 
     public LeaseTombstone {

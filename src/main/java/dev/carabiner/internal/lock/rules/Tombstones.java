@@ -1,12 +1,7 @@
 package dev.carabiner.internal.lock.rules;
 
-import dev.carabiner.internal.values.FencingToken;
-import dev.carabiner.internal.values.LeaseId;
 import dev.carabiner.internal.values.LeaseKey;
-import dev.carabiner.internal.values.LockName;
 import java.util.HashMap;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,61 +10,13 @@ import java.util.Optional;
 final class Tombstones {
     private final TombstoneMemory memory;
     // Owned by the lane of the shard.
-    private final LinkedHashMap<String, Flat> byKey = new LinkedHashMap<>();
+    private final TombstoneLog log = new TombstoneLog();
 
     /** Leases in their minimum hold. They are in the register, so need no limit or transfer. */
     private final Map<LeaseKey, HeldLease> pinned = new HashMap<>();
 
     /** Cached, because each step reads it, and the oldest tombstone is in no processor cache. */
     private long oldestNanos;
-
-    /**
-     * A tombstone in three objects instead of eleven. Each lease leaves one, so copying them is
-     * most of what the garbage collector of a busy member does.
-     *
-     * @param key the lock and the lease id
-     * @param token the value of {@link FencingToken#NONE} if there is none
-     */
-    private record Flat(
-            String key,
-            String subject,
-            LeaseTombstone.End end,
-            long token,
-            String holder,
-            List<InvocationId> invocations,
-            long atNanos,
-            int bytes) {
-        /** No lock name contains a control character. */
-        private static final String SEPARATOR = "\n";
-
-        static String keyOf(LeaseKey key) {
-            return key.lock().value().concat(SEPARATOR).concat(key.leaseId().value());
-        }
-
-        static Flat of(LeaseTombstone ended) {
-            return new Flat(
-                    keyOf(ended.key()),
-                    ended.subject(),
-                    ended.end(),
-                    ended.token().orElse(FencingToken.NONE).value(),
-                    ended.holder(),
-                    ended.invocations(),
-                    ended.atNanos(),
-                    ended.bytes());
-        }
-
-        LeaseTombstone toTombstone() {
-            int split = key.indexOf(SEPARATOR);
-            return new LeaseTombstone(
-                    new LeaseKey(new LockName(key.substring(0, split)), new LeaseId(key.substring(split + 1))),
-                    subject,
-                    end,
-                    Optional.of(new FencingToken(token)).filter(some -> !some.equals(FencingToken.NONE)),
-                    holder,
-                    invocations,
-                    atNanos);
-        }
-    }
 
     Tombstones(TombstoneMemory memory) {
         this.memory = memory;
@@ -89,7 +36,7 @@ final class Tombstones {
         if (inMinimumHold != null) {
             return Optional.of(LeaseTombstone.of(inMinimumHold, LeaseTombstone.End.RELEASED, 0)); // It does not age.
         }
-        return Optional.ofNullable(byKey.get(Flat.keyOf(key))).map(Flat::toTombstone);
+        return log.find(key);
     }
 
     /**
@@ -105,15 +52,8 @@ final class Tombstones {
      * the oldest are dropped.
      */
     void add(LeaseTombstone ended) {
-        Flat flat = Flat.of(ended);
-        Flat before = byKey.remove(flat.key()); // Keeps the map in the order of time.
-        if (before != null) {
-            memory.freed(before.bytes());
-        }
-        byKey.put(flat.key(), flat);
-        if (before != null || byKey.size() == 1) {
-            findOldest();
-        }
+        memory.freed(log.add(ended));
+        findOldest();
         memory.taken(this, ended);
     }
 
@@ -125,7 +65,7 @@ final class Tombstones {
     }
 
     boolean isEmpty() {
-        return byKey.isEmpty();
+        return log.isEmpty();
     }
 
     /** When the oldest tombstone was made. Requires that there is a tombstone. */
@@ -135,35 +75,31 @@ final class Tombstones {
 
     /** Requires that there is a tombstone. */
     void dropOldest() {
-        Iterator<Flat> oldestFirst = byKey.values().iterator();
-        memory.freed(oldestFirst.next().bytes());
-        oldestFirst.remove();
+        memory.freed(log.removeOldest());
         findOldest();
     }
 
     private void findOldest() {
         if (!isEmpty()) {
-            oldestNanos = byKey.values().iterator().next().atNanos();
+            oldestNanos = log.oldestNanos();
         }
     }
 
     /** A copy, oldest first. */
     List<LeaseTombstone> all() {
-        return byKey.values().stream().map(Flat::toTombstone).toList();
+        return log.select(end -> true);
     }
 
     /** The tombstones of broken leases, oldest first. */
     List<LeaseTombstone> broken() {
-        return byKey.values().stream()
-                .filter(flat -> flat.end() == LeaseTombstone.End.BROKEN)
-                .map(Flat::toTombstone)
-                .toList();
+        return log.select(end -> end == LeaseTombstone.End.BROKEN);
     }
 
     /** Drops all tombstones, because this ownership of the shard has ended. */
     void clear() {
-        byKey.values().forEach(flat -> memory.freed(flat.bytes()));
-        byKey.clear();
+        while (!isEmpty()) {
+            dropOldest();
+        }
         memory.left(this);
     }
 }
