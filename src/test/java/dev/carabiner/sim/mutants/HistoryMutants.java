@@ -32,7 +32,7 @@ final class HistoryMutants {
                     "inherited leases evict newer ones",
                     "The oldest leases make room first.",
                     failing("PastLeasesTest#floodOfOlderNames_leavesANewerLockItsLease"),
-                    edit("PastLeases", "lock.leases().get(0).endedMillis()", "-lock.leases().get(0).endedMillis()")),
+                    edit("PastLeases", "lock.leases.get(0).endedMillis()", "-lock.leases.get(0).endedMillis()")),
             Mutant.of(
                     "a burst of queries is answered in one iteration",
                     "Renewals pass queries about history and deadlocks.",

@@ -27,7 +27,7 @@ record PastLease(
     static final Comparator<PastLease> BY_END =
             Comparator.comparingLong(PastLease::endedMillis).thenComparingLong(PastLease::token);
 
-    /** The heap size of this record, its string and its list entry, without the characters. */
+    /** The most heap that a lease takes in a {@link PastLeaseList}, without the characters. */
     private static final int FIXED_BYTES = 118;
 
     private static final int NOTE_COLUMN = 6;

@@ -2,11 +2,9 @@ package dev.carabiner.internal.lock.diagnosis;
 
 import dev.carabiner.internal.protocol.HistoryArgs;
 import dev.carabiner.internal.values.LockName;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
@@ -45,10 +43,8 @@ final class PastLeases {
 
     private static final class LockEntry {
         final LockName name;
-        /** In the order of {@link PastLease#BY_END}, from {@link #first} on. */
-        final ArrayList<PastLease> slots = new ArrayList<>(1);
-        /** The number of empty slots. Removing each at once would copy the whole list at every release. */
-        int first;
+        /** In the order of {@link PastLease#BY_END}. */
+        final PastLeaseList leases = new PastLeaseList();
         /** The end of its oldest lease when it took its place in {@code bySize}. */
         long placeMillis;
 
@@ -59,12 +55,15 @@ final class PastLeases {
             this.droppedMillis = droppedMillis;
         }
 
-        List<PastLease> leases() {
-            return slots.subList(first, slots.size());
+        /** As {@link Collections#binarySearch}. A new lease nearly always belongs at the end. */
+        int search(PastLease lease) {
+            return leases.isEmpty() || PastLease.BY_END.compare(leases.get(leases.size() - 1), lease) < 0
+                    ? -leases.size() - 1
+                    : Collections.binarySearch(leases, lease, PastLease.BY_END);
         }
 
         Stream<PastLease> newestFirst() {
-            List<PastLease> leases = leases();
+
             return IntStream.rangeClosed(1, leases.size()).mapToObj(back -> leases.get(leases.size() - back));
         }
 
@@ -85,16 +84,16 @@ final class PastLeases {
             byLock.put(name, lock);
             bytes += lock.bytes();
         }
-        int before = lock.leases().size();
-        int found = Collections.binarySearch(lock.leases(), lease, PastLease.BY_END);
+        int before = lock.leases.size();
+        int found = lock.search(lease);
         if (found >= 0) {
-            if (lease.note().isPresent() && lock.leases().get(found).note().isEmpty()) {
-                bytes += lease.bytes() - lock.leases().set(found, lease).bytes();
+            if (lease.note().isPresent() && lock.leases.get(found).note().isEmpty()) {
+                bytes += lease.bytes() - lock.leases.set(found, lease).bytes();
                 makeRoom();
             }
             return;
         }
-        lock.leases().add(-found - 1, lease);
+        lock.leases.add(-found - 1, lease);
         bytes += lease.bytes();
         boolean evictsOwn =
                 bytes > limitBytes && before + 1 >= largest && (before >= FLOOR || (before > 0 && !isFlooded()));
@@ -145,7 +144,7 @@ final class PastLeases {
                     .iterator()
                     .next();
             dropOldest(victim);
-            resized(victim, victim.leases().size() + 1);
+            resized(victim, victim.leases.size() + 1);
         }
     }
 
@@ -158,25 +157,20 @@ final class PastLeases {
     }
 
     private void dropOldest(LockEntry lock) {
-        PastLease dropped = lock.slots.set(lock.first++, null);
-        if (lock.first > lock.slots.size() / 4) {
-            lock.slots.subList(0, lock.first).clear();
-            lock.slots.trimToSize();
-            lock.first = 0;
-        }
+        PastLease dropped = lock.leases.removeOldest();
         bytes -= dropped.bytes();
         lock.droppedMillis = Math.max(lock.droppedMillis, dropped.endedMillis());
     }
 
     private void resized(LockEntry lock, int before) {
-        int size = lock.leases().size();
+        int size = lock.leases.size();
         bySize.computeIfPresent(before, (same, locks) -> locks.remove(lock) && locks.isEmpty() ? null : locks);
         if (size == 0) {
             byLock.remove(lock.name);
             bytes -= lock.bytes();
             forgottenMillis = Math.max(forgottenMillis, lock.droppedMillis);
         } else {
-            lock.placeMillis = lock.leases().get(0).endedMillis();
+            lock.placeMillis = lock.leases.get(0).endedMillis();
             bySize.computeIfAbsent(size, first -> new TreeSet<>(OLDEST_FIRST)).add(lock);
         }
         largest = bySize.isEmpty() ? 0 : bySize.lastKey();
