@@ -7,6 +7,7 @@ import dev.carabiner.internal.protocol.AcquireArgs;
 import dev.carabiner.internal.protocol.BadRequests;
 import dev.carabiner.internal.protocol.EntityArgs;
 import dev.carabiner.internal.protocol.Op;
+import dev.carabiner.internal.protocol.PlainJson;
 import dev.carabiner.internal.protocol.RenewalsAndReleases;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -200,11 +201,7 @@ final class Request {
     }
 
     private String encoded(long id, JsonObject arguments) {
-        return new JsonObject()
-                .put("id", id)
-                .put("op", op)
-                .put("args", arguments)
-                .encode();
+        return PlainJson.write(JsonObject.of("id", id, "op", op, "args", arguments));
     }
 
     /** Records that the call is sent to a member now. */

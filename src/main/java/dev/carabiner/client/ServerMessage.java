@@ -3,6 +3,7 @@ package dev.carabiner.client;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.protocol.BadRequests;
+import dev.carabiner.internal.protocol.PlainJson;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
@@ -60,7 +61,8 @@ sealed interface ServerMessage {
      */
     static ServerMessage parse(String text) {
         try {
-            if (Json.decodeValue(text) instanceof JsonObject frame) {
+            Optional<JsonObject> plain = PlainJson.read(text);
+            if ((plain.isPresent() ? plain.get() : Json.decodeValue(text)) instanceof JsonObject frame) {
                 return parse(frame);
             }
         } catch (RuntimeException malformed) {

@@ -20,6 +20,11 @@ public final class JsonText {
 
     /** Decodes the bytes as text; empty if they are not valid UTF-8. */
     public static Optional<String> utf8(byte[] bytes) {
+        // This is much faster than a decoder, but turns what is not valid into U+FFFD.
+        String lenient = new String(bytes, StandardCharsets.UTF_8);
+        if (lenient.indexOf('\uFFFD') < 0) {
+            return Optional.of(lenient);
+        }
         try {
             return Optional.of(StandardCharsets.UTF_8
                     .newDecoder()

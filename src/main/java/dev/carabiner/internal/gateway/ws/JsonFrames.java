@@ -3,6 +3,7 @@ package dev.carabiner.internal.gateway.ws;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.gateway.Failures;
 import dev.carabiner.internal.gateway.JsonText;
+import dev.carabiner.internal.protocol.PlainJson;
 import dev.carabiner.internal.protocol.RequestFrame;
 import io.vertx.core.json.JsonObject;
 import java.util.Arrays;
@@ -64,7 +65,7 @@ public final class JsonFrames implements Subprotocol {
         Optional<Object> id = Optional.empty();
         RequestFrame frame;
         try {
-            JsonObject json = JsonText.object("frame", message);
+            JsonObject json = PlainJson.read(message).orElseGet(() -> JsonText.object("frame", message));
             id = RequestFrame.idOf(json);
             frame = RequestFrame.parse(json);
         } catch (RuntimeException refused) {
@@ -85,7 +86,7 @@ public final class JsonFrames implements Subprotocol {
     private record IdEncoder(Optional<Object> id) implements ResponseEncoder {
         @Override
         public Optional<String> success(JsonObject result) {
-            return Optional.of(response().put("ok", true).put("result", result).encode());
+            return Optional.of(PlainJson.write(response().put("ok", true).put("result", result)));
         }
 
         @Override

@@ -45,12 +45,16 @@ final class MessageAssembler {
         if (parts.length() + part.length() > maxBytes) {
             throw new Unacceptable(1009, "at most " + maxBytes + " bytes per message");
         }
-        parts.appendBuffer(part);
         if (!fragment.isFinal()) {
+            parts.appendBuffer(part);
             return Optional.empty();
         }
-        byte[] message = parts.getBytes();
-        parts = Buffer.buffer();
-        return Optional.of(JsonText.utf8(message).orElseThrow(() -> new Unacceptable(1007, "text messages are UTF-8")));
+        Buffer whole = part;
+        if (parts.length() > 0) {
+            whole = parts.appendBuffer(part);
+            parts = Buffer.buffer();
+        }
+        return Optional.of(
+                JsonText.utf8(whole.getBytes()).orElseThrow(() -> new Unacceptable(1007, "text messages are UTF-8")));
     }
 }
