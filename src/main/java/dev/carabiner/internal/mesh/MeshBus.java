@@ -40,6 +40,11 @@ public final class MeshBus implements MemberBus {
     }
 
     @Override
+    public boolean allowsShortcut() {
+        return true;
+    }
+
+    @Override
     public void onClosed(Consumer<String> listener) {
         closeListeners.add(listener);
     }

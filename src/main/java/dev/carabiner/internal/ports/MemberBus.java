@@ -21,6 +21,14 @@ public interface MemberBus {
     void send(String memberId, Buffer message);
 
     /**
+     * Whether a member may pass a message to itself as an object, in a task of its context. A
+     * simulation wants the bytes, so that it can delay, duplicate and lose these messages too.
+     */
+    default boolean allowsShortcut() {
+        return false;
+    }
+
+    /**
      * Calls {@code listener} with the id of a member whenever the connection to it has ended:
      * messages sent to it before may be lost. Called on the context on which messages arrive. An
      * attempt to connect that fails counts as a connection that has ended.

@@ -335,12 +335,26 @@ public final class LockMember {
             LOG.log(Level.WARNING, "dropped a message between members: " + unreadable.getMessage());
             return;
         }
+        onMessage(message);
+    }
+
+    private void onMessage(MemberMessage message) {
         ring.hint(message.ringVersion());
         message.match(new OnMessage());
     }
 
+    /**
+     * Commands and replies to this member itself are not encoded. That saves time, and the
+     * coordinator and the owner then share the strings of a lease. Both kinds are immutable, and
+     * take the same queue of tasks as other messages do, so the order stays.
+     */
     private void send(String to, MemberMessage message) {
-        ports.bus().send(to, MemberMessageCodec.encode(message, ring.view().format()));
+        boolean isFrequent = message instanceof MemberMessage.Commands || message instanceof MemberMessage.Replies;
+        if (isFrequent && to.equals(ports.memberId()) && ports.bus().allowsShortcut()) {
+            var unused = ports.timers().after(Duration.ZERO, () -> onMessage(message));
+        } else {
+            ports.bus().send(to, MemberMessageCodec.encode(message, ring.view().format()));
+        }
     }
 
     /** Handles each kind of message between members. */
