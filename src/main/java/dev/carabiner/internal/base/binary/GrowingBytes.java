@@ -56,7 +56,7 @@ public final class GrowingBytes {
         int added = more.length();
         Memory shared = memory;
         if (shared == null || shared.used != length || shared.bytes.length - length < added) {
-            shared = new Memory(2 * length + added + SPARE_BYTES);
+            shared = new Memory(length + length / 4 + added + SPARE_BYTES);
             toBuffer().getBytes(0, length, shared.bytes, 0);
         }
         more.getBytes(0, added, shared.bytes, length);

@@ -71,7 +71,7 @@ public final class LossSubscriptions {
          * which caller is at work: the last one can come late, over a connection that its client
          * has replaced.
          */
-        private final Map<Holder, LastRequest> others = new HashMap<>();
+        private Map<Holder, LastRequest> others = Map.of();
 
         private boolean contested;
 
@@ -98,25 +98,34 @@ public final class LossSubscriptions {
             boolean sameGrant = before.token.equals(token);
             before.others.forEach((caller, lastRequest) -> {
                 if (caller != holder && (sameGrant || lastRequest.requestNumber() > requestNumber)) {
-                    others.put(caller, lastRequest);
+                    changeOthers().put(caller, lastRequest);
                 }
             });
             if (sameGrant && before.holder != holder) {
-                others.put(before.holder, new LastRequest(before.requestNumber, before.countsUntilNanos));
+                changeOthers().put(before.holder, new LastRequest(before.requestNumber, before.countsUntilNanos));
             }
             contested = sameGrant && before.contested;
         }
 
+        /** Few leases have other callers, so the map is made when it is needed. */
+        Map<Holder, LastRequest> changeOthers() {
+            if (others.isEmpty()) {
+                others = new HashMap<>();
+            }
+            return others;
+        }
+
         void addOtherCaller(Holder caller, LastRequest lastRequest) {
             if (others.size() < OTHER_CALLER_LIMIT) {
-                others.put(caller, lastRequest);
+                changeOthers().put(caller, lastRequest);
             } else {
                 contested = true;
             }
         }
 
         boolean endsWithHolder(long nowNanos) {
-            others.entrySet()
+            changeOthers()
+                    .entrySet()
                     .removeIf(other ->
                             other.getKey().left || nowNanos - other.getValue().untilNanos() >= 0);
             return releaseOnClose && !contested && others.isEmpty();
@@ -172,8 +181,12 @@ public final class LossSubscriptions {
         public void refused(LeaseKey key, long requestNumber) {
             Subscription subscription = subscriptions.get(key);
             if (subscription != null) {
-                subscription.others.computeIfPresent(
-                        this, (same, lastRequest) -> lastRequest.requestNumber() == requestNumber ? null : lastRequest);
+                subscription
+                        .changeOthers()
+                        .computeIfPresent(
+                                this,
+                                (same, lastRequest) ->
+                                        lastRequest.requestNumber() == requestNumber ? null : lastRequest);
             }
         }
 

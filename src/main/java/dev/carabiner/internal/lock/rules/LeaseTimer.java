@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The soft state of a live lease: its deadline, the invocations that may still undo it, and its
@@ -44,7 +45,7 @@ final class LeaseTimer {
      */
     List<InvocationId> undoableBy = List.of();
     // The fields of lastUse(). An object for each renewal would burden the garbage collector.
-    private Optional<String> lastCoordinator = Optional.empty();
+    private @Nullable String lastCoordinator;
     private long lastAttempt;
     /** When that coordinator last used the lease, if {@link #hasBeenUsed}. */
     private long lastUseNanos;
@@ -64,17 +65,18 @@ final class LeaseTimer {
 
     /** Records the invocation that receives the grant. No client knows of the lease yet. */
     void assignTo(InvocationId invocation) {
-        undoableBy = List.of(invocation);
+        List<InvocationId> only = List.of(invocation);
+        undoableBy = only.equals(lease.undoableBy()) ? lease.undoableBy() : only; // One list takes less memory.
         setLastUse(invocation.toAttemptId());
     }
 
     /** The last attempt that used the lease, as far as this owner knows. */
     Optional<AttemptId> lastUse() {
-        return lastCoordinator.map(coordinator -> new AttemptId(coordinator, lastAttempt));
+        return Optional.ofNullable(lastCoordinator).map(coordinator -> new AttemptId(coordinator, lastAttempt));
     }
 
     private void setLastUse(AttemptId attempt) {
-        lastCoordinator = Optional.of(attempt.coordinator());
+        lastCoordinator = attempt.coordinator();
         lastAttempt = attempt.number();
     }
 
@@ -121,7 +123,7 @@ final class LeaseTimer {
      * its coordinator as the last use: it may belong to a socket that has been replaced.
      */
     void recordUse(AttemptId attempt, long nowNanos) {
-        if (lastCoordinator.isPresent() && lastCoordinator.get().equals(attempt.coordinator())) {
+        if (attempt.coordinator().equals(lastCoordinator)) {
             lastAttempt = Math.max(lastAttempt, attempt.number());
         } else {
             if (hasBeenUsed) {
@@ -138,7 +140,7 @@ final class LeaseTimer {
      * coordinator, so the use counts as one by another coordinator.
      */
     void recordClaim(long nowNanos) {
-        if (lastCoordinator.isPresent()) {
+        if (lastCoordinator != null) {
             lastUseNanos = nowNanos;
             hasBeenUsed = true;
         } else {
