@@ -5,7 +5,6 @@ import dev.carabiner.LeaseSet;
 import dev.carabiner.LockOptions;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.client.CarabinerClient;
-import dev.carabiner.internal.base.text.DurationText;
 import dev.carabiner.internal.cli.process.ExactCommand;
 import dev.carabiner.internal.cli.process.GuardedCommand;
 import dev.carabiner.internal.cli.process.Signals;
@@ -143,7 +142,7 @@ final class LockRunCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         LockOptions options = options();
-        Duration graceTime = duration("--grace", grace);
+        Duration graceTime = DurationFlag.parse(spec, "--grace", grace);
         try {
             List<String> unused = LockNames.inOrder(names());
         } catch (OperationFailure mistake) {
@@ -161,8 +160,8 @@ final class LockRunCommand implements Callable<Integer> {
     private LockOptions options() {
         try {
             LockOptions options = LockOptions.defaults()
-                    .withTtl(duration("--ttl", ttl))
-                    .heldAtLeast(duration("--at-least", atLeast))
+                    .withTtl(DurationFlag.parse(spec, "--ttl", ttl))
+                    .heldAtLeast(DurationFlag.parse(spec, "--at-least", atLeast))
                     .heldBy(System.getProperty("user.name", "") + ", process "
                             + ProcessHandle.current().pid());
             if (otherLimits && limit.isEmpty()) {
@@ -182,7 +181,7 @@ final class LockRunCommand implements Callable<Integer> {
             }
             return noWait
                     ? options.waitingFor(Duration.ZERO)
-                    : wait.map(text -> duration("--wait", text))
+                    : wait.map(text -> DurationFlag.parse(spec, "--wait", text))
                             .map(options::waitingFor)
                             .orElseGet(options::waitingForEver);
         } catch (IllegalArgumentException mistake) {
@@ -192,8 +191,8 @@ final class LockRunCommand implements Callable<Integer> {
 
     private Optional<Duration> longestHold() {
         return atMost.map(text -> {
-            Duration most = duration("--at-most", text);
-            if (most.isZero() || most.compareTo(duration("--at-least", atLeast)) < 0) {
+            Duration most = DurationFlag.parse(spec, "--at-most", text);
+            if (most.isZero() || most.compareTo(DurationFlag.parse(spec, "--at-least", atLeast)) < 0) {
                 throw refused("--at-most: " + text + " (expected: above zero, and no less than --at-least)");
             }
             return most;
@@ -212,14 +211,6 @@ final class LockRunCommand implements Callable<Integer> {
                                     + " --permits is given)");
         }
         return options.permits(permits.orElse(1), limit.get());
-    }
-
-    private Duration duration(String flag, String text) {
-        try {
-            return DurationText.parse(text);
-        } catch (IllegalArgumentException mistake) {
-            throw refused(String.valueOf(mistake.getMessage()).replaceFirst("^duration", flag));
-        }
     }
 
     private ParameterException refused(String message) {

@@ -1,7 +1,6 @@
 package dev.carabiner.internal.cli;
 
 import dev.carabiner.ErrorCode;
-import dev.carabiner.internal.base.text.DurationText;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
 import dev.carabiner.internal.gateway.StrictJson;
@@ -71,7 +70,8 @@ final class RequestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Duration maxWait = wait.map(this::duration).orElse(EntityArgs.DEFAULT_WAIT);
+        Duration maxWait =
+                wait.map(text -> DurationFlag.parse(spec, "--wait", text)).orElse(EntityArgs.DEFAULT_WAIT);
         JsonObject args = JsonObject.of("entity", entity, "key", key, "message", json(), "wait", maxWait.toMillis());
         return flags.run(terminal, client -> {
             try {
@@ -86,15 +86,6 @@ final class RequestCommand implements Callable<Integer> {
                 return ExitStatus.SOFTWARE;
             }
         });
-    }
-
-    private Duration duration(String text) {
-        try {
-            return DurationText.parse(text);
-        } catch (IllegalArgumentException mistake) {
-            throw new ParameterException(
-                    spec.commandLine(), String.valueOf(mistake.getMessage()).replaceFirst("^duration", "--wait"));
-        }
     }
 
     private Object json() {
