@@ -1,6 +1,7 @@
 /** The connection to the members, over one WebSocket after another. */
 
-import { Backoff, badRequest, CarabinerError, unavailable } from './base.js';
+import { Addresses } from './addresses.js';
+import { badRequest, CarabinerError, unavailable } from './base.js';
 import { SendWindow } from './window.js';
 
 const SUBPROTOCOL = 'carabiner.v1';
@@ -42,95 +43,6 @@ const REPEATABLE = new Set(['lock.acquire', 'lock.renew', 'lock.release', 'lock.
 
 /** Operations that go first and get as much room again, so that waits never keep a lease from being renewed or ended. */
 const UPKEEP = new Set(['lock.renew', 'lock.renewAll', 'lock.release', 'lock.downgrade', 'lock.cancel']);
-
-/** The WebSocket URL of a member, from that of its gateway. */
-function socketUrl(url) {
-  const base = new URL(url, globalThis.location?.href);
-  if (!['http:', 'https:', 'ws:', 'wss:'].includes(base.protocol)) {
-    throw new TypeError(`url: ${url} (expected: a URL with http, https, ws or wss)`);
-  }
-  base.protocol = base.protocol.replace('http', 'ws');
-  base.search = '';
-  base.hash = '';
-  if (!base.pathname.endsWith('/v1/ws')) {
-    base.pathname = `${base.pathname.replace(/\/$/, '')}/v1/ws`;
-  }
-  return base.href;
-}
-
-/** Where the members are, and which one comes next. */
-class Addresses {
-  #own;
-  #learned = [];
-  #tried = 0;
-  #at;
-  #discovers;
-  #backoff = new Backoff(200, 5_000);
-
-  constructor(urls, discovers) {
-    this.#own = [...new Set(urls.map(socketUrl))];
-    this.#at = Math.floor(Math.random() * this.#own.length);
-    this.#discovers = discovers;
-  }
-
-  get current() {
-    return this.#all[this.#at % this.#all.length];
-  }
-
-  get isLearned() {
-    return !this.#own.includes(this.current);
-  }
-
-  get hasOthers() {
-    return this.#all.length > 1;
-  }
-
-  get #all() {
-    return [...this.#own, ...this.#learned];
-  }
-
-  /** Adds the members that a member has named, except those that a page of this kind could not reach. */
-  learn(urls) {
-    if (this.#discovers) {
-      const here = this.current;
-      const secure = this.#own.some(url => url.startsWith('wss:'));
-      this.#learned = urls.map(socketUrl)
-        .filter(url => !this.#own.includes(url) && (!secure || url.startsWith('wss:')));
-      if (!this.#all.includes(here)) {
-        this.#learned.push(here);
-      }
-      this.#at = this.#all.indexOf(here);
-    }
-  }
-
-  /** Forgets the present address. Returns whether there are others. */
-  dropCurrent() {
-    const here = this.current;
-    this.#own = this.#own.filter(url => url !== here);
-    this.#learned = this.#learned.filter(url => url !== here);
-    return this.#all.length > 0;
-  }
-
-  settle() {
-    this.#tried = 0;
-    this.#backoff.reset();
-  }
-
-  /** Moves on to the next member. Returns the pause before it is tried. */
-  moveOn(sentOn, failed) {
-    const here = this.current;
-    if (failed && this.isLearned) {
-      this.#learned = this.#learned.filter(url => url !== here); // It may be out of reach from here.
-    } else {
-      this.#at++;
-    }
-    this.#at %= this.#all.length;
-    if (this.#tried++ < this.#all.length) {
-      return sentOn && this.hasOthers ? 0 : Math.random() * 100;
-    }
-    return this.#backoff.next();
-  }
-}
 
 /** Sends requests to the members, over one socket after another. */
 export class Link {

@@ -1,0 +1,107 @@
+/** The addresses of the members: those that the application gave, and those that members named. */
+
+import { Backoff } from './base.js';
+
+/**
+ * The WebSocket URL of a member, from that of its gateway.
+ * @param {string | URL} url
+ */
+function socketUrl(url) {
+  const base = new URL(url, globalThis.location?.href);
+  if (!['http:', 'https:', 'ws:', 'wss:'].includes(base.protocol)) {
+    throw new TypeError(`url: ${url} (expected: a URL with http, https, ws or wss)`);
+  }
+  base.protocol = base.protocol.replace('http', 'ws');
+  base.search = '';
+  base.hash = '';
+  if (!base.pathname.endsWith('/v1/ws')) {
+    base.pathname = `${base.pathname.replace(/\/$/, '')}/v1/ws`;
+  }
+  return base.href;
+}
+
+/** Where the members are, and which one comes next. */
+export class Addresses {
+  #own;
+  /** @type {string[]} */
+  #learned = [];
+  #tried = 0;
+  #at;
+  #discovers;
+  #backoff = new Backoff(200, 5_000);
+
+  /**
+   * @param {(string | URL)[]} urls of the gateways that the application gave
+   * @param {boolean} discovers whether to use the members that a member names
+   */
+  constructor(urls, discovers) {
+    this.#own = [...new Set(urls.map(socketUrl))];
+    this.#at = Math.floor(Math.random() * this.#own.length);
+    this.#discovers = discovers;
+  }
+
+  get current() {
+    return this.#all[this.#at % this.#all.length];
+  }
+
+  get isLearned() {
+    return !this.#own.includes(this.current);
+  }
+
+  get hasOthers() {
+    return this.#all.length > 1;
+  }
+
+  get #all() {
+    return [...this.#own, ...this.#learned];
+  }
+
+  /**
+   * Adds the members that a member has named, except those that a page of this kind could not reach.
+   * @param {string[]} urls
+   */
+  learn(urls) {
+    if (this.#discovers) {
+      const here = this.current;
+      const secure = this.#own.some(url => url.startsWith('wss:'));
+      this.#learned = urls.map(socketUrl)
+        .filter(url => !this.#own.includes(url) && (!secure || url.startsWith('wss:')));
+      if (!this.#all.includes(here)) {
+        this.#learned.push(here);
+      }
+      this.#at = this.#all.indexOf(here);
+    }
+  }
+
+  /** Forgets the present address. Returns whether there are others. */
+  dropCurrent() {
+    const here = this.current;
+    this.#own = this.#own.filter(url => url !== here);
+    this.#learned = this.#learned.filter(url => url !== here);
+    return this.#all.length > 0;
+  }
+
+  settle() {
+    this.#tried = 0;
+    this.#backoff.reset();
+  }
+
+  /**
+   * Moves on to the next member. Returns the pause before it is tried.
+   * @param {boolean} sentOn whether the present member has sent the client on
+   * @param {boolean} failed whether the present member could not be reached
+   */
+  moveOn(sentOn, failed) {
+    const here = this.current;
+    if (failed && this.isLearned) {
+      this.#learned = this.#learned.filter(url => url !== here); // It may be out of reach from here.
+    } else {
+      this.#at++;
+    }
+    this.#at %= this.#all.length;
+    if (this.#tried++ < this.#all.length) {
+      return sentOn && this.hasOthers ? 0 : Math.random() * 100;
+    }
+    return this.#backoff.next();
+  }
+}
