@@ -214,15 +214,15 @@ final class SocketLink {
     }
 
     Future<JsonObject> call(String op, JsonObject args) {
-        return call(op, args, watcher::following);
+        return call(op, args, Watcher.Polling.BY_WATCHER);
     }
 
     /** The same for the client's own locks, which read what they watch at their own pace. */
     Future<JsonObject> callForLocks(String op, JsonObject args) {
-        return call(op, args, watcher::followingUnpolled);
+        return call(op, args, Watcher.Polling.BY_CALLER);
     }
 
-    private Future<JsonObject> call(String op, JsonObject args, Watcher.Following following) {
+    private Future<JsonObject> call(String op, JsonObject args, Watcher.Polling polling) {
         CallerPromise<JsonObject> response = CallerPromise.here(vertx);
         long now = System.nanoTime();
         JsonObject own;
@@ -232,7 +232,7 @@ final class SocketLink {
             return Future.failedFuture(refused);
         }
         return response.completedBy(context, () -> {
-            Request.Outcome outcome = following.of(op, own, new CallerOutcome(response));
+            Request.Outcome outcome = watcher.following(op, own, polling, new CallerOutcome(response));
             admit(new Request(op, own, now, outcome), true);
         });
     }

@@ -56,9 +56,10 @@ final class Watcher {
         void send(String op, JsonObject args, Request.Outcome outcome);
     }
 
-    /** Either {@link #following} or {@link #followingUnpolled}. */
-    interface Following {
-        Request.Outcome of(String op, JsonObject args, Request.Outcome caller);
+    /** Who reads a topic again, to notice lost events. */
+    enum Polling {
+        BY_WATCHER,
+        BY_CALLER
     }
 
     Watcher(Vertx vertx, RequestSender sender, BiConsumer<String, JsonObject> events) {
@@ -72,17 +73,10 @@ final class Watcher {
      *
      * @return the outcome to use for the request; it passes the response on to {@code caller}
      */
-    Request.Outcome following(String op, JsonObject args, Request.Outcome caller) {
-        boolean starts = op.equals(Op.WATCH_START.label());
-        return followingUnpolled(
-                op, args, starts ? new Followed(result -> polled.addAll(named(args)), caller) : caller);
-    }
-
-    /** The same for a caller that reads its topics again by itself. */
-    Request.Outcome followingUnpolled(String op, JsonObject args, Request.Outcome caller) {
+    Request.Outcome following(String op, JsonObject args, Polling polling, Request.Outcome caller) {
         List<String> named = named(args);
         if (op.equals(Op.WATCH_START.label())) {
-            return new Followed(result -> started(named, result), caller);
+            return new Followed(result -> started(named, polling, result), caller);
         }
         if (op.equals(Op.WATCH_STOP.label())) {
             stopped(named); // Again after the response, because a start may be in flight.
@@ -115,10 +109,13 @@ final class Watcher {
                 .toList();
     }
 
-    private void started(List<String> some, JsonObject result) {
+    private void started(List<String> some, Polling polling, JsonObject result) {
         // Only this caller gets the response. Listeners may have watched some of the topics before.
         resumed(some, result);
         some.forEach(topic -> topics.computeIfAbsent(topic, added -> new WatchedState(added, result)));
+        if (polling == Polling.BY_WATCHER) {
+            polled.addAll(some);
+        }
         if (readTimer.isEmpty()) {
             readTimer = OptionalLong.of(vertx.setPeriodic(READ_INTERVAL_MILLIS, due -> readAgain()));
         }
