@@ -108,11 +108,6 @@ record RingDescriptor(
         return members.stream().filter(member -> member.id().equals(id)).findFirst();
     }
 
-    /** The member of this name, in any state. */
-    Optional<Member> member(String name) {
-        return members.stream().filter(member -> member.name().equals(name)).findFirst();
-    }
-
     /** The members that the ring is drawn from, in order of name. */
     List<RingMember> ringMembers() {
         return active(members.stream().filter(Member::takesKeys));
