@@ -14,6 +14,7 @@ import dev.carabiner.internal.operations.Session.Close;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.Http2Settings;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpClientResponse;
@@ -105,6 +106,8 @@ class SlowReadersIT {
                 send(slow, path, "large");
             }
         });
+        awaitSettled(prompt);
+
         send(prompt, path, "huge");
 
         for (int read = 0; read < HUGE_DOCUMENT.length(); ) {
@@ -138,7 +141,7 @@ class SlowReadersIT {
 
     @Test
     void files_thatAreNotRead_count() throws Exception {
-        int port = mount(new HttpServerOptions());
+        int port = mount(withSmallSendBuffer());
         RawPeer slow = peer(port);
 
         slow.send("GET /client.js HTTP/1.1\r\nHost: localhost\r\n\r\n".repeat(9).getBytes(UTF_8));
@@ -149,7 +152,7 @@ class SlowReadersIT {
     @Test
     void sockets_withTlsOnSeveralLoopsOfAnApplication_shareTheBudget() throws Exception {
         TestAuthority.Leaf leaf = TestAuthority.named("web").leaf("application");
-        HttpServerOptions tls = new HttpServerOptions()
+        HttpServerOptions tls = withSmallSendBuffer()
                 .setSsl(true)
                 .setKeyCertOptions(new PemKeyCertOptions()
                         .setCertValue(Buffer.buffer(leaf.certificate()))
@@ -176,10 +179,12 @@ class SlowReadersIT {
 
     @Test
     void streams_thatAreNotRead_areResetWhileTheirConnectionServes() throws Exception {
+        // Flow control holds the streams back. A reset that waited 250 ms in a full socket would cut it.
         int port = mount(new HttpServerOptions());
         HttpClient client = vertx.createHttpClient(new HttpClientOptions()
                 .setProtocolVersion(HttpVersion.HTTP_2)
                 .setHttp2ClearTextUpgrade(false)
+                .setInitialSettings(new Http2Settings().setInitialWindowSize(64 << 10))
                 .setHttp2ConnectionWindowSize(64 << 20));
         peers.add(client::close);
         Set<Object> connections = ConcurrentHashMap.newKeySet();
@@ -213,6 +218,26 @@ class SlowReadersIT {
         }
     }
 
+    /**
+     * Waits until the gateway reads no more requests of the crowd. A slow reader that begins after the
+     * prompt one would count as the prompter of the two.
+     */
+    private void awaitSettled(RawPeer prompt) throws IOException {
+        long before;
+        do {
+            before = reads();
+            // The event loop may answer the first ping before it turns to the other sockets.
+            for (int round = 0; round < 2; round++) {
+                prompt.sendFrame(true, RawPeer.PING, new byte[0]);
+                int opcode = prompt.readFrame().opcode();
+                while (opcode == RawPeer.TEXT) { // The greeting.
+                    opcode = prompt.readFrame().opcode();
+                }
+                assertThat(opcode).isEqualTo(RawPeer.PONG);
+            }
+        } while (reads() > before);
+    }
+
     private long reads() {
         return operations.calls.stream().filter("lock.get"::equals).count();
     }
@@ -223,14 +248,17 @@ class SlowReadersIT {
         assertThat(operations.closes()).containsOnly(Close.BY_SERVER);
     }
 
-    /** Serves the router on a new event loop, with little room in the operating system. */
+    private static HttpServerOptions withSmallSendBuffer() {
+        return new HttpServerOptions().setSendBufferSize(16 << 10);
+    }
+
+    /** Serves the router on a new event loop. */
     private int mount(HttpServerOptions options) throws Exception {
         AtomicInteger port = new AtomicInteger();
-        String unused =
-                Await.result(vertx.deployVerticle(context -> vertx.createHttpServer(options.setSendBufferSize(16 << 10))
-                        .requestHandler(gateways.router())
-                        .listen(0, "127.0.0.1")
-                        .onSuccess(server -> port.set(server.actualPort()))));
+        String unused = Await.result(vertx.deployVerticle(context -> vertx.createHttpServer(options)
+                .requestHandler(gateways.router())
+                .listen(0, "127.0.0.1")
+                .onSuccess(server -> port.set(server.actualPort()))));
         return port.get();
     }
 
