@@ -5,6 +5,8 @@ import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.client.CarabinerClient;
+import dev.carabiner.client.ClientOptions;
+import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.access.NewToken;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -27,6 +29,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,8 +55,17 @@ final class EntityAccessIT {
         url = cluster.member(0).http();
         await(cluster.member(0)
                 .keyed()
-                .entities(CALLERS, EntityOptions.defaults().withPartitions(1), EntityAccessIT::load)
+                .entities(
+                        CALLERS,
+                        EntityOptions.defaults().withPartitions(1).withTtl(TestCluster.TIMEOUT),
+                        EntityAccessIT::load)
                 .ready());
+    }
+
+    /** A gateway that first looks for a host gives it 2 s to respond, which a flood or a stall can use up. */
+    @BeforeEach
+    void awaitRoute() {
+        awaitUntil("a route to the host", () -> post("alice").statusCode() != 503);
     }
 
     private static Future<TypedEntity<String, String>> load(EntityContext context) {
@@ -70,7 +82,7 @@ final class EntityAccessIT {
 
     @Test
     void overAWebSocket_theHandlerLearnsTheSubject_andOtherKeysAreForbidden() {
-        CarabinerClient client = await(CarabinerClient.connect(vertx, url, ALICE.token()));
+        CarabinerClient client = connect();
         TypedEntities<String, String> callers = client.entities(CALLERS);
 
         assertThat(await(callers.request("alice", "who"))).isEqualTo("alice");
@@ -79,7 +91,7 @@ final class EntityAccessIT {
     }
 
     @Test
-    void overHttp_theHandlerLearnsTheSubject_andOtherKeysAreForbidden() throws Exception {
+    void overHttp_theHandlerLearnsTheSubject_andOtherKeysAreForbidden() {
         assertThat(new JsonObject(post("alice").body())).isEqualTo(JsonObject.of("reply", "alice"));
         assertThat(post("bob").statusCode()).isEqualTo(403);
     }
@@ -100,7 +112,7 @@ final class EntityAccessIT {
 
     @Test
     void flood_isRefusedBeyondTheBound_andLeavesRoomForLeases() {
-        CarabinerClient client = await(CarabinerClient.connect(vertx, url, ALICE.token()));
+        CarabinerClient client = connect();
         Lease lease =
                 await(client.locks().acquire("held", LockOptions.defaults().waitingFor(Duration.ofSeconds(30))));
 
@@ -118,17 +130,25 @@ final class EntityAccessIT {
         await(client.close());
     }
 
+    private static CarabinerClient connect() {
+        // A client that leaves a silent member fails the messages that are in flight.
+        return await(CarabinerClient.connect(
+                vertx, ClientOptions.of(url).withCredential(ALICE.token()).withSilence(TestCluster.TIMEOUT)));
+    }
+
     private static Throwable failureOf(Future<?> call) {
         return await(call.transform(outcome -> Future.succeededFuture(outcome.cause())));
     }
 
-    private static HttpResponse<String> post(String key) throws Exception {
+    private static HttpResponse<String> post(String key) {
         HttpRequest request = HttpRequest.newBuilder(URI.create(url + "/v1/entities/callers/" + key))
                 .header("Authorization", "Bearer " + ALICE.token())
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString("{\"message\":\"who\"}"))
                 .build();
-        return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+        return HttpClient.newHttpClient()
+                .sendAsync(request, HttpResponse.BodyHandlers.ofString())
+                .join();
     }
 
     private static JsonObject askBridge(WebSocket socket, String key) {

@@ -4,6 +4,7 @@ import java.io.File;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -14,6 +15,9 @@ import java.util.Optional;
  * classes of {@code carabiner.jar}.
  */
 public final class TestJvm {
+    /** The time limit of a wait that includes the start of a JVM, which can take 40 s on a busy machine. */
+    public static final Duration TIMEOUT = Duration.ofMinutes(3);
+
     /** Empty outside the build, where the jar may be missing or older than the classes. */
     private static final Optional<Path> ARCHIVE = Optional.ofNullable(System.getProperty("carabiner.archive"))
             .map(Path::of)

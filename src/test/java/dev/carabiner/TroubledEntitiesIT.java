@@ -5,6 +5,7 @@ import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.vertx.Contexts;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -29,7 +30,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Tests entities whose code is slow, fails, or calls other entities. */
 @ExtendWith(SharedMembers.class)
 final class TroubledEntitiesIT {
-    private static final EntityOptions ONE = EntityOptions.defaults().withPartitions(1);
+    /** Its leases outlast a stall of the machine. */
+    private static final EntityOptions ONE =
+            EntityOptions.defaults().withPartitions(1).withTtl(TestCluster.TIMEOUT);
+
     private static final DeliveryOptions SOON = new DeliveryOptions().setSendTimeout(20_000);
 
     private final ThreeMembers cluster;

@@ -9,6 +9,7 @@ import dev.carabiner.Counter.Add;
 import dev.carabiner.KeyedException.Reason;
 import dev.carabiner.client.BlockingClient;
 import dev.carabiner.client.CarabinerClient;
+import dev.carabiner.client.ClientOptions;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.cli.ChildProcess;
 import io.vertx.core.Future;
@@ -22,11 +23,13 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,7 +42,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Tests typed entities at the first member, through the others and their gateways. */
 @ExtendWith(SharedMembers.class)
 final class TypedEntitiesIT {
-    private static final EntityOptions ONE = EntityOptions.defaults().withPartitions(1);
+    /** Its lease outlasts a stall of the machine. */
+    private static final EntityOptions ONE =
+            EntityOptions.defaults().withPartitions(1).withTtl(TestCluster.TIMEOUT);
+
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     private final ThreeMembers cluster;
     private final String url;
@@ -59,11 +66,38 @@ final class TypedEntitiesIT {
     @BeforeEach
     void awaitHost() {
         await(host.ready());
+        awaitRoutes(name);
     }
 
     @AfterEach
     void closeHost() {
         await(host.close());
+    }
+
+    /**
+     * Waits until all gateways reach the host, with a message that loads nothing. A gateway that first
+     * looks for a host gives it 2 s to respond.
+     */
+    private void awaitRoutes(String entity) {
+        cluster.urls().forEach(member -> assertThat(postUntilDelivered(member, entity, "a", "{'message':[]}")
+                        .statusCode())
+                .isEqualTo(400));
+    }
+
+    /** Repeats a request that was not delivered, as a caller may. */
+    private static HttpResponse<String> postUntilDelivered(String member, String entity, String key, String body) {
+        List<HttpResponse<String>> responses = new ArrayList<>();
+        awaitUntil("a response other than 503", () -> {
+            HttpResponse<String> response = post(member, entity, key, body);
+            return response.statusCode() != 503 && responses.add(response);
+        });
+        return responses.get(0);
+    }
+
+    private CarabinerClient connect() {
+        // A client that leaves a silent member fails the messages that are in flight.
+        return await(CarabinerClient.connect(
+                cluster.member(2).vertx(), ClientOptions.of(url).withSilence(TestCluster.TIMEOUT)));
     }
 
     private static Throwable failureOf(Future<?> call) {
@@ -72,21 +106,25 @@ final class TypedEntitiesIT {
 
     private static HttpResponse<String> send(HttpRequest.Builder request) {
         try {
-            return HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofString());
+            return HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString());
         } catch (IOException | InterruptedException failure) {
             throw new AssertionError(failure);
         }
     }
 
     private HttpResponse<String> post(String entity, String key, String body) {
-        return send(HttpRequest.newBuilder(URI.create(url + "/v1/entities/" + entity + "/" + key))
+        return post(url, entity, key, body);
+    }
+
+    private static HttpResponse<String> post(String member, String entity, String key, String body) {
+        return send(HttpRequest.newBuilder(URI.create(member + "/v1/entities/" + entity + "/" + key))
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(body.replace('\'', '"'))));
     }
 
     @Test
     void everyWayIn_reachesOneInstance(@TempDir Path folder) throws Exception {
-        CarabinerClient client = await(CarabinerClient.connect(cluster.member(2).vertx(), url));
+        CarabinerClient client = connect();
         JsonObject onTheBus =
                 JsonObject.of("entity", name, "key", "a", "message", JsonObject.of("type", "Add", "amount", 1));
         try (BlockingClient blocking = BlockingClient.connect(url)) {
@@ -114,7 +152,7 @@ final class TypedEntitiesIT {
                     "--wait=20s",
                     "--url",
                     url)) {
-                assertThat(command.awaitExit(TestCluster.TIMEOUT)).isZero();
+                assertThat(command.awaitExit(TestJvm.TIMEOUT)).isZero();
                 assertThat(command.out()).containsExactly("\"7\"");
             }
             assertThat(blocking.request(type, "a", new Counter.WhoAmI())).startsWith("client , token ");
@@ -126,7 +164,7 @@ final class TypedEntitiesIT {
 
     @Test
     void messagesOfAClient_toOneKey_keepTheirOrder() {
-        CarabinerClient client = await(CarabinerClient.connect(cluster.member(2).vertx(), url));
+        CarabinerClient client = connect();
 
         List<Future<String>> replies = IntStream.range(0, 2_000)
                 .mapToObj(i -> client.entities(type).request("a", new Add(1)))
@@ -138,7 +176,7 @@ final class TypedEntitiesIT {
 
     @Test
     void failures_areTheSameInAMemberAndAClient_butAClientLearnsNothingOfTheCode() {
-        CarabinerClient client = await(CarabinerClient.connect(cluster.member(2).vertx(), url));
+        CarabinerClient client = connect();
         for (var sender : List.of(cluster.member(1).keyed().entities(type), client.entities(type))) {
             assertFails(sender.request("a", new Counter.Refuse()), Reason.HANDLER, 409);
             assertFails(sender.request("a", new Counter.Throw()), Reason.HANDLER, 500);
@@ -183,7 +221,7 @@ final class TypedEntitiesIT {
     void message_ofUpTo64Levels_passesEveryGateway_andADeeperOneIsNamed() {
         IntFunction<String> args = levels -> "{\"message\":{\"type\":\"Add\",\"amount\":1,\"ignored\":"
                 + "[".repeat(levels - 1) + "]".repeat(levels - 1) + "}}";
-        CarabinerClient client = await(CarabinerClient.connect(cluster.member(2).vertx(), url));
+        CarabinerClient client = connect();
         IntFunction<Future<JsonObject>> call = levels -> client.call(
                 "entity.request",
                 new JsonObject(args.apply(levels)).put("entity", name).put("key", "a"));
@@ -212,7 +250,7 @@ final class TypedEntitiesIT {
         await(closed.ready());
 
         for (String entity : List.of("unknown", name + "-closed")) {
-            HttpResponse<String> response = post(entity, "a", "{'message':{'type':'WhoAmI'}}");
+            HttpResponse<String> response = postUntilDelivered(url, entity, "a", "{'message':{'type':'WhoAmI'}}");
             assertThat(response.statusCode()).isEqualTo(400);
             assertThat(response.body()).contains("entity: ", "opened to clients");
         }
@@ -234,21 +272,27 @@ final class TypedEntitiesIT {
                             story.add(message);
                             return end.future();
                         }));
-        CarabinerClient client = await(CarabinerClient.connect(cluster.member(2).vertx(), url));
+        awaitRoutes(slow.name());
+        CarabinerClient client = connect();
         Future<Void> sent = client.entities(slow).request("a", "once");
         awaitUntil("it has arrived", () -> story.contains("once"));
 
-        assertThat(post(slow.name(), "b", "{'message':'late','wait':500}").statusCode())
+        assertThat(postUntilDelivered(url, slow.name(), "b", "{'message':'late','wait':500}")
+                        .statusCode())
                 .isEqualTo(500);
         JsonObject withoutWait = JsonObject.of("entity", slow.name(), "key", "c", "message", "on the bus");
-        assertThat(failureOf(cluster.member(2)
-                        .vertx()
-                        .eventBus()
-                        .request(
-                                "carabiner",
-                                JsonObject.of("op", "entity.request", "args", withoutWait),
-                                new DeliveryOptions().setSendTimeout(20_000).addHeader("timeout", "1000"))))
-                .hasMessageStartingWith("internal: ");
+        Supplier<Future<?>> onTheBus = () -> cluster.member(2)
+                .vertx()
+                .eventBus()
+                .request(
+                        "carabiner",
+                        JsonObject.of("op", "entity.request", "args", withoutWait),
+                        new DeliveryOptions().setSendTimeout(20_000).addHeader("timeout", "1000"));
+        awaitUntil("a delivery within the time-out", () -> {
+            Throwable failure = failureOf(onTheBus.get());
+            assertThat(failure).hasMessageMatching("(internal|unavailable): .*");
+            return String.valueOf(failure.getMessage()).startsWith("internal: ");
+        });
         await(client.close());
 
         assertFails(sent, Reason.TIMEOUT, 408);

@@ -27,7 +27,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Runs the code of the page Entities. */
 @ExtendWith(SharedMembers.class)
 class BankIT {
-    private static final EntityOptions OPTIONS = EntityOptions.defaults().withPartitions(4);
+    private static final EntityOptions OPTIONS =
+            EntityOptions.defaults().withPartitions(4).withTtl(TestCluster.TIMEOUT);
 
     private final ThreeMembers cluster;
     private final Vertx vertx;
@@ -55,7 +56,7 @@ class BankIT {
                         "CARABINER_CLUSTER_MESH_PORT", "0"));
 
         try (ChildProcess program = ChildProcess.start(folder, command)) {
-            assertThat(program.awaitExit(TestCluster.TIMEOUT)).isZero();
+            assertThat(program.awaitExit(TestJvm.TIMEOUT)).isZero();
             assertThat(program.out()).containsExactly("alice: 1", "alice: 2", "bob: 1");
         }
     }
