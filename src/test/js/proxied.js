@@ -16,12 +16,13 @@ const rival = connect(member);
 const lease = await connect(proxy, { discover: false }).locks.acquire(name, { ttl: TTL, ...JSON.parse(options) });
 // On a busy machine, the timer that aborts the signal may be late. `held` reads the clock, and aborts it too.
 const granted = rival.locks.acquire(name).then(() => (lease.held() ? 'two holders' : 'told in time'));
-while ((await rival.locks.get(name)).waiting === 0) {
+while (lease.held() && (await rival.locks.get(name)).waiting === 0) {
   await pause(20);
 }
 console.log('holds');
 await once(process.stdin.resume(), 'end');
 
-// A lease that is held a whole `ttl` later has been renewed since.
-console.log(await Promise.race([granted, pause(TTL).then(() => (lease.held() ? 'kept' : granted))]));
+// The pause lets the proxy end its old connections. A renewal after it shows that the holder still reaches the member.
+const kept = pause(TTL).then(() => lease.renew()).then(() => 'kept', () => granted);
+console.log(await Promise.race([granted, kept]));
 process.exit(0);

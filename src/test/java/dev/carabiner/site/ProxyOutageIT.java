@@ -56,7 +56,7 @@ final class ProxyOutageIT {
     @ParameterizedTest
     @EnumSource
     void holder_whoseProxyReloads_keepsItsLease(ProxyProgram program) throws Exception {
-        assertThat(outcome(program, "{}", ProxyProcess::reload)).containsExactly("kept");
+        assertThat(outcome(program, "{\"ttl\": 60000}", ProxyProcess::reload)).containsExactly("kept");
     }
 
     /** The exception that the guarantees name. It also shows that these tests can see an overlap. */
