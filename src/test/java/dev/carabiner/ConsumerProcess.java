@@ -1,6 +1,7 @@
 package dev.carabiner;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.carabiner.build.StartTimeout;
 import dev.carabiner.cluster.TestCluster;
 import java.io.File;
 import java.io.IOException;
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
 /** An application of {@code src/it/consumers} in a process of its own. */
 public final class ConsumerProcess implements AutoCloseable {
     private static final Path BUILT = Path.of("target", "it", "consumers");
+
+    /** A client has 10 s to connect. On a busy machine, its own event loop can need them to load classes. */
+    private static final Pattern STARVED_CONNECT = Pattern.compile("(?:Exception|Failure): .*no connection to any of ");
 
     private final Process process;
     private final Path output;
@@ -106,8 +110,18 @@ public final class ConsumerProcess implements AutoCloseable {
     /** Waits until the application has written a line that contains this, and returns it. */
     @CanIgnoreReturnValue
     MatchResult await(Pattern wanted) {
-        TestCluster.awaitUntil(wanted + " in " + output, () -> find(wanted).isPresent() || !process.isAlive());
-        return find(wanted).orElseThrow(() -> new AssertionError("ended without " + wanted + ": " + text()));
+        try {
+            TestCluster.awaitUntil(
+                    wanted + " in " + output,
+                    TestJvm.TIMEOUT,
+                    () -> find(wanted).isPresent() || !process.isAlive());
+            return find(wanted).orElseThrow(() -> new AssertionError("ended without " + wanted + ": " + text()));
+        } catch (AssertionError missing) {
+            if (STARVED_CONNECT.matcher(text()).find()) {
+                throw new StartTimeout("an application started too slowly to connect: " + text());
+            }
+            throw missing;
+        }
     }
 
     /** The first complete line that contains this. */

@@ -98,7 +98,7 @@ final class EmbeddedDataDirIT {
                 "CARABINER_CLUSTER_JOIN", address(0),
                 "CARABINER_DATA_DIR", directory(0));
         try (ChildProcess other = ChildProcess.start(folder, environment, "node")) {
-            other.awaitError(inUse, TestCluster.TIMEOUT);
+            other.awaitError(inUse, TestJvm.TIMEOUT);
         }
         lease.assertHeldAt(first);
     }

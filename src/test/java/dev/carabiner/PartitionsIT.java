@@ -112,7 +112,7 @@ final class PartitionsIT {
         assertConflict();
         try (ChildProcess command = ChildProcess.start(
                 folder, Map.of(), "partitions", name, "--url", cluster.urls().get(0))) {
-            assertThat(command.awaitExit(TestCluster.TIMEOUT)).isZero();
+            assertThat(command.awaitExit(TestJvm.TIMEOUT)).isZero();
             assertThat(command.out()).contains(name + "  member-1   2 of 3  0-1", name + "  (nowhere)  1 of 3  2");
         }
 

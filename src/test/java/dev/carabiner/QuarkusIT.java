@@ -44,7 +44,7 @@ final class QuarkusIT {
             members.awaitWhole();
             assertThat(members.at(0).acquire("ready", "test")).isPositive();
             try (ChildProcess application = start(built, members)) {
-                application.awaitLine(line -> line.contains("Listening on"), TestCluster.TIMEOUT);
+                application.awaitLine(line -> line.contains("Listening on"), TestJvm.TIMEOUT);
                 CompletableFuture<HttpResponse<String>> billed = post("/orders/42");
                 application.awaitLine(
                         line -> line.matches(WORKS + "\\d+ on vert.x-eventloop-thread-\\d+"), TestCluster.TIMEOUT);

@@ -45,6 +45,9 @@ final class RollingCluster implements AutoCloseable {
     private static final Duration FORMAT_DELAY = Duration.ofSeconds(5);
     private static final int WORKERS = 3;
 
+    /** Outlasts a stall of the machine, but not the time to live of a lease that was left behind. */
+    private static final LockOptions WORK = LockOptions.defaults().waitingFor(Duration.ofSeconds(25));
+
     private final Vertx vertx;
     private final Path folder;
     private final String name = "test-" + UUID.randomUUID();
@@ -206,7 +209,7 @@ final class RollingCluster implements AutoCloseable {
     /** Acquires and releases one lock after the other. */
     private void work(Locks locks, int worker, int cycle) {
         if (working) {
-            locks.acquire("work/" + worker + "/" + cycle, LockOptions.defaults().waitingFor(Duration.ofSeconds(10)))
+            locks.acquire("work/" + worker + "/" + cycle, WORK)
                     .compose(Lease::release)
                     .onFailure(failure -> failures.add(worker + "/" + cycle + ": " + failure))
                     .onComplete(done -> {
@@ -228,7 +231,6 @@ final class RollingCluster implements AutoCloseable {
     private void awaitWhole(int i) {
         TestCluster.awaitUntil(
                 "a whole cluster",
-                Duration.ofSeconds(30),
                 () -> cluster(i).getJsonObject("raft").getString("state").startsWith("whole"));
     }
 

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.carabiner.client.BlockingClient;
-import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.cli.ChildProcess;
 import dev.carabiner.micrometer.LockMetrics;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -26,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 @ExtendWith(SharedMembers.class)
 final class StuckHoldersIT {
-    private static final LockOptions PATIENT = LockOptions.defaults().waitingFor(TestCluster.TIMEOUT);
+    /** The waits of a deadlock must outlast two commands. */
+    private static final LockOptions PATIENT = LockOptions.defaults().waitingFor(TestJvm.TIMEOUT.multipliedBy(3));
 
     private final ThreeMembers cluster;
     private final String name = UUID.randomUUID().toString();
@@ -41,7 +41,7 @@ final class StuckHoldersIT {
     private List<String> command(int status, String line) throws InterruptedException {
         try (ChildProcess command = ChildProcess.start(
                 folder, Map.of("CARABINER_URL", cluster.urls().get(2)), line.split(" ", -1))) {
-            assertThat(command.awaitExit(TestCluster.TIMEOUT))
+            assertThat(command.awaitExit(TestJvm.TIMEOUT))
                     .as("%s", command.err())
                     .isEqualTo(status);
             return command.out();

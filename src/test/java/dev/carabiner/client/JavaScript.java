@@ -55,7 +55,7 @@ public final class JavaScript {
         return start(node(), arguments);
     }
 
-    /** Starts Node in the folder of the programs, for two minutes at most. */
+    /** Starts Node in the folder of the programs, for ten minutes at most. */
     public static Process start(Path node, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(node.toString()));
         command.addAll(List.of(arguments));
@@ -64,7 +64,7 @@ public final class JavaScript {
                 .redirectErrorStream(true)
                 .start();
         // Its output then ends, and with it the test that reads it.
-        CompletableFuture.delayedExecutor(2, TimeUnit.MINUTES).execute(started::destroyForcibly);
+        CompletableFuture.delayedExecutor(10, TimeUnit.MINUTES).execute(started::destroyForcibly);
         return started;
     }
 

@@ -51,7 +51,7 @@ final class KilledMemberIT {
                 "--mesh-port",
                 Integer.toString(port))) {
             // The other members look only for this one, so it must start first.
-            victim.awaitError("waiting for 3 members, 1 here", START_TIMEOUT);
+            victim.awaitStart("waiting for 3 members, 1 here", START_TIMEOUT);
             Map<String, String> settings = Map.of("cluster.name", cluster, "cluster.join", "127.0.0.1:" + port);
             try (ThreeMembers others = ThreeMembers.start(2, 3, settings)) {
                 victim.awaitStart(START_TIMEOUT);

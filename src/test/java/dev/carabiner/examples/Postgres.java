@@ -39,7 +39,7 @@ final class Postgres implements AutoCloseable {
             assertThat(init.awaitExit(TestCluster.TIMEOUT)).as("%s", init.err()).isZero();
         }
         server = start(folder, programs.resolve("postgres"), "-F -h 127.0.0.1 --unix_socket_directories= -p " + port);
-        server.awaitError("ready to accept connections", TestCluster.TIMEOUT);
+        server.awaitStart("ready to accept connections", TestCluster.TIMEOUT);
     }
 
     static Pool connect(Vertx vertx, int port) {

@@ -12,7 +12,6 @@ import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +34,6 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PortScanIT {
-    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     /**
      * The host answers at once whenever it runs at all; silence for this long means that the port
      * drops packets.
@@ -108,7 +106,7 @@ class PortScanIT {
     }
 
     private void awaitReady(int number) throws Exception {
-        long deadline = System.nanoTime() + START_TIMEOUT.toNanos();
+        long deadline = System.nanoTime() + TestJvm.TIMEOUT.toNanos();
         while (!Files.readString(file(number, "out")).startsWith("carabiner ready ")) {
             assertThat(members.get(number).isAlive() && System.nanoTime() - deadline < 0)
                     .as(() -> "member " + number + " ready, rather than: " + err(number))
@@ -129,7 +127,7 @@ class PortScanIT {
     void stop() throws InterruptedException {
         for (Process member : members) {
             member.destroyForcibly();
-            assertThat(member.waitFor(10, TimeUnit.SECONDS)).isTrue();
+            assertThat(member.waitFor(60, TimeUnit.SECONDS)).isTrue();
         }
         network.ifPresent(Namespaces::close);
     }

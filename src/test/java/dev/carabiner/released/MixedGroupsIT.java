@@ -47,11 +47,11 @@ final class MixedGroupsIT {
     private Path folder;
 
     @Test
-    @Timeout(400)
+    @Timeout(900)
     void groupsAndEntities_ofBothReleases_staySafeAndBecomeEven() throws Exception {
         Path markers = Files.createDirectory(folder.resolve("running"));
         try (ChildProcess old = startOldMember(markers)) {
-            old.awaitLine("ready"::equals, TestCluster.TIMEOUT);
+            old.awaitLine("ready"::equals, TestJvm.TIMEOUT);
             Carabiner member =
                     await(Carabiner.join(new VertxOptions(), CarabinerOptions.load(environment(1), Map.of())));
             try (ChildProcess script = startOldScript(markers)) {

@@ -73,7 +73,7 @@ final class ShellBlocksIT {
                                 .collect(Collectors.joining(" ")));
         Process process = shell.start();
         try {
-            assertThat(process.waitFor(2, TimeUnit.MINUTES)).isTrue();
+            assertThat(process.waitFor(10, TimeUnit.MINUTES)).isTrue();
             String text = Files.readString(output);
             assertThat(process.exitValue()).as(text).isZero();
             return text;

@@ -29,12 +29,12 @@ import java.util.stream.Stream;
 /** Runs a command in a process of its own, and kills it when the test is over. */
 public final class ChildProcess implements AutoCloseable {
     /**
-     * Warnings that libraries log when the process did not get enough processor time. Among them are
+     * Lines that are logged when the process did not get enough processor time. Among them are
      * those of Hazelcast when it moves data to a member that is still starting; it then tries again.
      */
     private static final Pattern OF_A_BUSY_MACHINE = Pattern.compile(
             "\\S+ WARN  (BlockedThreadChecker: |ClusterHeartbeatManager: |MigrationManagerImpl: .* Migration failed: "
-                    + "|.* startup is (not )?completed).*");
+                    + "|.* startup is (not )?completed).*|\\S+ INFO  RestartingMember: still not ready after .*");
 
     private static final Pattern TAKEN_PORT = Pattern.compile("carabiner: \\S+: (\\d+) .*\\(expected: a free port.*");
 

@@ -7,6 +7,7 @@ import dev.carabiner.Carabiner;
 import dev.carabiner.Lease;
 import dev.carabiner.LockOptions;
 import dev.carabiner.Platform;
+import dev.carabiner.TestJvm;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tests the commands that call a member. Those that guard a command run in processes of their own. */
 @SuppressWarnings("try") // Some locks are only held, and never referenced.
 class CommandsIT {
-    private static final Duration BOUND = Duration.ofSeconds(90);
+    private static final Duration BOUND = TestJvm.TIMEOUT;
     private static final int MAX_TRIES = 5;
 
     private static Carabiner member;
@@ -325,7 +326,7 @@ class CommandsIT {
     void lock_signalWhileItWaits_givesUpTheWait() throws Exception {
         try (Held ignored = hold("queue");
                 ChildProcess lock = command("lock", "queue", "true")) {
-            TestCluster.awaitUntil("the wait", () -> document("queue").getInteger("waiting") == 1);
+            TestCluster.awaitUntil("the wait", BOUND, () -> document("queue").getInteger("waiting") == 1);
 
             lock.terminate();
 
@@ -362,7 +363,8 @@ class CommandsIT {
                 assertThat(held("part/a")).isEmpty();
             }
             try (ChildProcess lock = command(with(both, "--", "true"))) {
-                TestCluster.awaitUntil("the wait", () -> document("part/b").getInteger("waiting") == 1);
+                TestCluster.awaitUntil(
+                        "the wait", BOUND, () -> document("part/b").getInteger("waiting") == 1);
                 assertThat(held("part/a")).isPresent();
 
                 lock.terminate();
@@ -607,7 +609,9 @@ class CommandsIT {
     }
 
     private static Held hold(String lock) throws Exception {
-        return new Held(member.locks().acquire(lock, LockOptions.defaults()).await(60, TimeUnit.SECONDS));
+        return new Held(member.locks()
+                .acquire(lock, LockOptions.defaults().waitingFor(BOUND))
+                .await(60, TimeUnit.SECONDS));
     }
 
     private static Optional<JsonObject> held(String lock) {

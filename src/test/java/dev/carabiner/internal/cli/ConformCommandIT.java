@@ -3,6 +3,7 @@ package dev.carabiner.internal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.carabiner.TestJvm;
 import dev.carabiner.client.JavaScript;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
@@ -28,7 +29,7 @@ class ConformCommandIT {
     void conform_ofTheJavaScriptClient_findsAllRulesKept() throws Exception {
         String node = JavaScript.node().toString();
         try (ChildProcess kit = ChildProcess.start(directory, Map.of(), "conform", "--port", "0", "--json")) {
-            kit.awaitError("waiting for a client", Duration.ofMinutes(1));
+            kit.awaitStart("waiting for a client", TestJvm.TIMEOUT);
             Process program = new ProcessBuilder(
                             node, "--experimental-websocket", "src/test/js/conform.mjs", urlIn(kit))
                     .inheritIO()
@@ -54,7 +55,7 @@ class ConformCommandIT {
         Path node = JavaScript.node();
         try (ChildProcess kit =
                 ChildProcess.start(directory, Map.of(), "conform", "--port", "0", "--only", "unknown-fields")) {
-            kit.awaitError("waiting for a client", Duration.ofMinutes(1));
+            kit.awaitStart("waiting for a client", TestJvm.TIMEOUT);
             Process program = JavaScript.start(node, "--experimental-websocket", "wrong.mjs", "H6=" + urlIn(kit));
             try {
                 int status = kit.awaitExit(Duration.ofMinutes(1));

@@ -2,8 +2,8 @@ package dev.carabiner.internal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.TestJvm;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -16,9 +16,7 @@ class DemoCommandIT {
     @Test
     void demo_exit_losesNothingUnderTheLockAndEndsWithTheTally() throws InterruptedException {
         try (ChildProcess demo = ChildProcess.start(directory, Map.of(), "demo", "--exit")) {
-            assertThat(demo.awaitExit(Duration.ofSeconds(90)))
-                    .as("%s", demo.err())
-                    .isZero();
+            assertThat(demo.awaitExit(TestJvm.TIMEOUT)).as("%s", demo.err()).isZero();
 
             List<String> out = demo.out();
             assertThat(out.get(out.size() - 1)).matches("locked 5, unlocked [1-5]");

@@ -3,6 +3,7 @@ package dev.carabiner.internal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.StandingLease;
+import dev.carabiner.TestJvm;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.consensus.host.DataDirectory;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ final class DurableClusterIT {
             nodes.moveListingOnly(1);
             for (int i : new int[] {1, 0, 2}) {
                 nodes.start(i);
-                nodes.process(i).awaitError("data.dir: " + folder.resolve("n" + i), TestCluster.TIMEOUT);
+                nodes.process(i).awaitError("data.dir: " + folder.resolve("n" + i), TestJvm.TIMEOUT);
             }
             nodes.awaitWhole();
             assertThat(nodes.at(0).remainingMillis("before-stop0")).isLessThan(full - 5_000);

@@ -3,8 +3,8 @@ package dev.carabiner.internal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.carabiner.TestJvm;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -20,7 +20,7 @@ final class NewerJavaIT {
 
         try (ChildProcess demo = ChildProcess.startJar(
                 java.orElseThrow(), Path.of("target", "carabiner.jar"), directory, Map.of(), "demo", "--exit")) {
-            assertThat(demo.awaitExit(Duration.ofSeconds(90))).isZero();
+            assertThat(demo.awaitExit(TestJvm.TIMEOUT)).isZero();
             assertThat(demo.out().get(demo.out().size() - 1)).startsWith("locked 5, unlocked ");
         }
     }

@@ -3,7 +3,6 @@ package dev.carabiner.internal.cli.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.TestJvm;
-import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.cli.ChildProcess;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +31,7 @@ final class ProcessLogTest {
         command.environment().put(ProcessLog.LEVEL, level);
 
         try (ChildProcess process = ChildProcess.start(folder, command)) {
-            assertThat(process.awaitExit(TestCluster.TIMEOUT)).isZero();
+            assertThat(process.awaitExit(TestJvm.TIMEOUT)).isZero();
             assertThat(process.err())
                     .filteredOn(line -> line.endsWith(" entry"))
                     .hasSize(lines);
