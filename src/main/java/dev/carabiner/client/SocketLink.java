@@ -214,23 +214,26 @@ final class SocketLink {
     }
 
     Future<JsonObject> call(String op, JsonObject args) {
-        return call(op, args, Watcher.Polling.BY_WATCHER);
+        try {
+            return call(op, Request.copied(args), Watcher.Polling.BY_WATCHER);
+        } catch (OperationFailure refused) {
+            return Future.failedFuture(refused);
+        }
     }
 
-    /** The same for the client's own locks, which read what they watch at their own pace. */
+    /**
+     * The same for the client's own locks, which read what they watch at their own pace.
+     *
+     * @param args owned by the call from now on
+     */
     Future<JsonObject> callForLocks(String op, JsonObject args) {
         return call(op, args, Watcher.Polling.BY_CALLER);
     }
 
-    private Future<JsonObject> call(String op, JsonObject args, Watcher.Polling polling) {
+    private Future<JsonObject> call(String op, JsonObject own, Watcher.Polling polling) {
         CallerPromise<JsonObject> response = CallerPromise.here(vertx);
         long now = System.nanoTime();
-        JsonObject own;
-        try {
-            own = Request.copied(args);
-        } catch (OperationFailure refused) {
-            return Future.failedFuture(refused);
-        }
+
         return response.completedBy(context, () -> {
             Request.Outcome outcome = watcher.following(op, own, polling, new CallerOutcome(response));
             admit(new Request(op, own, now, outcome), true);
