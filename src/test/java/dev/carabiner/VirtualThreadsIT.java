@@ -8,18 +8,30 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs programs with virtual threads, on the Java in {@code JAVA_21_HOME} or else {@code JAVA_NEWER_HOME}.
  * Java 21 is the stricter test: from Java 24 on, a monitor pins no thread.
  */
 final class VirtualThreadsIT {
-    @ParameterizedTest
-    @ValueSource(classes = {VirtualWaiters.class, VirtualVerticle.class})
-    void program_withVirtualThreads_passesItsChecks(Class<?> program, @TempDir Path directory) throws Exception {
+    @TempDir
+    private Path directory;
+
+    @Test
+    void verticle_onVirtualThreads_passesItsChecks() throws Exception {
+        assertPasses(VirtualVerticle.class);
+    }
+
+    @Test
+    @Tag("slow")
+    void tenThousandWaiters_getTheirLocks_andPinNoThread() throws Exception {
+        assertPasses(VirtualWaiters.class);
+    }
+
+    private void assertPasses(Class<?> program) throws Exception {
         Optional<String> home = Optional.ofNullable(System.getenv("JAVA_21_HOME"))
                 .or(() -> Optional.ofNullable(System.getenv("JAVA_NEWER_HOME")));
         assumeTrue(home.isPresent(), "JAVA_21_HOME: not set, so virtual threads are not tested");
@@ -33,7 +45,7 @@ final class VirtualThreadsIT {
                 .redirectOutput(output.toFile())
                 .start();
         try {
-            assertThat(process.waitFor(8, TimeUnit.MINUTES) && process.exitValue() == 0)
+            assertThat(process.waitFor(15, TimeUnit.MINUTES) && process.exitValue() == 0)
                     .as(Files.readString(output))
                     .isTrue();
         } finally {

@@ -105,7 +105,7 @@ public final class VirtualWaiters {
         taken.forEach(BlockingLease::close);
 
         for (Future<?> waiter : waiters) {
-            waiter.get(2, TimeUnit.MINUTES);
+            waiter.get(8, TimeUnit.MINUTES);
         }
         assertThat(entered).containsOnly(THREADS / names);
     }

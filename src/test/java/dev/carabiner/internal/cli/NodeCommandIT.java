@@ -4,6 +4,7 @@ import static dev.carabiner.cluster.TestCluster.awaitUntil;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.carabiner.TestJvm;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -21,8 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeCommandIT {
-    private static final Duration START_TIMEOUT = Duration.ofSeconds(40);
-    private static final Duration MEETING_TIMEOUT = Duration.ofSeconds(100);
+    private static final Duration START_TIMEOUT = TestJvm.TIMEOUT;
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(60);
     private static final int NOT_FOUND = 404;
     private static final int UNAVAILABLE = 503;
@@ -39,7 +39,7 @@ class NodeCommandIT {
                 ChildProcess second = nodeAfter(first, "members=1")) {
             second.awaitStart(START_TIMEOUT);
             // On a busy machine, the second may be ready before the two have met.
-            awaitUntil("both members in the ring", MEETING_TIMEOUT, () -> second.err().stream()
+            awaitUntil("both members in the ring", START_TIMEOUT, () -> second.err().stream()
                     .anyMatch(line -> line.matches(".* members now: \\S+, \\S+")));
 
             second.terminate();

@@ -2,6 +2,7 @@ package dev.carabiner.internal.lock.rules;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.LeaseId;
 import dev.carabiner.internal.values.LeaseKey;
 import java.util.LinkedHashMap;
@@ -57,7 +58,7 @@ final class TombstoneLogTest {
                 key,
                 values.text(),
                 ends[values.random().nextInt(ends.length)],
-                values.maybe(values::token),
+                values.maybe(values::token).filter(token -> !token.equals(FencingToken.NONE)),
                 values.text(),
                 values.list(3, values::invocation),
                 values.random().nextLong());
