@@ -80,6 +80,7 @@ final class TombstoneLog {
         return freed;
     }
 
+    @SuppressWarnings("EnumOrdinal") // The records never leave this process.
     private void append(LeaseTombstone ended, int hash) {
         byte[][] texts = {
             utf8(ended.key().lock().value()),
@@ -170,7 +171,8 @@ final class TombstoneLog {
         for (int at = oldest; at < from.position(); at += from.getInt(at + LENGTH)) {
             if (from.get(at + END) != REMOVED) {
                 int to = records.position();
-                records.put(from.array(), at, from.getInt(at + LENGTH));
+                int length = from.getInt(at + LENGTH);
+                records.put(to, from, at, length).position(to + length);
                 index(to);
             }
         }

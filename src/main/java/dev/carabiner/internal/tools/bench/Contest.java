@@ -15,6 +15,9 @@ import java.util.stream.IntStream;
  * of them. The side that begins changes with each round. A side that fails drops out.
  */
 final class Contest {
+    /** A side is warm once its compilers use less than this share of its processor time. */
+    private static final double QUIET_COMPILER_SHARE = 0.15;
+
     private final Rounds rounds;
     private final IntSupplier draw;
     private final Consumer<Exception> failures;
@@ -95,6 +98,7 @@ final class Contest {
         Series none = Series.of(side.name());
         return attempt(none, () -> {
             warm(side.work(), warmUp);
+            awaitCompilers(side.work());
             return none;
         });
     }
@@ -120,6 +124,16 @@ final class Contest {
         Duration part = rounds.each().dividedBy(3).plus(more).dividedBy(Turn.CIRCUIT);
         for (int number = 0; number < Turn.CIRCUIT; number++) {
             work.during(new Turn(number, part));
+        }
+    }
+
+    /** On a slow machine, the compilers need much longer than the fixed warm-up. */
+    private void awaitCompilers(Side.Work work) throws Exception {
+        long turns = rounds.compilerTimeout().dividedBy(rounds.each());
+        for (int number = 0; number < turns; number++) {
+            if (work.during(new Turn(number, rounds.each())).compilerShare() < QUIET_COMPILER_SHARE) {
+                return;
+            }
         }
     }
 

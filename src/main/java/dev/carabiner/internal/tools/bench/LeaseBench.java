@@ -10,6 +10,7 @@ import dev.carabiner.internal.tools.bench.report.Sample;
 import dev.carabiner.internal.tools.bench.report.Series;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeoutException;
@@ -42,7 +43,13 @@ record LeaseBench(Stage stage, MeasuredCluster cluster) {
                 .put("count", (count + members - 1) / members)
                 .put("millis", interval.toMillis());
         Side others = new Side("no leases", turn -> cluster.work(Api.LOCKS.separate(64), turn));
+        List<Series> settled = new ArrayList<>();
         List<Series> results = stage.contest().around(others, burden, () -> cluster.askAll(keep), () -> {
+            // The first rounds have met the shards while they spread, and new owners that are cold.
+            settled.addAll(stage.contest()
+                    .play(
+                            List.of(new Side(burden, others.work())),
+                            stage.rounds().warmUp()));
             stage.figures()
                     .table(
                             "no other callers",
@@ -51,6 +58,8 @@ record LeaseBench(Stage stage, MeasuredCluster cluster) {
             cluster.askAll(Order.RELEASE.json());
         });
         stage.figures().table(LockBench.work(64), results);
+        stage.figures()
+                .table(LockBench.work(64) + ", after the shards have spread", List.of(settled.get(0), results.get(1)));
         stage.compare(Aim.RENEWALS, Figure.RATE, results.get(0), results.get(1));
     }
 

@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param each how long one side works in a round
  */
 public record Rounds(int count, Duration each) {
-    /** After that time, the compilers of a cluster's JVMs have little left to do. */
+    /** After that time, the compilers have little left to do, unless the machine is slow. */
     private static final Duration WARM_UP_LIMIT = Duration.ofSeconds(50);
 
     private static final int WARM_UP_FACTOR = 4;
@@ -20,6 +20,11 @@ public record Rounds(int count, Duration each) {
     Duration warmUp() {
         Duration part = each.multipliedBy(count).multipliedBy(WARM_UP_FACTOR);
         return part.compareTo(WARM_UP_LIMIT) < 0 ? part : WARM_UP_LIMIT;
+    }
+
+    /** Returns how much longer a side may work before its first round, while its compilers are busy. */
+    Duration compilerTimeout() {
+        return isQuick() ? Duration.ZERO : warmUp().multipliedBy(WARM_UP_FACTOR);
     }
 
     /** Whether the rounds are so short that the user wants only a quick look. */

@@ -47,7 +47,8 @@ final class TombstoneLogTest {
     }
 
     private void dropOldest() {
-        LeaseTombstone oldest = expected.remove(expected.keySet().iterator().next());
+        LeaseTombstone oldest = expected.values().iterator().next();
+        expected.remove(oldest.key());
         assertThat(log.oldestNanos()).isEqualTo(oldest.atNanos());
         assertThat(log.removeOldest()).isEqualTo(oldest.bytes());
     }

@@ -41,6 +41,24 @@ class ContestTest {
     }
 
     @Test
+    void play_whileTheCompilersAreBusy_warmsLonger() throws Exception {
+        Rounds rounds = new Rounds(1, Duration.ofSeconds(1));
+        Side.Work compiling = turn -> {
+            if (turn.length().equals(rounds.each())) {
+                events.add("turn");
+            }
+            double micros = events.size() < 5 ? 500 : 990;
+            return Sample.of(Map.of(Figure.CPU, 1.0, Figure.CPU_WITHOUT_COMPILERS, micros));
+        };
+
+        List<Series> results =
+                new Contest(rounds, () -> 0, failures::add).play(List.of(new Side("a", compiling)), Duration.ZERO);
+
+        assertThat(events).hasSize(6);
+        assertThat(results.get(0).values(Figure.CPU_WITHOUT_COMPILERS).rounds()).containsExactly(990.0);
+    }
+
+    @Test
     void playCold_letsNoSideWorkBeforeItsFirstRound() throws Exception {
         Side.Work counted = turn -> {
             events.add("turn" + turn.number());
