@@ -19,7 +19,7 @@ public final class BinaryWriter {
     private static final int UUID_BYTES = 16;
     private static final int NUMBER_BYTES_LIMIT = 10;
 
-    /** Longer arrays are handed out, not copied. */
+    /** Longer arrays are not kept for the next writer. */
     private static final int SPARE_BYTES_LIMIT = 64 << 10;
 
     /**
@@ -78,7 +78,9 @@ public final class BinaryWriter {
 
     /** Returns what was written. Write nothing more afterwards. */
     public Buffer toBuffer() {
-        return Buffers.wrap(bytes.length > SPARE_BYTES_LIMIT ? bytes : toArray(), length);
+        // The Raft log keeps such buffers, so much unused room would cost more than a copy.
+        boolean isLongAndFull = bytes.length > SPARE_BYTES_LIMIT && length > bytes.length - bytes.length / 8;
+        return Buffers.wrap(isLongAndFull ? bytes : toArray(), length);
     }
 
     /** Returns what was written, in no more memory than it needs. Write nothing more afterwards. */
