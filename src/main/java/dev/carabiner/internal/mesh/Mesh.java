@@ -7,6 +7,7 @@ import dev.carabiner.internal.vertx.ContextTimers;
 import dev.carabiner.internal.vertx.Contexts;
 import io.netty.channel.ConnectTimeoutException;
 import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.netty.util.NetUtil;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -366,8 +367,12 @@ public final class Mesh {
     }
 
     private static Future<NetSocket> classifyDialFailure(Throwable failure) {
+        boolean timedOut = failure instanceof SslHandshakeTimeoutException
+                || failure.getCause() instanceof SslHandshakeTimeoutException;
         return Future.failedFuture(
-                failure instanceof SSLException ? new UnknownPeerException("TLS: " + failure.getMessage()) : failure);
+                failure instanceof SSLException
+                        ? new UnknownPeerException("TLS: " + failure.getMessage(), timedOut)
+                        : failure);
     }
 
     private void startHandshake(MeshConnection connection) {

@@ -42,8 +42,8 @@ public record MeshSettings(
      * @param address with a name or an address as host; a name may stand for several addresses, and
      *     a member may be at each
      * @param guessed whether the address is a default that nobody configured. The mesh dials it
-     *     once if nothing listens there, and again if something does. It logs no warning if no
-     *     member responds
+     *     once if nothing listens there, and for up to two minutes while it is unclear what does.
+     *     It logs no warning if no member responds
      */
     public record Seed(Endpoint address, boolean guessed) {}
 

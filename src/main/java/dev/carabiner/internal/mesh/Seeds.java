@@ -2,6 +2,7 @@ package dev.carabiner.internal.mesh;
 
 import dev.carabiner.internal.base.timing.Backoff;
 import dev.carabiner.internal.mesh.MeshSettings.Seed;
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -32,6 +33,8 @@ final class Seeds {
     private static final long SEARCH_TIMEOUT_NANOS = Duration.ofSeconds(3).toNanos();
     /** How long a seed may lack a member before a warning. Members need that long to restart. */
     private static final long REPORT_DELAY_NANOS = Duration.ofSeconds(30).toNanos();
+    /** How often a guessed address is dialled while something listens there, before the search goes on. */
+    private static final int GUESS_DIAL_LIMIT = 4;
     /**
      * How long a guessed address is dialled while it is unclear who listens there. On a busy host,
      * either member can miss the timeout of the handshake many times in a row.
@@ -55,6 +58,22 @@ final class Seeds {
         Future<List<String>> resolve(String host);
     }
 
+    /** What the last dial of an address has shown. */
+    private enum Finding {
+        MEMBER,
+        /** Nothing listens, or what listens has shown that it is not of this cluster. */
+        NO_MEMBER,
+        UNCLEAR;
+
+        static Finding of(AsyncResult<?> dial) {
+            if (dial.succeeded()) {
+                return MEMBER;
+            }
+            boolean isForeign = dial.cause() instanceof UnknownPeerException unknown && !unknown.isSilent();
+            return isForeign || Mesh.isRefused(dial.cause()) ? NO_MEMBER : UNCLEAR;
+        }
+    }
+
     private static final class SeedState {
         private final Seed seed;
         /** Whether the address came later from the cluster, and not from the settings. */
@@ -68,8 +87,11 @@ final class Seeds {
         private int addresses;
 
         private boolean dialling;
-        /** Whether a dial has ended. For a guess, it must have shown who listens there, if anyone. */
+        /** Whether a dial has ended. The first unclear failures of a guess do not count. */
         private boolean dialled;
+
+        private int dials;
+        private Finding finding = Finding.UNCLEAR;
 
         /** Whether a member was connected at each address after the last attempt. */
         private boolean allConnected;
@@ -182,9 +204,7 @@ final class Seeds {
     /** Starts the dials that are due. */
     void tick(long nowNanos) {
         for (SeedState state : states) {
-            // A guess is not dialled again once it has no member, or while its member is connected.
-            boolean over = state.seed.guessed()
-                    && ((state.dialled && isConnected(state)) || nowNanos - sinceNanos > GUESS_TIMEOUT_NANOS);
+            boolean over = state.seed.guessed() && state.dialled && !mayHideMember(state, nowNanos);
             if (state.allConnected && !isConnected(state)) {
                 // A member has gone. Its next incarnation may be there soon.
                 state.allConnected = false;
@@ -195,6 +215,12 @@ final class Seeds {
                 resolveAndDial(state, nowNanos);
             }
         }
+    }
+
+    /** Whether a guessed address is worth another dial. */
+    private boolean mayHideMember(SeedState state, long nowNanos) {
+        return nowNanos - sinceNanos <= GUESS_TIMEOUT_NANOS
+                && (state.finding == Finding.UNCLEAR || (state.finding == Finding.MEMBER && !isConnected(state)));
     }
 
     private void resolveAndDial(SeedState state, long nowNanos) {
@@ -209,7 +235,10 @@ final class Seeds {
                 })
                 .onComplete(outcome -> {
                     state.dialling = false;
-                    state.dialled |= !state.seed.guessed() || outcome.succeeded() || showsNoMember(outcome.cause());
+                    state.dials++;
+                    state.finding = Finding.of(outcome);
+                    boolean listens = outcome.failed() && !Mesh.isRefused(outcome.cause());
+                    state.dialled |= !state.seed.guessed() || !listens || state.dials >= GUESS_DIAL_LIMIT;
                     state.hasUnknownPeer = outcome.cause() instanceof UnknownPeerException;
                     if (outcome.succeeded() && isConnected(state)) {
                         state.backoff.reset();
@@ -226,11 +255,6 @@ final class Seeds {
                         report(state, nowNanos);
                     }
                 });
-    }
-
-    /** Whether nothing listens, or what listens has shown that it is not of this cluster. */
-    private static boolean showsNoMember(Throwable failure) {
-        return Mesh.isRefused(failure) || (failure instanceof UnknownPeerException unknown && !unknown.isSilent());
     }
 
     private Future<String> dialUnlessConnected(SeedState state, String host) {

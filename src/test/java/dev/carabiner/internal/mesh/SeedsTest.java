@@ -159,9 +159,26 @@ final class SeedsTest {
     }
 
     @Test
-    void look_anUnknownPeerRespondsAtAGuess_dialsItOnce() {
+    void look_anUnknownPeerRespondsAtAGuess_dialsItAFewTimesOnly() {
         assertThat(dialsOfAGuessThatFailsWith(new UnknownPeerException("another cluster")))
-                .isEqualTo(1);
+                .isEqualTo(4);
+    }
+
+    @Test
+    void look_theMemberAtAGuessHasLeft_dialsItsPortOnceMore() {
+        AtomicInteger dials = new AtomicInteger();
+        Seeds seeds = seeds(
+                true,
+                () -> dials.incrementAndGet() == 1
+                        ? Future.succeededFuture("b")
+                        : Future.failedFuture(new ConnectException("Connection refused")));
+        connected.add("b");
+        tickSeconds(seeds, 0, 20);
+        connected.clear();
+
+        tickSeconds(seeds, 20, 60);
+
+        assertThat(dials).hasValue(2);
     }
 
     @Test
