@@ -233,7 +233,6 @@ final class SocketLink {
     private Future<JsonObject> call(String op, JsonObject own, Watcher.Polling polling) {
         CallerPromise<JsonObject> response = CallerPromise.here(vertx);
         long now = System.nanoTime();
-
         return response.completedBy(context, () -> {
             Request.Outcome outcome = watcher.following(op, own, polling, new CallerOutcome(response));
             admit(new Request(op, own, now, outcome), true);

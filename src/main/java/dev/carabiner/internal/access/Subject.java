@@ -23,7 +23,12 @@ public final class Subject {
         String subject = MEMBER + name;
         return subject.getBytes(StandardCharsets.UTF_8).length <= LeaseRequest.MAX_SUBJECT_BYTES
                 ? subject
-                : subject.substring(0, LeaseRequest.MAX_SUBJECT_BYTES / 4);
+                : asStored(subject.substring(0, LeaseRequest.MAX_SUBJECT_BYTES / 4));
+    }
+
+    /** A cut may split a surrogate pair, whose half a register stores as a question mark. */
+    private static String asStored(String subject) {
+        return new String(subject.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 
     /**

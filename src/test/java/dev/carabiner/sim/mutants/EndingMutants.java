@@ -26,7 +26,7 @@ final class EndingMutants {
             Mutant.of(
                     "no tombstones",
                     "A late copy of a request whose lease has ended revives nothing.",
-                    edit("Tombstones", "memory.freed(log.add(ended));", "if (true) { return; }")),
+                    edit("Tombstones", "memory.freed(log.add(ended, bytes));", "if (true) { return; }")),
             Mutant.of(
                     "tombstones last a second",
                     "Tombstones last a minute.",

@@ -98,17 +98,17 @@ public final class LossSubscriptions {
             boolean sameGrant = before.token.equals(token);
             before.others.forEach((caller, lastRequest) -> {
                 if (caller != holder && (sameGrant || lastRequest.requestNumber() > requestNumber)) {
-                    changeOthers().put(caller, lastRequest);
+                    mutableOthers().put(caller, lastRequest);
                 }
             });
             if (sameGrant && before.holder != holder) {
-                changeOthers().put(before.holder, new LastRequest(before.requestNumber, before.countsUntilNanos));
+                mutableOthers().put(before.holder, new LastRequest(before.requestNumber, before.countsUntilNanos));
             }
             contested = sameGrant && before.contested;
         }
 
         /** Few leases have other callers, so the map is made when it is needed. */
-        Map<Holder, LastRequest> changeOthers() {
+        Map<Holder, LastRequest> mutableOthers() {
             if (others.isEmpty()) {
                 others = new HashMap<>();
             }
@@ -117,14 +117,14 @@ public final class LossSubscriptions {
 
         void addOtherCaller(Holder caller, LastRequest lastRequest) {
             if (others.size() < OTHER_CALLER_LIMIT) {
-                changeOthers().put(caller, lastRequest);
+                mutableOthers().put(caller, lastRequest);
             } else {
                 contested = true;
             }
         }
 
         boolean endsWithHolder(long nowNanos) {
-            changeOthers()
+            mutableOthers()
                     .entrySet()
                     .removeIf(other ->
                             other.getKey().left || nowNanos - other.getValue().untilNanos() >= 0);
@@ -182,7 +182,7 @@ public final class LossSubscriptions {
             Subscription subscription = subscriptions.get(key);
             if (subscription != null) {
                 subscription
-                        .changeOthers()
+                        .mutableOthers()
                         .computeIfPresent(
                                 this,
                                 (same, lastRequest) ->

@@ -22,7 +22,7 @@ final class PastLeaseList extends AbstractList<PastLease> implements RandomAcces
     private int first;
     private int size;
 
-    /** What neighbours often have in common, and then share. */
+    /** The fields that successive leases often have in common. Such leases share one instance. */
     private record Details(String holder, LockMode mode, LockChange.Cause end, Optional<BreakNote> note) {
         boolean describe(PastLease lease) {
             return mode == lease.mode()
@@ -72,8 +72,12 @@ final class PastLeaseList extends AbstractList<PastLease> implements RandomAcces
         write(index, lease);
     }
 
+    @SuppressWarnings("ReferenceEquality") // Asks whether two slots share one instance.
     PastLease removeOldest() {
         PastLease oldest = get(0);
+        if (size == 1 || details[first] != details[slot(1)]) {
+            details[first] = null; // Shared details stay, so that the next lease in this slot need not write them.
+        }
         first = slot(1);
         size--;
         if (details.length > 2 * size + 1) {

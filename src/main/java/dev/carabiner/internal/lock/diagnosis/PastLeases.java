@@ -63,7 +63,6 @@ final class PastLeases {
         }
 
         Stream<PastLease> newestFirst() {
-
             return IntStream.rangeClosed(1, leases.size()).mapToObj(back -> leases.get(leases.size() - back));
         }
 

@@ -40,7 +40,7 @@ final class LargeReplies {
      * Passes a reply on, now if it is small. If too much waits, the read is refused or dropped.
      *
      * @param batched takes a reply that may travel with others
-     * @param alone takes a large reply, and must encode it at once
+     * @param alone takes a large reply, and must send it at once
      */
     void offer(LockReply reply, Consumer<LockReply> batched, Consumer<LockReply> alone) {
         long bytes = bytesOf(reply);

@@ -66,7 +66,8 @@ final class LeaseTimer {
     /** Records the invocation that receives the grant. No client knows of the lease yet. */
     void assignTo(InvocationId invocation) {
         List<InvocationId> only = List.of(invocation);
-        undoableBy = only.equals(lease.undoableBy()) ? lease.undoableBy() : only; // One list takes less memory.
+        // The lease usually has an equal list, and sharing it saves memory.
+        undoableBy = only.equals(lease.undoableBy()) ? lease.undoableBy() : only;
         setLastUse(invocation.toAttemptId());
     }
 

@@ -3,6 +3,7 @@ package dev.carabiner.internal.lock.rules;
 import dev.carabiner.internal.values.FencingToken;
 import dev.carabiner.internal.values.LeaseKey;
 import dev.carabiner.internal.values.LeaseRequest;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,8 +31,11 @@ public record LeaseTombstone(
     /** The most coordinators in a tombstone. No client reconnects through more in a minute. */
     private static final int COORDINATOR_LIMIT = 16;
 
-    /** What a tombstone counts without its texts. This covers the free room of its {@link TombstoneLog}. */
-    private static final int OBJECTS_BYTES = 320;
+    /** What a tombstone counts besides its texts. */
+    private static final int FIXED_BYTES = 320;
+
+    /** Up to this length of the texts, {@link #FIXED_BYTES} covers the free room of the log too. */
+    private static final int SHORT_TEXT_BYTES = 190;
 
     public LeaseTombstone {
         invocations = List.copyOf(invocations);
@@ -66,10 +70,17 @@ public record LeaseTombstone(
         return new LeaseTombstone(key, subject, end, token, holder, invocations, nanos);
     }
 
-    /** Its approximate size in memory, in bytes. */
+    /** The most memory that it takes in a {@link TombstoneLog}, which may be half empty. */
     int bytes() {
-        int texts = key.lock().value().length() + key.leaseId().value().length() + subject.length() + holder.length();
-        return OBJECTS_BYTES + texts + 64 * invocations.size();
+        int texts = utf8Bytes(key.lock().value())
+                + utf8Bytes(key.leaseId().value())
+                + utf8Bytes(subject)
+                + utf8Bytes(holder);
+        return FIXED_BYTES + texts + Math.max(0, texts - SHORT_TEXT_BYTES) + 64 * invocations.size();
+    }
+
+    private static int utf8Bytes(String text) {
+        return text.getBytes(StandardCharsets.UTF_8).length;
     }
 
     /** The invocations withdrawn so far, and this one. */

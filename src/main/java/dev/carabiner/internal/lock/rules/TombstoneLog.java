@@ -47,7 +47,10 @@ final class TombstoneLog {
     private int oldest = 1;
     private int liveBytes;
 
-    /** Clients choose the keys, and must not be able to put them all into one bucket. */
+    /**
+     * Clients choose the keys, and must not be able to put them all into one bucket. So the hash begins
+     * with a reading of the clock, which they do not know. It changes only while no record has a hash.
+     */
     private long seed;
 
     boolean isEmpty() {
@@ -67,21 +70,22 @@ final class TombstoneLog {
     /**
      * Adds the newest tombstone, in place of an earlier one of its lease.
      *
-     * @return the {@link LeaseTombstone#bytes} of the earlier one; 0 if there was none
+     * @param countedBytes what it counts against the memory limit
+     * @return what the earlier one counted; 0 if there was none
      */
-    int add(LeaseTombstone ended) {
+    int add(LeaseTombstone ended, int countedBytes) {
         if (isEmpty()) {
             seed = ended.atNanos();
         }
         int hash = hash(ended.key());
         int earlier = search(ended.key(), hash);
         int freed = earlier == NONE ? 0 : remove(earlier);
-        append(ended, hash);
+        append(ended, hash, countedBytes);
         return freed;
     }
 
     @SuppressWarnings("EnumOrdinal") // The records never leave this process.
-    private void append(LeaseTombstone ended, int hash) {
+    private void append(LeaseTombstone ended, int hash, int countedBytes) {
         byte[][] texts = {
             utf8(ended.key().lock().value()),
             utf8(ended.key().leaseId().value()),
@@ -101,7 +105,7 @@ final class TombstoneLog {
         int at = records.position();
         records.putInt(at + LENGTH, length)
                 .putInt(at + HASH, hash)
-                .putInt(at + COUNTED_BYTES, ended.bytes())
+                .putInt(at + COUNTED_BYTES, countedBytes)
                 .putLong(at + AT_NANOS, ended.atNanos())
                 .putLong(at + TOKEN, ended.token().orElse(FencingToken.NONE).value())
                 .put(at + END, (byte) ended.end().ordinal())
@@ -130,7 +134,7 @@ final class TombstoneLog {
         return counted;
     }
 
-    /** Removes the oldest tombstone, which must exist, and returns its {@link LeaseTombstone#bytes}. */
+    /** Removes the oldest tombstone, which must exist, and returns what it counted. */
     int removeOldest() {
         return remove(oldest);
     }

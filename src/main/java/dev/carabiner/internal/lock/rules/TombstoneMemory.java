@@ -19,11 +19,11 @@ public final class TombstoneMemory {
         this.limitBytes = limitBytes;
     }
 
-    void taken(Tombstones by, LeaseTombstone ended) {
+    void taken(Tombstones by, int size, long nowNanos) {
         shards.add(by);
-        bytes += ended.bytes();
+        bytes += size;
         while (bytes > limitBytes) {
-            oldest(ended.atNanos()).dropOldest();
+            oldest(nowNanos).dropOldest();
         }
     }
 

@@ -52,9 +52,10 @@ final class Tombstones {
      * the oldest are dropped.
      */
     void add(LeaseTombstone ended) {
-        memory.freed(log.add(ended));
+        int bytes = ended.bytes();
+        memory.freed(log.add(ended, bytes));
         findOldest();
-        memory.taken(this, ended);
+        memory.taken(this, bytes, ended.atNanos());
     }
 
     /** Drops the tombstones that have reached {@link LockLimits#TOMBSTONE_LIFETIME}. */

@@ -31,7 +31,7 @@ enum Setup {
     PREVIOUS_CLIENT("client of 0.2.0"),
     /** Three members of a release. They follow the same orders, so those must stay compatible. */
     BASELINE("baseline"),
-    /** The same of the latest release. */
+    /** Three members of the latest release. */
     PREVIOUS("0.2.0"),
     PLAIN("plain `SharedData`"),
     REDISSON("Redisson"),

@@ -43,7 +43,7 @@ final class TombstoneLogTest {
     private void add(LeaseTombstone ended) {
         LeaseTombstone earlier = expected.remove(ended.key());
         expected.put(ended.key(), ended);
-        assertThat(log.add(ended)).isEqualTo(earlier == null ? 0 : earlier.bytes());
+        assertThat(log.add(ended, ended.bytes())).isEqualTo(earlier == null ? 0 : earlier.bytes());
     }
 
     private void dropOldest() {

@@ -21,7 +21,7 @@ public record ThreadFigure(Measure measure, Role role, ThreadKind kind) {
         }
     }
 
-    /** What a process does. The last two are for a side whose leader is not known. */
+    /** What a process does. A member has one of the first two roles, if its side names a leader. */
     public enum Role {
         LEADER,
         FOLLOWERS,
