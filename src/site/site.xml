@@ -38,6 +38,7 @@
       <item name="Running a cluster" href="running.html"/>
       <item name="Data directory" href="data-directory.html"/>
       <item name="Upgrading" href="upgrading.html"/>
+      <item name="Changelog" href="changelog.html"/>
       <item name="Configuration" href="configuration.html"/>
       <item name="Security" href="security.html"/>
       <item name="Containers" href="containers.html"/>
@@ -53,6 +54,7 @@
       <item name="Architecture" href="architecture.html"/>
       <item name="Consensus" href="consensus.html"/>
       <item name="Journal format" href="journal-format.html"/>
+      <item name="Snapshots before 0.2.0" href="snapshots.html"/>
     </menu>
   </body>
 </site>
