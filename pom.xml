@@ -6,7 +6,7 @@
 
   <groupId>dev.carabiner</groupId>
   <artifactId>carabiner</artifactId>
-  <version>0.2.0</version>
+  <version>0.3.0</version>
   <packaging>jar</packaging>
 
   <name>Carabiner</name>
