@@ -143,11 +143,11 @@ http:
 auth:
   # How HTTP and WebSocket clients authenticate. Use the same mode on all members: one member without authentication
   # exposes the whole cluster. Default: none, so every client has full access, and the gateway must be on loopback.
-  # tokens: clients need an API token from the file below. jwt: clients need a JSON Web Token, signed as described
+  # tokens: clients need an access token from the file below. jwt: clients need a JSON Web Token, signed as described
   # below. Cost: one SHA-256 hash or one signature check per request (once per WebSocket).
   mode: none
 
-  # The file of API token hashes. Required in mode tokens, and not allowed in other modes. `carabiner token SUBJECT
+  # The file of access token hashes. Required in mode tokens, and not allowed in other modes. `carabiner token SUBJECT
   # --scope S` creates a token and its entry. Members reload the file every 5 s, and close the sockets that used a
   # removed or changed entry. If the file is invalid, they log that and keep the old entries.
   # tokens: /etc/carabiner/tokens.yaml

@@ -28,7 +28,7 @@ export {};
 
 export interface ClientOptions {
   /**
-   * What the members ask for: an API token or a JWT. A function is called when a member asks, before a
+   * What the members ask for: an access token or a JWT. A function is called when a member asks, before a
    * credential expires, and after a refusal; it may ask the user, and take its time.
    * If it fails, or returns a refused credential again, the client calls it again later. If it returns nothing, the
    * client ends.

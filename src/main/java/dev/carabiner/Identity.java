@@ -9,7 +9,7 @@ import java.util.Optional;
  * {@link Carabiner#router(java.util.function.Function)}.
  *
  * @param subject who the user is; leases are bound to it. 1 to 256 bytes of printable characters
- * @param scopes what the user may do, written as for API tokens: {@code lock:read},
+ * @param scopes what the user may do, written as for access tokens: {@code lock:read},
  *     {@code lock:write:orders/}, {@code ring:read} or {@code admin}
  * @param expires when the member closes the user's WebSockets; empty for no expiry
  */

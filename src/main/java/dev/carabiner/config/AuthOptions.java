@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /**
  * How callers of a gateway are authenticated.
  *
- * @param tokens the file of hashed API tokens; present only with {@link Mode#TOKENS}, and
+ * @param tokens the file of hashed access tokens; present only with {@link Mode#TOKENS}, and
  *     always then
  * @param jwt the requirements for a JSON Web Token; present only with {@link Mode#JWT}, and
  *     always then
@@ -26,7 +26,7 @@ public record AuthOptions(Mode mode, Optional<Path> tokens, Optional<Jwt> jwt) {
     public enum Mode {
         /** No authentication: every caller who reaches a gateway may do everything. */
         NONE,
-        /** By an API token, whose hash is in a file. */
+        /** By an access token, whose hash is in a file. */
         TOKENS,
         /** By a JSON Web Token that an issuer has signed. */
         JWT;

@@ -166,7 +166,11 @@ enum OptionKey {
             "how HTTP and WebSocket clients authenticate; with `none`, every client has full access",
             "clients need a credential; a hash or a signature check per request"),
     AUTH_TOKENS(
-            "auth.tokens", "", "path of a file", "hashes of the API tokens for mode `tokens`; reloaded every 5 s", ""),
+            "auth.tokens",
+            "",
+            "path of a file",
+            "hashes of the access tokens for mode `tokens`; reloaded every 5 s",
+            ""),
     AUTH_JWT_KEYS(
             "auth.jwt.keys",
             "",

@@ -33,7 +33,7 @@ final class ClientFlags {
     @Option(
             names = "--credential",
             paramLabel = "TOKEN",
-            description = "API token or JWT. Prefer $CARABINER_CREDENTIAL: other users of this host can read flags.")
+            description = "Access token or JWT. Prefer $CARABINER_CREDENTIAL: other users of this host can read flags.")
     private Optional<String> credential = Optional.empty();
 
     @Mixin

@@ -14,13 +14,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code carabiner token}: makes an API token. Contacts no member, and never stores the token. */
+/** {@code carabiner token}: makes an access token. Contacts no member, and never stores the token. */
 @Command(
         name = "token",
         mixinStandardHelpOptions = true,
         versionProvider = ManifestVersion.class,
         description = {
-            "Creates an API token for auth.mode tokens.",
+            "Creates an access token for auth.mode tokens.",
             "",
             "Prints the token on standard output, once; it is not stored anywhere. Adds its entry to"
                     + " --file, the file that auth.tokens names, which members reload within seconds. Without --file,"

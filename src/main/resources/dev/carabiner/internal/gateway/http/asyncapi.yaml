@@ -37,7 +37,7 @@ channels:
               additionalProperties: false
               required: [token]
               properties:
-                token: {type: string, description: An API token or a JWT.}
+                token: {type: string, description: An access token or a JWT.}
       auth.answer:
         payload:
           type: object

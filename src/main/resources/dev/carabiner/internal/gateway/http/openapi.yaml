@@ -1034,7 +1034,7 @@ paths:
                       begun: '2026-11-23T02:05:14.210Z'
                     version: 0.3.0
                     started: '2026-11-23T02:05:11Z'
-                    format: 3
+                    format: 6
                     unusableFiles: []
                     saturated: false
         '400': {$ref: '#/components/responses/BadRequest'}
@@ -1209,7 +1209,7 @@ components:
       type: http
       scheme: bearer
       description: |
-        An API token or a JWT, in the header `Authorization: Bearer …`, never in a query string. The setting `auth.mode`
+        An access token or a JWT, in the header `Authorization: Bearer …`, never in a query string. The setting `auth.mode`
         of the member decides which of them it needs. With `none`, the default, every client that reaches the gateway may
         do everything; this mode needs a loopback `http.host`. Each operation lists the scopes that it needs. `lock:*`
         scopes can be narrowed to names with a prefix. `renew`, `renewAll`, `release`, `downgrade` and `cancel` also need the
@@ -2162,7 +2162,7 @@ components:
             http: http://10.0.0.5:8080
             joined: '2026-11-23T02:05:11Z'
             incarnation: 3
-            format: 3
+            format: 6
             votes: true
             release: 0.3.0
         version: 7
