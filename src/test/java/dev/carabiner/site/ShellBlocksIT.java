@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,6 +48,18 @@ final class ShellBlocksIT {
         assertThat(output)
                 .isNotBlank()
                 .doesNotContainPattern("\"code\":\"(?:bad_request|not_found|method_not_allowed|lost|internal)\"");
+    }
+
+    @Test
+    void asyncProgram_printsWhatThePageSays(ThreeMembers members) throws Exception {
+        Platform.assumePosix("bash and symbolic links");
+        Page page = Page.named("async");
+        String command = "java -cp target/carabiner.jar AsyncBilling.java ws://localhost:8080";
+        assertThat(page.prose()).contains(command);
+        String program = page.blocks("java").get(0).replace("orders/42", "async-page/42");
+        Files.writeString(directory.resolve("AsyncBilling.java"), program);
+
+        assertThat(run(command, members)).containsPattern("(?m)^billing with token \\d+$");
     }
 
     /** A reader waits until a server that a block leaves running is ready. */
