@@ -129,7 +129,7 @@
   </dependencyManagement>
 
   <dependencies>
-    <!-- An application that depends on Carabiner gets these two, for the client and the ring, and MicroRaft for members. -->
+    <!-- An application that depends on Carabiner gets these two, for the client and the ring. -->
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
@@ -152,6 +152,8 @@
       <version>${hazelcast.version}</version>
       <optional>true</optional>
     </dependency>
+
+    <!-- Only members use these three too, but every application gets them. -->
     <dependency>
       <groupId>io.microraft</groupId>
       <artifactId>microraft</artifactId>
@@ -175,6 +177,8 @@
       <artifactId>slf4j-api</artifactId>
       <scope>runtime</scope>
     </dependency>
+
+    <!-- Optional again: for the gateways and the command line. -->
     <dependency>
       <!-- MicroRaft logs to SLF4J. The command line lets that go where all its logs go; applications choose. -->
       <groupId>org.slf4j</groupId>
@@ -612,6 +616,20 @@
             </configuration>
           </execution>
           <execution>
+            <id>site-links</id>
+            <phase>site</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>${java.home}/bin/java</executable>
+              <arguments>
+                <argument>src/test/java/dev/carabiner/site/SiteLinks.java</argument>
+                <argument>${project.reporting.outputDirectory}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+          <execution>
             <id>run-report</id>
             <phase>verify</phase>
             <goals>
@@ -899,6 +917,7 @@
         <version>3.21.0</version>
         <configuration>
           <generateReports>false</generateReports>
+          <relativizeSiteLinks>false</relativizeSiteLinks>
         </configuration>
       </plugin>
       <plugin>
@@ -1001,6 +1020,16 @@
             <goals>
               <goal>jar</goal>
             </goals>
+          </execution>
+          <execution>
+            <id>site</id>
+            <phase>site</phase>
+            <goals>
+              <goal>javadoc-no-fork</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.reporting.outputDirectory}</outputDirectory>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -50,6 +50,7 @@
     <menu name="Reference">
       <item name="Guarantees" href="guarantees.html"/>
       <item name="Glossary" href="glossary.html"/>
+      <item name="Javadoc" href="apidocs/index.html"/>
       <item name="Benchmarks" href="benchmarks.html"/>
       <item name="Architecture" href="architecture.html"/>
       <item name="Consensus" href="consensus.html"/>

@@ -5,7 +5,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -89,9 +88,8 @@ record Page(Path path, String text) {
                 || target.prose()
                         .lines()
                         .filter(line -> line.startsWith("#"))
-                        .map(heading -> heading.replaceAll("[^\\w -]", "").strip())
-                        .anyMatch(words ->
-                                words.replace(' ', '-').toLowerCase(Locale.ROOT).equals(parts[1]));
+                        .map(SiteLinks::anchor)
+                        .anyMatch(parts[1]::equals);
     }
 
     /** Whether a row of a table follows a blank line, which would end the table too early. */

@@ -85,6 +85,13 @@ class PagesTest {
     }
 
     @Test
+    void pages_linkOnlyToSourcesThatTheSiteHas() {
+        assertThat(Page.all().stream().flatMap(page -> page.links().stream()).filter(link -> link.startsWith("../")))
+                .isNotEmpty()
+                .allMatch(SiteLinks.EXAMPLE.asMatchPredicate().or(SiteLinks.PUBLIC_CLASS.asMatchPredicate()));
+    }
+
+    @Test
     void pages_linkToSectionsThatExist() {
         assertThat(Page.named("README").sectionLinks()).isNotEmpty();
         assertThat(Page.all().stream().flatMap(page -> page.sectionLinks().stream()
