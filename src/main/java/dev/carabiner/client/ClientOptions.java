@@ -152,7 +152,10 @@ public record ClientOptions(
         return with(copy -> copy.holder = text);
     }
 
-    /** The same options, with another time limit for {@link CarabinerClient#connect}. */
+    /**
+     * The same options, with another time limit for {@link CarabinerClient#connect}. Time in which the
+     * client's own event loop is stalled does not count.
+     */
     public ClientOptions connectingFor(Duration atMost) {
         require(!atMost.isZero(), "connecting", atMost, "at least 1 ms");
         return withConnecting(atMost);

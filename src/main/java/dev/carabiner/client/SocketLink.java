@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
@@ -71,6 +72,10 @@ final class SocketLink {
     /** When a new socket opened, until the reconnect listeners have been notified. */
     private Optional<Long> reconnectedNanos = Optional.empty();
 
+    /** How long the link has tried to open its first socket, and when that was last counted. */
+    private long connectingNanos;
+
+    private long countedUntilNanos;
     private boolean warned;
     private long tickTimer;
 
@@ -107,6 +112,7 @@ final class SocketLink {
         context.runOnContext(now -> {
             if (over.isEmpty()) {
                 downNanos = System.nanoTime();
+                countedUntilNanos = downNanos;
                 // Created on this context, so that its sockets belong to it too.
                 connection = Optional.of(new Connection(vertx, options, credentials, rotation, new ConnectionEvents()));
                 if (over.isEmpty()) {
@@ -462,9 +468,13 @@ final class SocketLink {
     }
 
     private void checkConnecting(long nowNanos) {
+        // A stall of this loop does not count. A new JVM on a busy host loads classes here for seconds.
+        connectingNanos +=
+                Math.min(nowNanos - countedUntilNanos, TimeUnit.MILLISECONDS.toNanos(2 * TICK_INTERVAL_MILLIS));
+        countedUntilNanos = nowNanos;
         boolean inBackground = options.connecting().isZero();
         Duration limit = inBackground ? WARNING_DELAY : options.connecting();
-        if (nowNanos - downNanos <= limit.toNanos() || warned) {
+        if (connectingNanos <= limit.toNanos() || warned) {
             return;
         }
         String why = "no connection to any of " + options.addresses() + " within " + limit.toMillis() + " ms"

@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -103,6 +104,28 @@ final class SocketLinkIT {
 
     private static void awaitAsked(FakeMember member, int count) {
         TestCluster.awaitUntil(count + " requests", () -> member.asked().size() >= count);
+    }
+
+    @Test
+    void open_whileItsLoopStallsForLongerThanItsLimit_stillConnects() {
+        Duration limit = Duration.ofSeconds(6);
+        SocketLink link = begun(options(first.url()).connectingFor(limit));
+        Promise<Void> opened = Promise.promise();
+
+        link.context().runOnContext(now -> {
+            link.open().onComplete(opened);
+            link.context().runOnContext(next -> stall(limit.plusMillis(500)));
+        });
+
+        TestCluster.await(opened.future());
+        assertThat(link.member()).isPresent();
+    }
+
+    private static void stall(Duration time) {
+        long began = System.nanoTime();
+        while (System.nanoTime() - began < time.toNanos()) {
+            LockSupport.parkNanos(10_000_000);
+        }
     }
 
     @Test
