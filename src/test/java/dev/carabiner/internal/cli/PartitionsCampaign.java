@@ -83,7 +83,7 @@ class PartitionsCampaign {
             }
             awaitUntil("even shares", Duration.ofMinutes(4), () -> RecordedPartitions.isEven(group, COUNT));
             System.out.println("partitions: 200 are even after " + (System.nanoTime() - began) / 1_000_000 + " ms");
-            Thread.sleep(20_000); // The compilers are still busy.
+            Thread.sleep(90_000); // Until then, the compilers still work on what the joins have made hot.
             int starts = work.starts();
             long[] before = processorMillis(nodes);
             Thread.sleep(30_000);
