@@ -8,6 +8,7 @@ import dev.carabiner.Locks;
 import dev.carabiner.OperationFailure;
 import dev.carabiner.Registration;
 import dev.carabiner.TypedEntities;
+import dev.carabiner.internal.holder.DefaultHolder;
 import dev.carabiner.internal.holder.LinkedLocks;
 import dev.carabiner.internal.holder.lease.JsonLink;
 import dev.carabiner.internal.holder.lease.OwnContext;
@@ -117,8 +118,10 @@ public final class CarabinerClient {
         link.onEvent(json::onEvent);
         link.onReconnect(json::reconnected);
         OwnContext context = new OwnContext(vertx, link.context(), owner);
-        CarabinerClient client =
-                new CarabinerClient(link, new LinkedLocks(context, json, DefaultHolder.orNamedIn(options)));
+        CarabinerClient client = new CarabinerClient(
+                link,
+                new LinkedLocks(
+                        context, json, options.holder().isEmpty() ? DefaultHolder.ofClient() : options.holder()));
         // Verticles may work under the locks of a client that belongs to Vert.x until they have
         // stopped.
         Closeable closing = done -> {

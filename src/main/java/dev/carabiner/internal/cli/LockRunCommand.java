@@ -11,6 +11,7 @@ import dev.carabiner.internal.cli.process.Signals;
 import dev.carabiner.internal.cli.terminal.ExitStatus;
 import dev.carabiner.internal.cli.terminal.Terminal;
 import dev.carabiner.internal.cli.terminal.TextTable;
+import dev.carabiner.internal.holder.DefaultHolder;
 import dev.carabiner.internal.protocol.LockNames;
 import io.vertx.core.Future;
 import java.io.IOException;
@@ -162,8 +163,7 @@ final class LockRunCommand implements Callable<Integer> {
             LockOptions options = LockOptions.defaults()
                     .withTtl(DurationFlag.parse(spec, "--ttl", ttl))
                     .heldAtLeast(DurationFlag.parse(spec, "--at-least", atLeast))
-                    .heldBy(System.getProperty("user.name", "") + ", process "
-                            + ProcessHandle.current().pid());
+                    .heldBy(DefaultHolder.ofCommand());
             if (otherLimits && limit.isEmpty()) {
                 throw refused("--other-limits: without --limit (expected: both)");
             }

@@ -434,7 +434,9 @@ class CommandsIT {
                     .matches("carabiner: the lock was released, and is only being kept for another [45]\\d\\d\\.\\ds");
         }
         assertThat(output("locks", "--prefix", "once").get(1)).matches("once +kept .*");
-        assertThat(output("lock-info", "once").get(2)).endsWith(" kept");
+        assertThat(output("lock-info", "once").get(2))
+                .containsPattern(", process \\d+ on \\S")
+                .endsWith(" kept");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.carabiner.client;
+package dev.carabiner.internal.holder;
 
 import java.io.IOException;
 import java.net.Inet4Address;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * The holder name of a client whose user has set none: {@code HOST:PID}. Reads only the kernel and
  * the environment, because {@link InetAddress#getLocalHost} waits for DNS.
  */
-final class DefaultHolder {
+public final class DefaultHolder {
     /** Linux serves this file from memory. */
     private static final Path KERNEL_HOST_NAME = Path.of("/proc/sys/kernel/hostname");
     /** The longest holder name that members accept. */
@@ -23,15 +23,26 @@ final class DefaultHolder {
 
     private DefaultHolder() {}
 
-    /** The holder name that a client with these options sends. */
-    static String orNamedIn(ClientOptions options) {
-        return options.holder().isEmpty()
-                ? of(KERNEL_HOST_NAME, System.getenv(), ProcessHandle.current().pid())
-                : options.holder();
+    /** Returns the name for a client in this process. */
+    public static String ofClient() {
+        return of(KERNEL_HOST_NAME, System.getenv(), ProcessHandle.current().pid());
+    }
+
+    /** Returns the name for a command in this process, such as {@code root, process 42 on orders-7}. */
+    public static String ofCommand() {
+        String name = System.getProperty("user.name", "") + ", process "
+                + ProcessHandle.current().pid() + " on " + host(KERNEL_HOST_NAME, System.getenv());
+        return name.substring(0, Math.min(name.length(), LENGTH_LIMIT));
     }
 
     static String of(Path hostNameFile, Map<String, String> environment, long pid) {
-        String host = Stream.of(
+        String host = host(hostNameFile, environment);
+        String suffix = ":" + pid;
+        return host.substring(0, Math.min(host.length(), LENGTH_LIMIT - suffix.length())) + suffix;
+    }
+
+    private static String host(Path hostNameFile, Map<String, String> environment) {
+        return Stream.of(
                         read(hostNameFile),
                         environment.getOrDefault("COMPUTERNAME", ""),
                         environment.getOrDefault("HOSTNAME", ""))
@@ -40,8 +51,6 @@ final class DefaultHolder {
                 .findFirst()
                 .or(DefaultHolder::ipAddress)
                 .orElse("localhost");
-        String suffix = ":" + pid;
-        return host.substring(0, Math.min(host.length(), LENGTH_LIMIT - suffix.length())) + suffix;
     }
 
     private static String read(Path file) {

@@ -1,4 +1,4 @@
-package dev.carabiner.client;
+package dev.carabiner.internal.holder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
