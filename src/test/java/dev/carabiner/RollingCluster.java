@@ -10,6 +10,7 @@ import dev.carabiner.internal.cli.ChildProcess;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -55,6 +56,7 @@ final class RollingCluster implements AutoCloseable {
     private final List<ChildProcess> members = new ArrayList<>();
     private final Set<Integer> durable = new HashSet<>();
     private final HttpClient http = HttpClient.newHttpClient();
+    private Optional<Class<?>> program = Optional.empty();
     private int voters;
     private Duration formatDelay = FORMAT_DELAY;
 
@@ -71,6 +73,11 @@ final class RollingCluster implements AutoCloseable {
     /** Returns the jar of the latest release that has this format. */
     static Optional<Path> release(int format) {
         return Optional.of(RELEASES.resolve("format-" + format + ".jar"));
+    }
+
+    /** Members that start from now on run this program instead of {@code node}, with the folder as its argument. */
+    void run(Class<?> other) {
+        program = Optional.of(other);
     }
 
     /** Gives these members a data directory, from their next start on. */
@@ -261,6 +268,15 @@ final class RollingCluster implements AutoCloseable {
                         .collect(Collectors.joining(",")));
         if (durable.contains(i)) {
             environment.put("CARABINER_DATA_DIR", folder.resolve("node-" + i).toString());
+        }
+        if (program.isPresent()) {
+            List<String> words = TestJvm.java(jar.map(release -> release.toAbsolutePath() + File.pathSeparator)
+                            .orElse("")
+                    + System.getProperty("java.class.path"));
+            words.addAll(List.of(program.get().getName(), folder.toString()));
+            ProcessBuilder command = new ProcessBuilder(words);
+            command.environment().putAll(environment);
+            return ChildProcess.start(folder, command);
         }
         return jar.map(release -> ChildProcess.startRelease(release, folder, environment, "node"))
                 .orElseGet(() -> ChildProcess.start(folder, environment, "node"));
