@@ -947,7 +947,7 @@
             </goals>
             <configuration>
               <excludedGroups>${it.excluded}</excludedGroups>
-              <forkCount>4</forkCount>
+              <forkCount>3</forkCount>
               <!-- Starts with the root package. Its tests mostly wait, which leaves room for the two tests of upgrades. -->
               <runOrder>alphabetical</runOrder>
               <!-- They compete for ports and processors. RunReport fails the build for a retry with any other cause. -->

@@ -17,7 +17,7 @@ concurrency:
 jobs:
   check:
     runs-on: ubuntu-24.04
-    timeout-minutes: 75
+    timeout-minutes: 105
     steps:
       - uses: actions/checkout@v6
         with:
@@ -47,7 +47,7 @@ jobs:
 
       # A time-out of the step counts as a failure, so the reports are uploaded then too.
       - run: .ci/run
-        timeout-minutes: 60
+        timeout-minutes: 90
 
       - name: Upload the reports
         if: failure()
