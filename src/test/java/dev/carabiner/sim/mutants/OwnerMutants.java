@@ -18,6 +18,11 @@ final class OwnerMutants {
                     failing("ShardLaneTest#claim_processSuspendedAfterItHasReadTheRing_readsItAgain"),
                     edit(CLAIM, "> RING_AGE_LIMIT.toNanos()", "> Long.MAX_VALUE")),
             Mutant.of(
+                    "a slow claim is written again",
+                    "A claim that is committed is kept, however long that took.",
+                    failing("ShardLaneTest#claim_thatTakesLongToCommit_isServedWithANewRing_andNotWrittenAgain"),
+                    edit(CLAIM, "own.stored().bytes().equals(bytes)", "false")),
+            Mutant.of(
                     "serve what was only read",
                     "A claim is a write, or the former owner goes on serving beside.",
                     edit(

@@ -40,9 +40,9 @@ final class ShardClaim {
     static final Duration WHOLE_HANDOVER_TIMEOUT = Duration.ofSeconds(2);
 
     /**
-     * How old the ring may be when the claim is committed. This process can be suspended during a
-     * claim, and would then miss the handovers and waits of members that joined meanwhile. A claim
-     * otherwise takes less time, because each of its steps has a timeout.
+     * How old the ring may be when the claim is written, and when the lane begins to serve. This
+     * process can be suspended during a claim, and would then miss the handovers and waits of
+     * members that joined meanwhile.
      */
     private static final Duration RING_AGE_LIMIT = Duration.ofSeconds(5);
 
@@ -58,12 +58,16 @@ final class ShardClaim {
     // Owned by the coordination context.
     private Optional<Ownership.OwnerEpoch> requestedFrom = Optional.empty();
     private Optional<Timers.Timer> handoverTimer = Optional.empty();
+    private Optional<Committed> committed = Optional.empty();
     private long handoverEndNanos;
     private long ringReadNanos;
     /** Whether the handover request was resent because the connection had closed. */
     private boolean requestResent;
 
     private boolean closed;
+
+    /** A claim that the register has accepted, and the state that it replaced. */
+    private record Committed(Optional<ShardState> found, StoredShard stored) {}
 
     /** @param receivedHandover returns the soft state that was handed over with a commit id */
     ShardClaim(
@@ -138,6 +142,11 @@ final class ShardClaim {
                 return;
             }
             Buffer bytes = found.result();
+            committed = committed.filter(own -> own.stored().bytes().equals(bytes));
+            if (committed.isPresent()) {
+                context.runPaced(bytes, this::serveOrRetry);
+                return;
+            }
             ifReadable(() -> Optional.ofNullable(bytes).flatMap(ShardStateCodec::ownerEpochOf), owner -> {
                 Optional<Ownership.OwnerEpoch> living = owner.filter(ownerEpoch -> isAnother(ownerEpoch.owner(), view));
                 if (living.isPresent() && !requestedFrom.equals(living)) {
@@ -204,27 +213,32 @@ final class ShardClaim {
         ShardState next = Ownership.claim(found, context.memberId(), !context.isStrict(), context.now());
         new Commit(context, register, bytes, next)
                 .run()
-                .onComplete(outcomeOfWrite -> context.runPaced(bytes, () -> {
-                    boolean committed = outcomeOfWrite.succeeded()
-                            && outcomeOfWrite.result().isPresent();
-                    if (committed && !isRingOld()) {
-                        outcome.complete(
-                                Optional.of(begin(found, outcomeOfWrite.result().get())));
-                    } else {
-                        // Either another member commits to this register, perhaps a former owner
-                        // that never received the request. Or the claim is committed, but took so
-                        // long that it must be repeated.
-                        requestedFrom = Optional.empty();
-                        later(this::readRing);
-                    }
-                }));
+                .otherwise(Optional.empty())
+                .onSuccess(written -> {
+                    committed = written.map(stored -> new Committed(found, stored));
+                    context.runPaced(bytes, this::serveOrRetry);
+                });
+    }
+
+    /**
+     * Without a commit, another member writes to this register, perhaps a former owner that never
+     * received the request. A commit that took long is kept while the ring and the register are read
+     * again: to decode and write a large shard twice would add to the load that made it slow.
+     */
+    private void serveOrRetry() {
+        if (committed.isPresent() && !isRingOld()) {
+            outcome.complete(committed.map(own -> begin(own.found(), own.stored())));
+        } else {
+            requestedFrom = Optional.empty();
+            later(this::readRing);
+        }
     }
 
     private boolean isRingOld() {
         return context.now().nanos() - ringReadNanos > RING_AGE_LIMIT.toNanos();
     }
 
-    private ShardLane.Serving begin(Optional<ShardState> found, StoredShard committed) {
+    private ShardLane.Serving begin(Optional<ShardState> found, StoredShard stored) {
         // The soft state belongs to exactly the state that the handover committed, to no later one.
         Optional<HandoverState> orderly = found.map(ShardState::commitId).flatMap(receivedHandover);
         // Use the newest ring: a member that has joined during the claim may have waits already.
@@ -238,13 +252,13 @@ final class ShardClaim {
         ClockReading now = context.now();
         SoftState soft = Ownership.begin(
                 found,
-                committed.state(),
+                stored.state(),
                 orderly.map(HandoverState::transfer),
                 coordinators,
                 context.coldStartGrace(),
                 context.memory(),
                 now);
-        return new ShardLane.Serving(committed, soft);
+        return new ShardLane.Serving(stored, soft);
     }
 
     private void later(Runnable step) {

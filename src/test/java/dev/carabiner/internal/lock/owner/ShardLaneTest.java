@@ -138,17 +138,49 @@ final class ShardLaneTest {
     }
 
     @Test
-    void claim_processSuspendedWhileItCommits_isMadeAnew() {
+    void claim_thatTakesLongToCommit_isServedWithANewRing_andNotWrittenAgain() {
         LockTestCluster cluster = LockTestCluster.served("m2");
-        long epoch = cluster.register.state().epoch();
-        cluster.ring("m1", ManualRing.viewOf(3, List.of("m2"), List.of("m1")));
+        int writes = cluster.register.history().size();
+        suspendWhileM2Commits(cluster, ManualRing.viewOf(3, List.of("m2"), List.of("m1")));
+
+        cluster.time.passMillis(200);
+
+        assertThat(cluster.ringOf("m2").view().version()).isEqualTo(3);
+        assertThat(cluster.member("m2").serving()).isEqualTo(1);
+        assertThat(cluster.register.history()).hasSize(writes + 1);
+    }
+
+    @Test
+    void claim_thatTakesLongToCommit_whileAnotherMemberClaims_isMadeAnew() {
+        LockTestCluster cluster = LockTestCluster.served("m2");
+        suspendWhileM2Commits(cluster, ManualRing.viewOf(3, List.of("m2"), List.of("m1")));
+        ShardState anothers = anothers(cluster);
+        cluster.register.overwrite(anothers);
+
+        cluster.time.passMillis(200);
+
+        assertThat(cluster.register.state().owner()).contains("m2");
+        assertThat(cluster.register.state().epoch()).isEqualTo(anothers.epoch() + 1);
+    }
+
+    @Test
+    void claim_thatTakesLongToCommit_whileTheRingNamesAnotherOwner_isGivenUp() {
+        LockTestCluster cluster = LockTestCluster.served("m2");
+        suspendWhileM2Commits(cluster, ManualRing.viewOf(3, List.of("m3"), List.of("m1", "m2")));
+
+        cluster.time.passMillis(200);
+
+        assertThat(cluster.member("m2").isIdle()).isTrue();
+    }
+
+    /** @param unheard the ring that m2 finds when it next reads it */
+    private static void suspendWhileM2Commits(LockTestCluster cluster, RingView unheard) {
+        cluster.ring("m1", unheard);
         cluster.ring("m2", ManualRing.viewOf(2, List.of("m2"), List.of()));
         cluster.time.passMillis(1); // The register was read, and the claim is on its way.
-        cluster.ringOf("m2").changeUnheard(ManualRing.viewOf(3, List.of("m2"), List.of("m1")));
+        cluster.ringOf("m2").changeUnheard(unheard);
         cluster.time.standStillMillis(6_000);
-        assertThat(cluster.register.state().epoch()).isEqualTo(epoch + 1);
-        cluster.time.passMillis(200);
-        assertThat(cluster.register.state().epoch()).isEqualTo(epoch + 2);
+        assertThat(cluster.register.state().owner()).contains("m2");
     }
 
     /** Seed 6372991: the new owner asked that member for its waits, but granted before the answer. */
