@@ -9,10 +9,6 @@ final class UnknownPeerException extends RuntimeException {
 
     private final boolean silent;
 
-    UnknownPeerException(String reason) {
-        this(reason, false);
-    }
-
     UnknownPeerException(String reason, boolean silent) {
         super(reason, null, false, false);
         this.silent = silent;

@@ -160,7 +160,7 @@ final class SeedsTest {
 
     @Test
     void look_anUnknownPeerRespondsAtAGuess_dialsItAFewTimesOnly() {
-        assertThat(dialsOfAGuessThatFailsWith(new UnknownPeerException("another cluster")))
+        assertThat(dialsOfAGuessThatFailsWith(new UnknownPeerException("another cluster", false)))
                 .isEqualTo(4);
     }
 
