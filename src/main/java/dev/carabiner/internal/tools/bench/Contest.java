@@ -127,13 +127,16 @@ final class Contest {
         }
     }
 
-    /** On a slow machine, the compilers need much longer than the fixed warm-up. */
+    /**
+     * On a slow machine, the compilers need much longer than the fixed warm-up. They must be quiet
+     * for a whole circuit, because the turns of a circuit load different members.
+     */
     private void awaitCompilers(Side.Work work) throws Exception {
         long turns = rounds.compilerTimeout().dividedBy(rounds.each());
-        for (int number = 0; number < turns; number++) {
-            if (work.during(new Turn(number, rounds.each())).compilerShare() < QUIET_COMPILER_SHARE) {
-                return;
-            }
+        int quiet = 0;
+        for (int number = 0; number < turns && quiet < Turn.CIRCUIT; number++) {
+            double share = work.during(new Turn(number, rounds.each())).compilerShare();
+            quiet = share < QUIET_COMPILER_SHARE ? quiet + 1 : 0;
         }
     }
 

@@ -2,15 +2,10 @@ package dev.carabiner.internal.tools.bench;
 
 import dev.carabiner.internal.tools.bench.report.ThreadKind;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -45,8 +40,13 @@ record ThreadUsage(Map<Path, Time> times, Map<ThreadKind, Long> allocated) {
     static ThreadUsage of(ProcessHandle process, JsonObject bytesByName) {
         Map<Path, Time> times = new HashMap<>();
         Stream.concat(Stream.of(process), process.descendants())
-                .flatMap(each -> threads(each).stream())
-                .forEach(thread -> time(thread).ifPresent(time -> times.put(thread, time)));
+                .flatMap(each -> ProcFiles.threads(each).stream())
+                .forEach(thread -> {
+                    String stat = ProcFiles.text(thread.resolve("stat"));
+                    if (!stat.isEmpty()) {
+                        times.put(thread, Time.parse(stat));
+                    }
+                });
         Map<ThreadKind, Long> allocated = new EnumMap<>(ThreadKind.class);
         for (String name : bytesByName.fieldNames()) {
             allocated.merge(ThreadKind.of(name), bytesByName.getLong(name), Long::sum);
@@ -71,23 +71,5 @@ record ThreadUsage(Map<Path, Time> times, Map<ThreadKind, Long> allocated) {
         Map<ThreadKind, Long> bytes = new EnumMap<>(ThreadKind.class);
         allocated.forEach((kind, now) -> bytes.put(kind, now - before.allocated.getOrDefault(kind, 0L)));
         return bytes;
-    }
-
-    private static List<Path> threads(ProcessHandle process) {
-        try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(process.pid()), "task"))) {
-            return threads.toList();
-        } catch (IOException | UncheckedIOException endedOrNotLinux) {
-            return List.of();
-        }
-    }
-
-    private static Optional<Time> time(Path thread) {
-        try {
-            return Optional.of(Files.readString(thread.resolve("stat")))
-                    .filter(stat -> !stat.isEmpty())
-                    .map(Time::parse);
-        } catch (IOException ended) {
-            return Optional.empty();
-        }
     }
 }

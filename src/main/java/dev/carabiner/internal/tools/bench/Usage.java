@@ -1,8 +1,5 @@
 package dev.carabiner.internal.tools.bench;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -11,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What processes have used of the machine since they began.
@@ -36,15 +32,13 @@ record Usage(Duration cpu, Map<Path, Long> switches, Optional<Long> writtenBytes
         Map<Path, Long> switches = new HashMap<>();
         for (ProcessHandle process : processes) {
             Optional<Duration> own = process.info().totalCpuDuration();
-            if (own.isEmpty()) {
+            List<Path> threads = ProcFiles.threads(process);
+            if (own.isEmpty() || threads.isEmpty()) {
                 return Optional.empty();
             }
             cpu = cpu.plus(own.get());
-            try (Stream<Path> threads = Files.list(file(process, "task"))) {
-                threads.forEach(thread ->
-                        switchesIn(text(thread.resolve("status"))).ifPresent(count -> switches.put(thread, count)));
-            } catch (IOException | UncheckedIOException untold) {
-                return Optional.empty();
+            for (Path thread : threads) {
+                switchesIn(ProcFiles.text(thread.resolve("status"))).ifPresent(count -> switches.put(thread, count));
             }
         }
         Optional<Long> resident = sum(RESIDENT_KIB, texts(processes, "status"));
@@ -78,18 +72,8 @@ record Usage(Duration cpu, Map<Path, Long> switches, Optional<Long> writtenBytes
     }
 
     private static String texts(List<ProcessHandle> processes, String name) {
-        return processes.stream().map(process -> text(file(process, name))).collect(Collectors.joining());
-    }
-
-    private static Path file(ProcessHandle process, String name) {
-        return Path.of("/proc", Long.toString(process.pid()), name);
-    }
-
-    private static String text(Path file) {
-        try {
-            return Files.readString(file);
-        } catch (IOException ended) {
-            return "";
-        }
+        return processes.stream()
+                .map(process -> ProcFiles.text(ProcFiles.file(process, name)))
+                .collect(Collectors.joining());
     }
 }

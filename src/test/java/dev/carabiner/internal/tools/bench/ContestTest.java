@@ -41,7 +41,7 @@ class ContestTest {
     }
 
     @Test
-    void play_whileTheCompilersAreBusy_warmsLonger() throws Exception {
+    void play_warmsUntilTheCompilersAreQuietForACircuit() throws Exception {
         Rounds rounds = new Rounds(1, Duration.ofSeconds(1));
         Side.Work compiling = turn -> {
             if (turn.length().equals(rounds.each())) {
@@ -54,7 +54,7 @@ class ContestTest {
         List<Series> results =
                 new Contest(rounds, () -> 0, failures::add).play(List.of(new Side("a", compiling)), Duration.ZERO);
 
-        assertThat(events).hasSize(6);
+        assertThat(events).hasSize(4 + Turn.CIRCUIT + 1);
         assertThat(results.get(0).values(Figure.CPU_WITHOUT_COMPILERS).rounds()).containsExactly(990.0);
     }
 

@@ -55,14 +55,7 @@ public final class Figures {
         for (Figure figure : EnumSet.complementOf(EnumSet.of(Figure.RATE))) {
             row(work, figure.label(), sides, side -> side.values(figure));
         }
-        if (sides.size() > 1) {
-            Values first = sides.get(0).values(Figure.CPU_WITHOUT_COMPILERS);
-            row(
-                    work,
-                    "CPU of the first side over this one, without compilers",
-                    sides,
-                    side -> first.over(side.values(Figure.CPU_WITHOUT_COMPILERS)));
-        }
+        ratios(work, "CPU of the first side over this one, without compilers", sides, Figure.CPU_WITHOUT_COMPILERS);
         byThread(work, sides);
         cells(
                 "callers, round by round",
@@ -143,9 +136,13 @@ public final class Figures {
                         .values(Figure.RATE));
             }
         }
+        ratios(work, "rate of the first side over this one", sides, Figure.RATE);
+    }
+
+    private void ratios(String work, String label, List<Series> sides, Figure figure) {
         if (sides.size() > 1) {
-            Values first = sides.get(0).values(Figure.RATE);
-            row(work, "rate of the first side over this one", sides, side -> first.over(side.values(Figure.RATE)));
+            Values first = sides.get(0).values(figure);
+            row(work, label, sides, side -> first.over(side.values(figure)));
         }
     }
 
