@@ -145,6 +145,15 @@ export class RenewalSchedule {
     this.#sendDue();
   }
 
+  /** @returns {number} room for the renewals of one second. With less, slow responses alone would end leases. */
+  #leastWindow() {
+    let duePerSecond = 0;
+    for (const { ttl } of this.#renewals.values()) {
+      duePerSecond += ttl >= BULK_TTL ? 3_000 / ttl : 0;
+    }
+    return Math.max(LEAST_RENEWING, Math.min(MOST_RENEWING, Math.round(duePerSecond)));
+  }
+
   #sendDue() {
     while (this.#link.isUp && this.#leasesInFlight < this.#window
       && this.#requestsInFlight < RENEWING_REQUESTS_LIMIT) {
@@ -157,7 +166,7 @@ export class RenewalSchedule {
       const sentAt = this.#clock.now();
       void this.#send(request).then(() => {
         if (this.#clock.now() - sentAt > SLOW_RESPONSE) {
-          this.#window = Math.max(LEAST_RENEWING, this.#window >> 1);
+          this.#window = Math.max(this.#leastWindow(), this.#window >> 1);
         } else if (this.#due.size > 0) {
           this.#window = Math.min(MOST_RENEWING, this.#window + 1 + (request.length >> 2));
         }

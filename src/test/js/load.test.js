@@ -130,6 +130,24 @@ test('a slow member gets a bounded number of renewals, and the rest as it answer
   assert.equal(new Set(bundles().flat()).size, 6_000);
 });
 
+test('a member that needs 1.5 s for each response still renews every lease in time', async () => {
+  const leases = await take(6_000);
+  members.frame = 1_000_000;
+  members.on['lock.renewAll'] = silence;
+  await reconnect();
+  for (let round = 0; round < 40; round++) {
+    await time.pass(1_500);
+    const unanswered = members.asked('lock.renewAll');
+    members.requests = [];
+    members.on['lock.renewAll'] = () => ALL_RENEWED;
+    unanswered.forEach(request => members.answer(request));
+    members.on['lock.renewAll'] = silence;
+    await settle();
+  }
+
+  assert.equal(leases.filter(lease => lease.held()).length, 6_000);
+});
+
 test('the messages of the member keep leases alive in a page whose timers do not run', async () => {
   const [lease] = await take(2);
   for (let round = 0; round < 6; round++) {

@@ -54,6 +54,9 @@ public final class RenewalSchedule {
     private int leasesInFlight;
     private int requestsInFlight;
 
+    /** How many renewals of the leases that share requests fall due in a second. */
+    private double duePerSecond;
+
     /** Receives the outcomes of the renewals of one lease. */
     public interface Listener {
         /** Calls {@link Entry#renewed} if this response extends the lease. */
@@ -100,7 +103,9 @@ public final class RenewalSchedule {
          * @param countsFromNanos the time from which the holder counts {@code ttl}
          */
         public void renewed(long countsFromNanos, long ttl) {
+            duePerSecond -= ownRate();
             ttlMillis = ttl;
+            duePerSecond += ownRate();
             endNanos = countsFromNanos + ttl * 1_000_000;
             schedule(countsFromNanos + ttl * 1_000_000 / 3);
         }
@@ -125,6 +130,7 @@ public final class RenewalSchedule {
 
         /** Ends the renewals: the lease is not held any more. */
         public void stop() {
+            duePerSecond -= ownRate();
             stopped = true;
             leave();
             if (scheduled.isEmpty()) {
@@ -159,6 +165,10 @@ public final class RenewalSchedule {
 
         private boolean goesAlone() {
             return ttlMillis < BULK_TTL_MILLIS;
+        }
+
+        private double ownRate() {
+            return stopped || goesAlone() ? 0 : 3_000.0 / ttlMillis;
         }
 
         /** Returns a fraction of the time to live, within bounds. */
@@ -205,6 +215,11 @@ public final class RenewalSchedule {
             }
         }
         sendDue();
+    }
+
+    /** Keeps room for the renewals of one second. With less, slow responses alone would let leases expire. */
+    private int leastWindow() {
+        return (int) Math.max(MIN_WINDOW, Math.min(MAX_WINDOW, Math.round(duePerSecond)));
     }
 
     private void sendDue() {
@@ -263,7 +278,7 @@ public final class RenewalSchedule {
         private void onResponse(AsyncResult<RenewedAll> response) {
             count(-1);
             if (context.nanoTime() - sentNanos > SLOW_RESPONSE.toNanos()) {
-                window = Math.max(MIN_WINDOW, window / 2);
+                window = Math.max(leastWindow(), window / 2);
             } else if (response.succeeded() && !due.isEmpty()) {
                 window = Math.min(MAX_WINDOW, window + 1 + entries.size() / 4);
             }

@@ -14,6 +14,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -26,7 +27,9 @@ final class RenewalScheduleTest {
     private final RenewalSchedule schedule = new RenewalSchedule(
             time, new JsonLink((op, args) -> respond(args), () -> 64_000, JsonObject::new, Optional::empty));
     private final List<RenewalSchedule.Entry> entries = new ArrayList<>();
+    private final BitSet renewed = new BitSet();
     private Duration delay = Duration.ofMillis(10);
+    private long ttlMillis = 90_000;
     private int inFlight;
     private int renewals;
 
@@ -36,7 +39,7 @@ final class RenewalScheduleTest {
         inFlight += leases;
         var unused = time.after(delay, () -> {
             inFlight -= leases;
-            response.complete(JsonObject.of("ttl", 90_000, "otherTtl", JsonArray.of(), "failed", JsonArray.of()));
+            response.complete(JsonObject.of("ttl", ttlMillis, "otherTtl", JsonArray.of(), "failed", JsonArray.of()));
         });
         return response.future();
     }
@@ -49,6 +52,7 @@ final class RenewalScheduleTest {
                 @Override
                 public void renewed(long sentNanos, long ttlMillis) {
                     renewals++;
+                    renewed.set(i);
                     entries.get(i).renewed(sentNanos, ttlMillis);
                 }
 
@@ -65,11 +69,37 @@ final class RenewalScheduleTest {
     void slowResponses_shrinkTheWindow_untilTheyAreQuickAgain() {
         delay = Duration.ofMillis(1_500);
         time.passMillis(35_000);
-        assertThat(inFlight).isEqualTo(256);
+        assertThat(inFlight).as("the renewals of one second").isEqualTo(333);
 
         delay = Duration.ofMillis(100);
         time.passMillis(2_500);
         assertThat(renewals).isEqualTo(10_000);
+    }
+
+    @Test
+    void slowResponses_leaveAWindowInWhichEachLeaseIsRenewedInTime() {
+        delay = Duration.ofMillis(1_500);
+        ttlMillis = 30_000;
+        entries.forEach(entry -> entry.renewed(time.nanoTime(), ttlMillis));
+
+        time.passMillis(ttlMillis - 1_000);
+
+        assertThat(renewed.cardinality()).isEqualTo(10_000);
+    }
+
+    @Test
+    void leasesThatHaveEnded_keepNoWindowOpen() {
+        delay = Duration.ofMillis(1_500);
+        entries.subList(0, 5_000).forEach(entry -> {
+            entry.renewed(time.nanoTime(), 5_000);
+            entry.stop();
+            entry.stop();
+            entry.renewed(time.nanoTime(), 5_000);
+        });
+
+        time.passMillis(35_000);
+
+        assertThat(inFlight).isEqualTo(256);
     }
 
     @Test
