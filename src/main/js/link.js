@@ -2,7 +2,7 @@
 
 import { Addresses } from './addresses.js';
 import { badRequest, CarabinerError, unavailable } from './base.js';
-import { SendWindow } from './window.js';
+import { SendWindow, UNREAD_LIMIT } from './window.js';
 
 const SUBPROTOCOL = 'carabiner.v1';
 
@@ -62,6 +62,8 @@ export class Link {
   /** That of the present socket, while it is up. */
   #window = null;
   #heardAt = 0;
+  /** When a member last granted, renewed or released a lease. */
+  #servedAt = -Infinity;
   #pingedAt = null;
   #openedAt = 0;
   #refusals = 0;
@@ -266,6 +268,9 @@ export class Link {
     if (ok) {
       if (call) {
         this.#refusals = 0; // The answer to a ping says nothing about requests.
+      }
+      if (call?.op === 'lock.acquire' || UPKEEP.has(call?.op)) {
+        this.#servedAt = this.#clock.now();
       }
       if (call?.op === 'lock.acquire') {
         // The member counts the wait from when it got the request; here it began with the call.
@@ -496,7 +501,9 @@ export class Link {
 
   #watchSocket(now) {
     const sent = [...this.#calls].filter(([id]) => !this.#window.holdsBack(id)).map(([, call]) => call);
-    const overdue = sent.some(call => (isRepeatable(call) || UPKEEP.has(call.op))
+    // A member that works through a burst may be late: a failover would send the whole burst again.
+    const servesBurst = this.#calls.size > UNREAD_LIMIT && now - this.#servedAt <= ANSWER_TIMEOUT;
+    const overdue = !servesBurst && sent.some(call => (isRepeatable(call) || UPKEEP.has(call.op))
       && now - call.sentAt > ANSWER_TIMEOUT && now - call.at > call.wait + ANSWER_TIMEOUT);
     const owes = sent.some(call => now - Math.max(call.sentAt, call.at + call.wait) > ANSWER_DELAY);
     if (overdue || (this.#pingedAt !== null && now - this.#pingedAt > PONG_TIMEOUT)) {

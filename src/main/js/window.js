@@ -1,7 +1,7 @@
 /** The order in which requests go over a socket. */
 
 /** A member with a rate of 1,000 reads this many requests in 200 ms. */
-const UNREAD_LIMIT = 200;
+export const UNREAD_LIMIT = 200;
 /** A member stops reading at 1,000 unanswered releases and cancels, and would then see no renewal. */
 const ENDING_LIMIT = 400;
 

@@ -107,6 +107,25 @@ test('a member that answers pings but no renewals is left', async () => {
   assert.ok(lease.held());
 });
 
+test('a member that is late with a release is left only when it stops serving the burst', async () => {
+  const [lease] = await take(1, {}, 'held');
+  const first = members.socket;
+  members.on['lock.release'] = silence;
+  const grant = members.on['lock.acquire'];
+  members.on['lock.acquire'] = silence;
+  [...start(300, { wait: 60_000 }), lease.release()].forEach(watched);
+  await settle();
+  members.on['lock.acquire'] = (args, socket) => (args.lock === '0' ? grant(args, socket) : undefined);
+
+  await time.pass(3_000);
+  members.answer(members.asked('lock.acquire').find(({ args }) => args.lock === '0'));
+  await time.pass(3_000);
+  assert.equal(members.socket, first);
+
+  await time.pass(2_000);
+  assert.notEqual(members.socket, first);
+});
+
 test('requests shrink if a proxy accepts less than the member', async () => {
   members.on['lock.renewAll'] = ({ leases }, socket) => (leases.length > 30 ? socket.end(1009) : ALL_RENEWED);
   const leases = await take(100);

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -27,6 +28,9 @@ final class Calls {
     private int cancels;
     private int renewals;
     private long lastId;
+
+    /** When a member last granted, renewed or released a lease. */
+    private OptionalLong servedNanos = OptionalLong.empty();
 
     private record WaitEnd(long nanos, long id) implements Comparable<WaitEnd> {
         @Override
@@ -132,8 +136,25 @@ final class Calls {
         return over.stream().flatMap(id -> remove(id).stream()).toList();
     }
 
-    /** Whether the current member should have responded to one of the calls by now. */
+    /** Removes a call that has succeeded; empty if it was removed before. */
+    Optional<Request> removeServed(long id, long nowNanos) {
+        Optional<Request> served = remove(id);
+        if (served.filter(call -> call.acquires() || call.isUrgent()).isPresent()) {
+            servedNanos = OptionalLong.of(nowNanos);
+        }
+        return served;
+    }
+
+    /**
+     * Whether the current member should have responded to one of the calls by now. A member that
+     * works through a burst may be late: a failover would send the whole burst again.
+     */
     boolean anyOverdueAt(long nowNanos) {
+        if (pending.size() > SendWindow.SIZE
+                && servedNanos.isPresent()
+                && nowNanos - servedNanos.getAsLong() <= Request.SILENCE_TIMEOUT.toNanos()) {
+            return false;
+        }
         return byWaitEnd.entrySet().stream()
                 .takeWhile(call -> call.getValue().isLateAt(nowNanos))
                 .anyMatch(call -> call.getValue().isOverdueAt(nowNanos)

@@ -415,7 +415,7 @@ final class SocketLink {
 
         @Override
         public Boolean result(ServerMessage.Result message) {
-            calls.remove(message.id()).ifPresent(call -> call.succeed(message.result()));
+            calls.removeServed(message.id(), System.nanoTime()).ifPresent(call -> call.succeed(message.result()));
             return false;
         }
 

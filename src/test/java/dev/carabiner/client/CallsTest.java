@@ -8,7 +8,10 @@ import dev.carabiner.OperationFailure;
 import dev.carabiner.internal.holder.lease.Outage;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class CallsTest {
     private final Calls calls = new Calls(10);
@@ -65,6 +68,29 @@ final class CallsTest {
 
         assertThat(calls.removeOverAt(Request.RESPONSE_TIMEOUT.toNanos())).isEmpty();
         assertThat(calls.removeOverAt(Request.RESPONSE_TIMEOUT.toNanos() + 1)).containsExactly(brief);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "300, lock.acquire, 3, false",
+        "300, lock.release, 3, false",
+        "300, lock.acquire, 0, true",
+        "300, ring.get, 3, true",
+        "100, lock.acquire, 3, true"
+    })
+    void anyOverdueAt_inABurst_blamesNoMemberThatStillServesLocks(
+            int pending, String servedOp, int servedSecond, boolean overdue) {
+        Calls burst = new Calls(1_000);
+        long served = burst.add(request(servedOp, "served"));
+        for (int i = 0; i < pending; i++) {
+            burst.add(request("lock.release", "l" + i));
+            burst.takeNext().ifPresent(call -> call.getValue().sent(0));
+        }
+
+        assertThat(burst.removeServed(served, TimeUnit.SECONDS.toNanos(servedSecond)))
+                .isPresent();
+
+        assertThat(burst.anyOverdueAt(TimeUnit.SECONDS.toNanos(5))).isEqualTo(overdue);
     }
 
     @Test
