@@ -83,7 +83,7 @@ final class CallsTest {
         Calls burst = new Calls(1_000);
         long served = burst.add(request(servedOp, "served"));
         for (int i = 0; i < pending; i++) {
-            burst.add(request("lock.release", "l" + i));
+            assertThat(burst.add(request("lock.release", "l" + i))).isPositive();
             burst.takeNext().ifPresent(call -> call.getValue().sent(0));
         }
 
