@@ -269,7 +269,7 @@ export class Link {
       if (call) {
         this.#refusals = 0; // The answer to a ping says nothing about requests.
       }
-      if (call?.op === 'lock.acquire' || UPKEEP.has(call?.op)) {
+      if (call?.op === 'lock.acquire' || (UPKEEP.has(call?.op) && call?.op !== 'lock.cancel')) {
         this.#servedAt = this.#clock.now();
       }
       if (call?.op === 'lock.acquire') {

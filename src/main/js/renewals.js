@@ -1,5 +1,6 @@
 /** The renewals of all leases of a client. */
 
+const RENEWALS_PER_TTL = 3;
 /** Shorter leases go alone and at once: the response for several takes 2 s if one owner is silent. */
 const BULK_TTL = 5_000;
 /** The most leases that a member accepts in one request. */
@@ -80,7 +81,7 @@ export class RenewalSchedule {
    */
   schedule(lease, from, ttl) {
     this.stop(lease);
-    const dueAt = from + ttl / 3;
+    const dueAt = from + ttl / RENEWALS_PER_TTL;
     this.#renewals.set(lease, { lease, ttl, endsAt: from + ttl, dueAt, joinsAt: dueAt - ttl / 30 });
     this.#wakeAt(dueAt);
   }
@@ -149,7 +150,7 @@ export class RenewalSchedule {
   #leastWindow() {
     let duePerSecond = 0;
     for (const { ttl } of this.#renewals.values()) {
-      duePerSecond += ttl >= BULK_TTL ? 3_000 / ttl : 0;
+      duePerSecond += ttl >= BULK_TTL ? RENEWALS_PER_TTL * 1_000 / ttl : 0;
     }
     return Math.max(LEAST_RENEWING, Math.min(MOST_RENEWING, Math.round(duePerSecond)));
   }

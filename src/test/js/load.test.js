@@ -113,6 +113,8 @@ test('a member that is late with a release is left only when it stops serving th
   members.on['lock.release'] = silence;
   const grant = members.on['lock.acquire'];
   members.on['lock.acquire'] = silence;
+  const abandon = new AbortController();
+  watched(client.locks.acquire('abandoned', { wait: 60_000, signal: abandon.signal }));
   [...start(300, { wait: 60_000 }), lease.release()].forEach(watched);
   await settle();
   members.on['lock.acquire'] = (args, socket) => (args.lock === '0' ? grant(args, socket) : undefined);
@@ -122,7 +124,9 @@ test('a member that is late with a release is left only when it stops serving th
   await time.pass(3_000);
   assert.equal(members.socket, first);
 
+  abandon.abort(); // A member can cancel a wait without reaching any owner.
   await time.pass(2_000);
+  assert.deepEqual(locksOf('lock.cancel').slice(0, 1), ['abandoned']);
   assert.notEqual(members.socket, first);
 });
 

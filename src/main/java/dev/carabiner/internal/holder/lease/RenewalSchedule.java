@@ -24,6 +24,8 @@ public final class RenewalSchedule {
     /** Shorter leases are renewed singly: a bulk response takes 2 s if one owner is silent. */
     private static final long BULK_TTL_MILLIS = 5_000;
 
+    private static final int RENEWALS_PER_TTL = 3;
+
     /** A lease is renewed early, with others, by at most its time to live divided by this. */
     private static final int EARLY_DIVISOR = 30;
 
@@ -107,7 +109,7 @@ public final class RenewalSchedule {
             ttlMillis = ttl;
             duePerSecond += ownRate();
             endNanos = countsFromNanos + ttl * 1_000_000;
-            schedule(countsFromNanos + ttl * 1_000_000 / 3);
+            schedule(countsFromNanos + ttl * 1_000_000 / RENEWALS_PER_TTL);
         }
 
         /**
@@ -168,7 +170,7 @@ public final class RenewalSchedule {
         }
 
         private double ownRate() {
-            return stopped || goesAlone() ? 0 : 3_000.0 / ttlMillis;
+            return stopped || goesAlone() ? 0 : RENEWALS_PER_TTL * 1_000.0 / ttlMillis;
         }
 
         /** Returns a fraction of the time to live, within bounds. */
