@@ -79,7 +79,7 @@ final class LaneInbox {
      * late copy, and is dropped without a reply.
      */
     Optional<LockReply> offer(LockCommand command) {
-        if (watermarks.isClosed(command.origin())) {
+        if (watermarks.isClosed(command.origin()) || isRepeatedEnding(command)) {
             return Optional.empty();
         }
         while (!slots.isEmpty() && isClosed(slots.element().command)) {
@@ -104,6 +104,17 @@ final class LaneInbox {
             slots.add(register(slot));
         }
         return Optional.empty();
+    }
+
+    /**
+     * Whether this is another copy of one attempt to release or break. Once the tombstone is gone, it
+     * would get a different reply. That might arrive first, at a coordinator that knows of no retry.
+     */
+    private boolean isRepeatedEnding(LockCommand command) {
+        boolean ends = command instanceof LockCommand.Release
+                || command instanceof LockCommand.ReleaseAfter
+                || command instanceof LockCommand.Break;
+        return ends && !watermarks.arrivesFirst(command.origin());
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.carabiner.internal.lock.rules.MessagePart;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockTestCluster;
 import dev.carabiner.internal.ports.ManualTime;
+import dev.carabiner.internal.values.LeaseKey;
 import dev.carabiner.internal.values.LeaseRequest;
 import dev.carabiner.internal.values.LockMode;
 import java.util.List;
@@ -52,6 +53,33 @@ final class LaneInboxTest {
         assertThat(inbox.next(4)).containsExactly(acquires.get(0), acquires.get(1), other);
         assertThat(inbox.next(4)).containsExactly(acquires.get(2), acquires.get(3), acquires.get(4), own);
         assertThat(memory.bytes).isZero();
+    }
+
+    @Test
+    void offer_ofCopiesOfReleasesAndBreaks_takesEachAttemptOnceInAnyOrder() {
+        LeaseKey key = LockTestCluster.key("a");
+        LockCommand release = release("a");
+        LockCommand releaseLater = new LockCommand.ReleaseAfter(next(), key, Optional.empty(), 1, Principal.ANYBODY);
+        LockCommand breaking = new LockCommand.Break(next(), key.lock(), List.of(), "stuck");
+
+        List.of(breaking, release, breaking, releaseLater, release, releaseLater)
+                .forEach(this::offer);
+
+        assertThat(inbox.next(1_000)).containsExactly(breaking, release, releaseLater);
+    }
+
+    @Test
+    void offer_ofACopyFromBeforeTheReplayWindow_dropsItButTakesARetry() {
+        LockCommand first = release("a");
+        offer(first);
+        IntStream.range(0, 2 * Watermarks.REPLAY_WINDOW).forEach(i -> offer(release("other" + i)));
+        assertThat(inbox.next(1_000)).hasSize(1 + 2 * Watermarks.REPLAY_WINDOW);
+
+        LockCommand retry = release("a");
+        offer(first);
+        offer(retry);
+
+        assertThat(inbox.next(1_000)).containsExactly(retry);
     }
 
     @Test
