@@ -23,8 +23,8 @@ import org.junit.jupiter.api.io.TempDir;
  * Follows the README's section "Production" on empty hosts, with its own commands. Only addresses
  * and names are changed, and the test runs each unit in the place of systemd. Needs root.
  *
- * <p>{@code -Dcarabiner.archive=FILE} names a release archive. Without it, the hosts get the script
- * and the jar in {@code target}.
+ * <p>{@code -Dcarabiner.production.archive=FILE} names a release archive. Without it, the hosts get
+ * the script and the jar in {@code target}.
  */
 final class ProductionCampaign {
     private static final List<String> NAMES = List.of("a", "b", "c", "d");
@@ -45,7 +45,7 @@ final class ProductionCampaign {
         assumeTrue(Command.run("id", "-u").equals("0"), "needs root for namespaces");
         ProgramRun.assumeInstalled("systemd-analyze");
         networks.add(Namespaces.make(NAMES.size() + 1));
-        String archive = System.getProperty("carabiner.archive", "");
+        String archive = System.getProperty("carabiner.production.archive", "");
         for (int i = 0; i <= NAMES.size(); i++) {
             EmptyHost host = new EmptyHost(networks.get(0).prefix(i), folder.resolve("host-" + i));
             hosts.add(host);
