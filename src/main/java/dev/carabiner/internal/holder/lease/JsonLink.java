@@ -37,6 +37,7 @@ public final class JsonLink implements LockLink {
     private volatile long acceptedHoldMillis;
     private Future<Void> holdCheck = Future.succeededFuture();
     private long checkedHoldMillis;
+    private boolean reconnecting;
     private volatile Listener listener = (leaseId, token, how, reason) -> {};
 
     /** @param calls sends an operation with its arguments to a member */
@@ -94,6 +95,11 @@ public final class JsonLink implements LockLink {
     @Override
     public int bulkBytes() {
         return bulkBytes.getAsInt();
+    }
+
+    @Override
+    public boolean isReconnecting() {
+        return reconnecting;
     }
 
     @Override
@@ -208,11 +214,13 @@ public final class JsonLink implements LockLink {
 
     /** Reports, on the holder's context, that the socket has ended. */
     public void disconnected() {
+        reconnecting = true;
         listener.disconnected();
     }
 
     /** Reports, on the holder's context, that calls go over another socket now. */
     public void reconnected() {
+        reconnecting = false;
         listener.reconnected();
     }
 

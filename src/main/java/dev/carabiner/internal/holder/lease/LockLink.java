@@ -44,6 +44,11 @@ public interface LockLink {
     /** Returns how many bytes the leases of one {@link #renewAll} may take now; 0 if the member does not offer it. */
     int bulkBytes();
 
+    /** Whether a socket has ended, and {@link #bulkBytes} of the next one is not known yet. */
+    default boolean isReconnecting() {
+        return false;
+    }
+
     Future<RenewedAll> renewAll(List<GrantId> grants);
 
     /**

@@ -238,6 +238,11 @@ public final class RenewalSchedule {
                 entries.add(entry);
             }
             new Request(entries).send();
+            if (link.isReconnecting()) {
+                // The rest waits to go in bulk: single renewals would flood a member during the failover.
+                // This request hastens the reconnect, and its response or retry resumes the sending.
+                return;
+            }
         }
     }
 

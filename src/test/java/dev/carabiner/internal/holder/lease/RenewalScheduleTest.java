@@ -24,19 +24,23 @@ import org.junit.jupiter.api.Test;
 /** Tests that a holder of 10,000 leases does not flood members that are in trouble. */
 final class RenewalScheduleTest {
     private final ManualHolder time = new ManualHolder();
-    private final RenewalSchedule schedule = new RenewalSchedule(
-            time, new JsonLink((op, args) -> respond(args), () -> 64_000, JsonObject::new, Optional::empty));
+    private int bulkBytes = 64_000;
+    private final JsonLink link =
+            new JsonLink((op, args) -> respond(args), () -> bulkBytes, JsonObject::new, Optional::empty);
+    private final RenewalSchedule schedule = new RenewalSchedule(time, link);
     private final List<RenewalSchedule.Entry> entries = new ArrayList<>();
     private final BitSet renewed = new BitSet();
     private Duration delay = Duration.ofMillis(10);
     private long ttlMillis = 90_000;
     private int inFlight;
     private int renewals;
+    private int requests;
 
     private Future<JsonObject> respond(JsonObject args) {
         int leases = args.getJsonArray("leases", JsonArray.of(args)).size();
         Promise<JsonObject> response = Promise.promise();
         inFlight += leases;
+        requests++;
         var unused = time.after(delay, () -> {
             inFlight -= leases;
             response.complete(JsonObject.of("ttl", ttlMillis, "otherTtl", JsonArray.of(), "failed", JsonArray.of()));
@@ -114,8 +118,51 @@ final class RenewalScheduleTest {
     }
 
     @Test
+    void leasesThatFallDueBetweenSockets_waitToGoInBulk() {
+        disconnectUntilAllAreDue();
+        assertThat(requests).isOne();
+
+        bulkBytes = 64_000;
+        link.reconnected();
+        time.passMillis(4_000);
+
+        assertThat(renewed.cardinality()).isEqualTo(10_000);
+        assertThat(requests).isLessThan(20);
+    }
+
+    @Test
+    void leasesThatFallDueBetweenSockets_goSinglyToAMemberWithoutBulk() {
+        disconnectUntilAllAreDue();
+
+        link.reconnected();
+        time.passMillis(4_000);
+
+        assertThat(renewed.cardinality()).isEqualTo(10_000);
+    }
+
+    /** A renewal makes the client try all members again, however long its pause has grown. */
+    @Test
+    void aLongOutage_getsARenewalEveryThreeSeconds() {
+        disconnectUntilAllAreDue();
+        delay = Duration.ofMinutes(1);
+        time.passMillis(1_000);
+        int before = requests;
+
+        time.passMillis(30_000);
+
+        assertThat(requests - before).isBetween(10, 11);
+    }
+
+    private void disconnectUntilAllAreDue() {
+        bulkBytes = 0;
+        link.disconnected();
+        delay = Duration.ofSeconds(1);
+        time.passMillis(30_500);
+        delay = Duration.ofMillis(10);
+    }
+
+    @Test
     void holdChecks_ofABurst_shareOneRenewal() {
-        JsonLink link = new JsonLink((op, args) -> respond(args));
         for (int i = 0; i < 100; i++) {
             var unused = link.checkHold(new LeaseKey(new LockName("l" + i), new LeaseId("a")), 60_000);
         }
