@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @ExtendWith(VertxExtension.class)
 final class RollCampaign {
-    private static final int RELEASED = 5;
+    private static final int RELEASED = 6;
 
     @TempDir
     private Path folder;

@@ -32,8 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @ExtendWith(VertxExtension.class)
 final class RollingUpgradeIT {
-    /** The format of the latest release, 0.2.0. */
-    private static final int RELEASED = 5;
+    /** The format of the latest release, 0.3.0. */
+    private static final int RELEASED = 6;
 
     /** The format of the latest outdated release. */
     private static final int OUTDATED = Format.OLDEST - 1;

@@ -33,11 +33,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Mixes this build with the jar and the JavaScript client of 0.2.0, in partitions and entities. */
+/** Mixes this build with the jar and the JavaScript client of 0.3.0, in partitions and entities. */
 @Tag("slow")
 final class MixedGroupsIT {
     private static final Path RELEASE =
-            Path.of("src/test/resources/releases/format-5.jar").toAbsolutePath();
+            Path.of("src/test/resources/releases/format-6.jar").toAbsolutePath();
     private static final String CLIENT = "dev/carabiner/internal/gateway/http/dashboard/client.js";
 
     private final List<Integer> ports = List.copyOf(TestCluster.freePorts(3));

@@ -158,6 +158,48 @@ class StoredJournalIT {
         }
     }
 
+    @Test
+    void release030_hasTheLeasesAndCountersOfItsCheckpointAndItsLog(@TempDir Path directory) throws Exception {
+        byte[] journal = Files.readAllBytes(Path.of("src/test/resources/journals/format-1-release-0.3.0/journal"));
+        assertThat(HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(journal)))
+                .isEqualTo("4acc095c8e6d4398376b8afc5e5baaf8272e83e448aed212f3076aac1d8c4267");
+        Carabiner member = resume(directory, journal);
+        try {
+            // In the checkpoint.
+            assertThat(leases(member, "orders"))
+                    .containsExactly("exclusive lease-orders 1886020740055041 1/1 3600000 Zoë {\"job\":\"nightly\"}");
+            assertMinimumHold(member, "daily", 1886020740055041L, Duration.ofMinutes(30));
+            assertThat(counter(member, "visits")).isEqualTo(3);
+
+            // In the log.
+            assertThat(leases(member, "billing"))
+                    .containsExactly("exclusive lease-billing 1886020893147138 1/1 3600000  {}");
+            assertMinimumHold(member, "hourly", 1886020893147138L, Duration.ofMinutes(10));
+            assertThat(counter(member, "balance")).isEqualTo(-7);
+
+            // In the checkpoint, and changed by the log.
+            assertThat(leases(member, "catalog"))
+                    .containsExactly(
+                            "shared lease-reader-1 1886020740055041 1/null 3600000  {}",
+                            "shared lease-reader-2 1886020893147139 1/null 3600000  {}");
+            assertThat(leases(member, "pool"))
+                    .containsExactly(
+                            "permit lease-permits-1 1886020740055042 2/5 3600000  {}",
+                            "permit lease-permits-2 1886020893147138 1/5 3600000  {}");
+            assertThat(leases(member, "index"))
+                    .as("downgraded")
+                    .containsExactly("shared lease-index 1886020740055042 1/null 3600000  {}");
+            assertThat(leases(member, "released")).isEmpty();
+            assertThat(leases(member, "broken")).isEmpty();
+            assertThat(counter(member, "invoices")).isEqualTo(42);
+
+            assertThat(member.locks().acquire("released").await(60, SECONDS).token())
+                    .isGreaterThan(1886020893147139L);
+        } finally {
+            member.close().await(60, SECONDS);
+        }
+    }
+
     /** The writer of the journal and this test each use up a part of the hold. */
     private static void assertMinimumHold(Carabiner member, String name, long token, Duration hold) throws Exception {
         JsonArray holders = lock(member, name).getJsonArray("holders");
