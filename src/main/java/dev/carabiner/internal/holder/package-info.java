@@ -13,23 +13,13 @@
  * The classes that make decisions use Vert.x only through {@code HolderContext}, so that the
  * simulation can run them.
  *
- * <p>Invariants:
+ * <p>Invariants, besides those of a single lease in {@code holder.lease}:
  *
  * <ul>
- *   <li>A lease counts from the sending of the request that succeeded. The holder subtracts 1 %
- *       from durations that another clock measured, and a further 20 ms. So the lease ends at this
- *       holder before another holder can get the lock.
- *   <li>A failed request alone never loses a lease. A lease is lost only when it expires by this
- *       holder's clock, or when the service reports the loss.
- *   <li>The holder never resumes a lease that it has ended, even if a late response arrives.
- *   <li>The holder cancels an acquire that its caller has given up, or that may have left a wait or
- *       lease behind. It retries until the service responds, or until neither can still exist.
  *   <li>A lease lasts as long as its holder's work, and no longer. The holder never releases a
  *       lease under work that it knows to be running, and never ends a lease without completing
  *       {@code lost()} first. It renews no lease and keeps no wait for a caller that it knows to be
  *       gone.
- *   <li>Once a lease has reached its caller, every release respects its minimum hold. A lease that
- *       never reached its caller is released without the minimum hold.
  *   <li>The holder releases the lease of a singleton only after its verticle has stopped.
  * </ul>
  *

@@ -19,7 +19,7 @@
  *   <li>A wait costs memory, never a thread. Nothing here blocks or borrows a worker.
  *   <li>The coordinator retries a command until the owner replies or the deadline passes. While an
  *       owner is only slow, it retries no more than a {@link LossProbe}.
- *   <li>Overload ends no lease. Only a {@link Window} of acquires is in flight, and renewals and
+ *   <li>A backlog ends no lease. Only a {@link Window} of acquires is in flight, and renewals and
  *       releases pass the rest, by the ordering rule (see the page Architecture).
  *   <li>An acquire that was never sent never fails with {@code held} or {@code timeout}.
  *   <li>A caller's response comes from an attempt that was sent after that caller arrived.
