@@ -34,7 +34,7 @@ jobs:
         with:
           init-shell: none
 
-      # .ci/install uses apt-get only as root, and tests skip a program that is missing. Tests that need root, such as
+      # .ci/install uses apt-get only as root, and a missing program fails its tests. Tests that need root, such as
       # those with network namespaces, are skipped on this runner.
       - name: Install the programs that tests use
         run: |

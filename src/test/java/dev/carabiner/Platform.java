@@ -3,6 +3,7 @@ package dev.carabiner;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.carabiner.build.Programs;
 import java.io.IOException;
 import java.util.Map;
 
@@ -35,7 +36,7 @@ public final class Platform {
 
     public static void assumeShell() {
         assumePosix("sh and its utilities");
-        ProgramRun.assumeInstalled("sh");
+        Programs.require("sh");
     }
 
     /** The bash of macOS is version 3. */

@@ -1,13 +1,11 @@
 package dev.carabiner;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import java.io.File;
+import dev.carabiner.build.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -17,10 +15,10 @@ import java.util.concurrent.TimeUnit;
  * @param output standard output and standard error
  */
 public record ProgramRun(int status, String output) {
-    /** Runs the command with these additional variables. Skips the test if the program is missing. */
+    /** Runs the command with these additional variables. {@link Programs} ends the test if it is missing. */
     public static ProgramRun of(String input, Map<String, String> environment, String... command)
             throws IOException, InterruptedException {
-        assumeInstalled(command[0]);
+        Programs.require(command[0]);
         Path in = Files.writeString(Files.createTempFile("program", ".in"), input);
         Path out = Files.createTempFile("program", ".out");
         ProcessBuilder builder = new ProcessBuilder(command)
@@ -39,12 +37,5 @@ public record ProgramRun(int status, String output) {
             Files.delete(in);
             Files.delete(out);
         }
-    }
-
-    public static void assumeInstalled(String program) {
-        assumeTrue(
-                Arrays.stream(System.getenv("PATH").split(File.pathSeparator, -1))
-                        .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))),
-                program + ": not on the PATH, so this test is skipped");
     }
 }

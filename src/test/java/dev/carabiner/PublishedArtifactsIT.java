@@ -3,6 +3,7 @@ package dev.carabiner;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.build.Programs;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,12 +18,10 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Installs a copy of this project, and then makes its release bundle, signed with a key of the test. */
-@Tag("slow")
 final class PublishedArtifactsIT {
     private static final String CLIENT = "dev/carabiner/carabiner-client/%1$s/carabiner-client-%1$s";
 
@@ -36,7 +35,7 @@ final class PublishedArtifactsIT {
     @BeforeAll
     static void build() throws Exception {
         Platform.assumeShell();
-        ProgramRun.assumeInstalled("gpg");
+        Programs.require("gpg");
         client = CLIENT.formatted(MavenRun.version());
         Path project = folder.resolve("project");
         for (String part : List.of("pom.xml", ".mvn", "LICENSE", "conf", "src/main", "src/assembly")) {

@@ -1,14 +1,13 @@
 package dev.carabiner;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.carabiner.build.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,7 +25,6 @@ final class VirtualThreadsIT {
     }
 
     @Test
-    @Tag("slow")
     void tenThousandWaiters_getTheirLocks_andPinNoThread() throws Exception {
         assertPasses(VirtualWaiters.class);
     }
@@ -34,7 +32,7 @@ final class VirtualThreadsIT {
     private void assertPasses(Class<?> program) throws Exception {
         Optional<String> home = Optional.ofNullable(System.getenv("JAVA_21_HOME"))
                 .or(() -> Optional.ofNullable(System.getenv("JAVA_NEWER_HOME")));
-        assumeTrue(home.isPresent(), "JAVA_21_HOME: not set, so virtual threads are not tested");
+        Programs.require(home.isPresent(), "Java 21 in JAVA_21_HOME");
         List<String> command = TestJvm.java();
         command.set(0, Path.of(home.orElseThrow(), "bin", "java").toString());
         command.addAll(List.of("-ea", "-cp", System.getProperty("java.class.path"), program.getName()));

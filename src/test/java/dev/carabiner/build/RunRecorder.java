@@ -19,9 +19,9 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
 /**
- * Writes each failure and the time of each class into the directory {@code carabiner.run}, as lines of
- * JSON. JUnit finds it as a service, so it also sees tests of JUnit 4, and failures before and after all
- * tests of a class.
+ * Writes each failure, each skip and the time of each class into the directory {@code carabiner.run}, as
+ * lines of JSON. JUnit finds it as a service, so it also sees tests of JUnit 4, and failures before and
+ * after all tests of a class.
  */
 public final class RunRecorder implements TestExecutionListener {
     private final Optional<Path> directory;
@@ -44,11 +44,20 @@ public final class RunRecorder implements TestExecutionListener {
     }
 
     @Override
+    public void executionSkipped(TestIdentifier test, String reason) {
+        write(JsonObject.of("skipped", name(test), "reason", reason));
+    }
+
+    @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
         if (result.getStatus() == TestExecutionResult.Status.FAILED) {
             Throwable failure = result.getThrowable().orElseGet(AssertionError::new);
             write(JsonObject.of(
                     "failed", name(test), "kind", FailureKind.of(failure).name(), "message", failure.toString()));
+        }
+        if (result.getStatus() == TestExecutionResult.Status.ABORTED) {
+            String reason = result.getThrowable().map(Throwable::getMessage).orElse("");
+            executionSkipped(test, reason.replaceFirst("^Assumption failed: ", ""));
         }
         Long start = startNanos.remove(test);
         if (start != null) {

@@ -8,18 +8,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Ends {@code verify} with the slowest classes and the tests that were retried. Maven retries any failure
- * and passes if the retry does, so this fails the build for each {@link FailureKind#FAULT}.
+ * Ends {@code verify} with the slowest classes and the tests that were skipped or retried. Maven retries
+ * any failure and passes if the retry does, so this fails the build for each {@link FailureKind#FAULT}.
  */
 public final class RunReport {
     private static final int CLASS_LIMIT = 10;
     private static final int MESSAGE_LIMIT = 300;
 
     private final Map<String, Long> classNanos = new TreeMap<>();
+    private final Set<String> skips = new TreeSet<>();
     private final List<Failure> failures = new ArrayList<>();
 
     private record Failure(String test, FailureKind kind, String message) {
@@ -48,6 +51,8 @@ public final class RunReport {
     private void add(JsonObject line) {
         if (line.containsKey("class")) {
             classNanos.merge(line.getString("class"), line.getLong("nanos"), Long::sum);
+        } else if (line.containsKey("skipped")) {
+            skips.add("  " + line.getString("skipped") + ": " + line.getString("reason"));
         } else {
             failures.add(new Failure(
                     line.getString("failed"), FailureKind.valueOf(line.getString("kind")), line.getString("message")));
@@ -62,6 +67,10 @@ public final class RunReport {
                 .limit(CLASS_LIMIT)
                 .forEach(type ->
                         lines.add(String.format(Locale.ROOT, "%7.1f s  %s", type.getValue() / 1e9, type.getKey())));
+        if (!skips.isEmpty()) {
+            lines.add("Skipped tests:");
+            lines.addAll(skips);
+        }
         lines.add("Retried or failed tests:" + (failures.isEmpty() ? " none" : ""));
         failures.forEach(failure -> lines.add(failure.line()));
         return lines;

@@ -23,12 +23,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
+import org.opentest4j.TestAbortedException;
 
 final class RunReportTest {
     @TempDir
@@ -101,6 +103,15 @@ final class RunReportTest {
         assertThatCode(report::check).doesNotThrowAnyException();
         assertThat(report.lines()).endsWith("  Flaky, a slow start: dev.carabiner.build.StartTimeout: not ready");
         assertThat(report.lines().get(1)).endsWith(" s  Flaky");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"before, Flaky", "test, Flaky#test()"})
+    void check_afterASkip_passesAndListsTheReason(String place, String name) throws IOException {
+        RunReport report = retried(place, new TestAbortedException("Assumption failed: needs curl"));
+
+        assertThatCode(report::check).doesNotThrowAnyException();
+        assertThat(report.lines()).containsSequence("Skipped tests:", "  " + name + ": needs curl");
     }
 
     @Test

@@ -1,13 +1,9 @@
 package dev.carabiner.client;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
-import java.io.File;
+import dev.carabiner.build.Programs;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -26,13 +22,9 @@ public final class JavaScript {
 
         /** Returns the program. Skips the test if it is missing. */
         public Path program() {
-            if (this == VERSION_22) {
-                assumeTrue(node22().isPresent(), "NODE_22_HOME: not set, so only the Node on the PATH is tested");
-                return node22().orElseThrow();
-            }
-            Optional<Path> node = find("node");
-            assumeTrue(node.isPresent(), "node: not on the PATH (expected: Node 20 or newer), so this test is skipped");
-            return node.orElseThrow();
+            return this == VERSION_22
+                    ? node22().orElseThrow(() -> Programs.missing("Node 22 in NODE_22_HOME"))
+                    : Programs.find("node").orElseThrow(() -> Programs.missing("Node 20 or newer on the PATH"));
         }
     }
 
@@ -66,14 +58,5 @@ public final class JavaScript {
         // Its output then ends, and with it the test that reads it.
         CompletableFuture.delayedExecutor(10, TimeUnit.MINUTES).execute(started::destroyForcibly);
         return started;
-    }
-
-    /** Finds a program on the {@code PATH}. */
-    public static Optional<Path> find(String program) {
-        return Arrays.stream(
-                        Optional.ofNullable(System.getenv("PATH")).orElse("").split(File.pathSeparator, -1))
-                .map(folder -> Path.of(folder, program))
-                .filter(Files::isExecutable)
-                .findFirst();
     }
 }

@@ -2,11 +2,11 @@ package dev.carabiner.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.carabiner.Platform;
 import dev.carabiner.ThreeMembers;
 import dev.carabiner.ThreeWithVictim;
+import dev.carabiner.build.Programs;
 import dev.carabiner.client.JavaScript.Node;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.gateway.RawPeer;
@@ -51,8 +51,7 @@ final class JavaScriptClientIT {
     @Test
     void package_packedWithNpm_isComplete() throws Exception {
         Platform.assumeShell();
-        Optional<Path> npm = JavaScript.find("npm");
-        assumeTrue(npm.isPresent(), "npm: not on the PATH, so this test is skipped");
+        Programs.require("npm");
         List<String> expected = new ArrayList<>(List.of("client.d.ts", "package.json", "README.md", "LICENSE"));
         try (Stream<Path> files = Files.list(Path.of("src/main/js"))) {
             files.map(file -> file.getFileName().toString())
@@ -60,7 +59,7 @@ final class JavaScriptClientIT {
                     .forEach(expected::add);
         }
 
-        Process pack = new ProcessBuilder(npm.orElseThrow().toString(), "pack", "--dry-run", "--json", "--offline")
+        Process pack = new ProcessBuilder("npm", "pack", "--dry-run", "--json", "--offline")
                 .directory(Path.of("src/main/js").toFile())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
@@ -73,9 +72,7 @@ final class JavaScriptClientIT {
 
     @Test
     void types_underStrictTypeScript_acceptTheSamplesAndRefuseWrongUses() throws Exception {
-        assumeTrue(
-                Files.isDirectory(Path.of(".ci/node_modules/typescript")),
-                "TypeScript: not installed (expected: a run of .ci/install), so this test is skipped");
+        Programs.require(Files.isDirectory(Path.of(".ci/node_modules/typescript")), "TypeScript in .ci/node_modules");
 
         assertPasses(JavaScript.start("types/check.js"));
     }

@@ -1,7 +1,6 @@
 package dev.carabiner.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.carabiner.ThreeMembers;
 import dev.carabiner.cluster.TestCluster;
@@ -44,7 +43,7 @@ final class PageEndIT {
     @Tag("alone")
     void page_thatIsLeftShownAgainAndClosed_keepsOnlyTheLocksThatAskedForIt(Vertx vertx, @TempDir Path profile)
             throws Exception {
-        assumeTrue(Browser.isInstalled(), "chromium: not on the PATH, so this test is skipped");
+        Browser.require();
         String origin = serveEmptyPages(vertx);
         Browser browser = Browser.start(vertx, profile);
         try (ThreeMembers cluster = ThreeMembers.start(1, 0, Map.of("http.origins", origin))) {

@@ -7,6 +7,7 @@ import dev.carabiner.ProgramRun;
 import dev.carabiner.TestAuthority;
 import dev.carabiner.TestAuthority.Wish;
 import dev.carabiner.ThreeMembers;
+import dev.carabiner.build.Programs;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.junit5.VertxExtension;
@@ -32,7 +33,7 @@ class ProbeIT {
     @BeforeEach
     void needBashAndCurl() throws Exception {
         Platform.assumeBash4();
-        ProgramRun.assumeInstalled("curl");
+        Programs.require("curl");
     }
 
     @Test

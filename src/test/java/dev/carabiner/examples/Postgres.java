@@ -1,9 +1,9 @@
 package dev.carabiner.examples;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.carabiner.Platform;
+import dev.carabiner.build.Programs;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.cli.ChildProcess;
 import io.vertx.core.Vertx;
@@ -69,8 +69,8 @@ final class Postgres implements AutoCloseable {
                                 .map(version -> version.toPath().resolve("bin")))
                 .filter(folder -> Files.isExecutable(folder.resolve("initdb")))
                 .findFirst();
-        assumeTrue(found.isPresent(), "needs PostgreSQL's initdb, on the PATH or under /usr/lib/postgresql");
-        return found.orElseThrow();
+        return found.orElseThrow(
+                () -> Programs.missing("PostgreSQL's initdb, on the PATH or under /usr/lib/postgresql"));
     }
 
     private static ChildProcess start(Path folder, Path program, String flags) {

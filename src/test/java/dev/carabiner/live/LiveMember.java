@@ -157,7 +157,7 @@ final class LiveMember {
     private void signal(String name) {
         Process running = process;
         if (running != null) {
-            Command.run("kill", name, Long.toString(running.pid()));
+            Command.run("sh", "-c", "kill " + name + " " + running.pid());
         }
     }
 

@@ -3,6 +3,7 @@ package dev.carabiner.live;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.TestJvm;
+import dev.carabiner.build.Programs;
 import dev.carabiner.internal.cli.Main;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -72,6 +73,7 @@ class PortScanIT {
 
     @BeforeAll
     void start() throws Exception {
+        Programs.require("ip");
         try {
             network = Optional.of(Namespaces.make(2));
         } catch (RuntimeException notAllowed) {

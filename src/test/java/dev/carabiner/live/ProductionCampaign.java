@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.carabiner.Platform;
-import dev.carabiner.ProgramRun;
+import dev.carabiner.build.Programs;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.base.text.ShellWords;
 import dev.carabiner.internal.cli.ChildProcess;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Follows the README's section "Production" on empty hosts, with its own commands. Only addresses
+ * Follows the page "Running a cluster" on empty hosts, with its own commands. Only addresses
  * and names are changed, and the test runs each unit in the place of systemd. Needs root.
  *
  * <p>{@code -Dcarabiner.production.archive=FILE} names a release archive. Without it, the hosts get
@@ -43,7 +43,7 @@ final class ProductionCampaign {
     void makeHosts() throws Exception {
         Platform.assumeLinux("namespaces");
         assumeTrue(Command.run("id", "-u").equals("0"), "needs root for namespaces");
-        ProgramRun.assumeInstalled("systemd-analyze");
+        assumeTrue(Programs.find("systemd-analyze").isPresent(), "needs systemd-analyze on the PATH");
         networks.add(Namespaces.make(NAMES.size() + 1));
         String archive = System.getProperty("carabiner.production.archive", "");
         for (int i = 0; i <= NAMES.size(); i++) {
@@ -53,7 +53,7 @@ final class ProductionCampaign {
                     archive.isEmpty()
                             ? "install -D -t /opt/carabiner " + word(Path.of("target/carabiner")) + " "
                                     + word(Path.of("target/carabiner.jar"))
-                            : "cp " + word(Path.of(archive)) + " .\n" + readme("tar "));
+                            : "cp " + word(Path.of(archive)) + " .\n" + manual("tar "));
         }
     }
 
@@ -64,8 +64,8 @@ final class ProductionCampaign {
     }
 
     @Test
-    void readme_leadsToALock_thatOutlastsANewHostAndNewCertificates() throws Exception {
-        operator().run(readme("init shop a="));
+    void manual_leadsToALock_thatOutlastsANewHostAndNewCertificates() throws Exception {
+        operator().run(manual("init shop a="));
         startMembers("a", "b", "c");
         assertLockAndWholeCluster();
         assertThat(hosts.get(0).run("systemd-analyze verify /etc/systemd/system/carabiner.service 2>&1"))
@@ -76,12 +76,12 @@ final class ProductionCampaign {
                 operator().start(AS_ADMIN + "carabiner lock held -- sh -c 'echo $CARABINER_TOKEN; read line'");
         holder.awaitLine(line -> line.matches("\\d+"), EmptyHost.TIMEOUT);
 
-        operator().run(readme("init shop d="));
+        operator().run(manual("init shop d="));
         startMembers("d");
-        operator().run(readme("--renew"));
+        operator().run(manual("--renew"));
         for (int i = 0; i < NAMES.size(); i++) {
             copy(NAMES.get(i), i);
-            hosts.get(i).run(readme("a/member.pem").replace(" a/", " " + NAMES.get(i) + "/"));
+            hosts.get(i).run(manual("a/member.pem").replace(" a/", " " + NAMES.get(i) + "/"));
         }
         TestCluster.awaitUntil(
                 "gateways and members use the new certificates", EmptyHost.TIMEOUT, () -> members.stream()
@@ -119,7 +119,7 @@ final class ProductionCampaign {
     }
 
     private void assertLockAndWholeCluster() throws Exception {
-        assertThat(operator().run(readme("admin.env"))).isEqualTo("I have the lock");
+        assertThat(operator().run(manual("I have the lock"))).isEqualTo("I have the lock");
         assertThat(operator().run(AS_ADMIN + "carabiner cluster")).contains("whole", "restart of all members: yes");
     }
 
@@ -128,7 +128,7 @@ final class ProductionCampaign {
         for (String name : names) {
             EmptyHost host = hosts.get(members.size());
             copy(name, members.size());
-            host.run(readme("useradd")
+            host.run(manual("useradd")
                     .replace(" a/", " " + name + "/")
                     .replace("systemctl enable --now", "systemctl --root / enable"));
             members.add(host.startUnit());
@@ -150,10 +150,10 @@ final class ProductionCampaign {
         return hosts.get(NAMES.size());
     }
 
-    /** Returns the one block or span of code in the README that has these words, with our addresses. */
-    private String readme(String words) throws IOException {
+    /** Returns the one block or span of code on the page that has these words, with our addresses. */
+    private String manual(String words) throws IOException {
         List<String> blocks = Pattern.compile("(?s)```\\w*\\n(.*?)```|`([^`]+)`")
-                .matcher(Files.readString(Path.of("README.md")))
+                .matcher(Files.readString(Path.of("src/site/markdown/running.md")))
                 .results()
                 .map(block -> block.group(block.group(1) == null ? 2 : 1))
                 .filter(block -> block.contains(words))

@@ -2,6 +2,7 @@ package dev.carabiner.live;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.build.Programs;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -30,6 +31,7 @@ class ShortJoinListIT {
 
     @BeforeEach
     void makeNetwork() {
+        Programs.require("ip");
         try {
             network = Namespaces.make(3);
         } catch (RuntimeException notAllowed) {

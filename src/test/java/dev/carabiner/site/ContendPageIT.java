@@ -1,7 +1,6 @@
 package dev.carabiner.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.carabiner.ThreeWithVictim;
 import dev.carabiner.cluster.TestCluster;
@@ -25,7 +24,7 @@ final class ContendPageIT {
     @Test
     void page_inTwoBrowsersWhoseMemberIsKilled_getsTheLockInBoth(
             Vertx vertx, @TempDir Path first, @TempDir Path second, @TempDir Path folder) throws Exception {
-        assumeTrue(Browser.isInstalled(), "chromium: not on the PATH, so this test is skipped");
+        Browser.require();
         int port = TestCluster.freePorts(1).element();
         String origin = "http://127.0.0.1:" + port;
         var unused = TestCluster.await(vertx.createHttpServer()

@@ -72,7 +72,8 @@ final class ProxyProcess implements AutoCloseable {
     void reload() throws IOException, InterruptedException {
         int second = TestCluster.freePorts(1).element();
         Files.writeString(directory.resolve(CONFIGURATION), program.configuration(List.of(port, second), member));
-        ProgramRun signal = ProgramRun.of("", Map.of(), "kill", "-" + program.reloadSignal, "" + process.pid());
+        ProgramRun signal =
+                ProgramRun.of("", Map.of(), "sh", "-c", "kill -" + program.reloadSignal + " " + process.pid());
         assertThat(signal.status()).isZero();
         awaitOpen(second);
     }

@@ -1,9 +1,8 @@
 package dev.carabiner.site;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.carabiner.client.JavaScript;
+import dev.carabiner.build.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,9 +56,9 @@ enum ProxyProgram {
             Process asked = new ProcessBuilder(program, "version").start();
             String version = new String(asked.getInputStream().readAllBytes(), UTF_8).strip();
             Matcher minor = Pattern.compile("v?2\\.(\\d+)").matcher(version);
-            assumeTrue(
+            Programs.require(
                     minor.lookingAt() && Integer.parseInt(minor.group(1)) >= 11,
-                    "caddy: " + version + " (expected: 2.11 or newer, on the PATH or in CADDY_HOME)");
+                    "Caddy 2.11 or newer, on the PATH or in CADDY_HOME, but found " + version);
             return List.of(program, "run", "--adapter", "caddyfile", "--config", file.toString());
         }
 
@@ -91,10 +90,10 @@ enum ProxyProgram {
     abstract String configuration(List<Integer> ports, int member);
 
     private static String installed(String program) {
-        Optional<Path> found = JavaScript.find(program)
-                .or(() -> Optional.of(Path.of("/usr/sbin", program)).filter(Files::isExecutable));
-        assumeTrue(found.isPresent(), program + " is not installed");
-        return found.orElseThrow().toString();
+        return Programs.find(program)
+                .or(() -> Optional.of(Path.of("/usr/sbin", program)).filter(Files::isExecutable))
+                .orElseThrow(() -> Programs.missing(program + " on the PATH"))
+                .toString();
     }
 
     private static String block(String language, int member) {

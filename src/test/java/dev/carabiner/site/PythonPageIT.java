@@ -1,9 +1,9 @@
 package dev.carabiner.site;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.carabiner.HttpMember;
+import dev.carabiner.build.Programs;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.internal.cli.ChildProcess;
 import java.io.BufferedReader;
@@ -52,17 +52,9 @@ final class PythonPageIT {
                 "0",
                 "--cluster-port",
                 "0");
-        assumeTrue(hasPython(), "needs python3");
+        Programs.require("python3");
         member.awaitStart(Duration.ofMinutes(2));
         url = member.out().get(0).replaceAll(".* http=(\\S+) .*", "$1");
-    }
-
-    private static boolean hasPython() throws InterruptedException {
-        try {
-            return new ProcessBuilder("python3", "-c", "").start().waitFor() == 0;
-        } catch (IOException missing) {
-            return false;
-        }
     }
 
     @AfterEach

@@ -1,7 +1,6 @@
 package dev.carabiner.internal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.carabiner.Carabiner;
 import dev.carabiner.Lease;
@@ -291,7 +290,7 @@ class CommandsIT {
     @Test
     void lock_lostByTheFirstProcessOfAContainer_ends() throws Exception {
         List<String> container = List.of("unshare", "--pid", "--fork", "--mount-proc", "--kill-child");
-        assumeTrue(succeeds(container, "true"), "needs unshare, and the right to use it");
+        SingleNode.assumeWorks(container, "unshare, and the right to use it");
         try (ChildProcess lock = ChildProcess.startUnder(
                 container,
                 directory,
@@ -307,18 +306,6 @@ class CommandsIT {
                     ask("lock.break", new JsonObject().put("lock", "contained").put("reason", "test"));
 
             assertThat(lock.awaitExit(BOUND)).isEqualTo(75);
-        }
-    }
-
-    private static boolean succeeds(List<String> launcher, String program) throws InterruptedException {
-        try {
-            return new ProcessBuilder(Stream.concat(launcher.stream(), Stream.of(program))
-                                    .toList())
-                            .start()
-                            .waitFor()
-                    == 0;
-        } catch (IOException missing) {
-            return false;
         }
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.carabiner.Platform;
 import dev.carabiner.ProgramRun;
+import dev.carabiner.build.Programs;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,6 +20,7 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,9 +64,10 @@ final class JavaStartTest {
     }
 
     @Test
+    @Tag("slow")
     void output_whileTheFileOfStatisticsIsLocked_hasOnlyTheResult() throws Exception {
         Platform.assumeLinux("the lock on Java's file of statistics");
-        ProgramRun.assumeInstalled("flock");
+        assumeTrue(Programs.find("flock").isPresent(), "needs flock on the PATH");
 
         for (String start : new String[] {LOCK, entryPoint()}) {
             ProgramRun run = run(LOCKED_STATISTICS + "exec " + start + " 2> /dev/null");

@@ -1,9 +1,9 @@
 package dev.carabiner.internal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.carabiner.TestJvm;
+import dev.carabiner.build.Programs;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -16,7 +16,7 @@ final class NewerJavaIT {
     void demo_underANewerJava_comesToTheSameEnd(@TempDir Path directory) throws Exception {
         Optional<Path> java =
                 Optional.ofNullable(System.getenv("JAVA_NEWER_HOME")).map(home -> Path.of(home, "bin", "java"));
-        assumeTrue(java.isPresent(), "JAVA_NEWER_HOME: not set, so only one version of Java is tested");
+        Programs.require(java.isPresent(), "a Java newer than 17 in JAVA_NEWER_HOME");
 
         try (ChildProcess demo = ChildProcess.startJar(
                 java.orElseThrow(), Path.of("target", "carabiner.jar"), directory, Map.of(), "demo", "--exit")) {

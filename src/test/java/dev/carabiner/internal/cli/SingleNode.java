@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.carabiner.HttpMember;
+import dev.carabiner.build.Programs;
 import dev.carabiner.cluster.TestCluster;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -45,6 +46,7 @@ record SingleNode(ChildProcess process) implements AutoCloseable {
 
     /** Skips the test unless this launcher can run a program here. */
     static void assumeWorks(List<String> launcher, String need) throws InterruptedException {
+        Programs.require(launcher.get(0));
         boolean works;
         try {
             works = new ProcessBuilder(Stream.concat(launcher.stream(), Stream.of("true"))

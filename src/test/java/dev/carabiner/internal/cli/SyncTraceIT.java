@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.carabiner.HttpMember;
 import dev.carabiner.SlowDisk;
 import dev.carabiner.StandingLease;
+import dev.carabiner.build.Programs;
 import dev.carabiner.cluster.TestCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -83,6 +84,7 @@ final class SyncTraceIT {
 
     @Test
     void leader_whoseSyncsTakeSeconds_givesWay_andGrantsGoOn() throws Exception {
+        Programs.require("strace");
         assumeTrue(SlowDisk.isPossible(), SlowDisk.NEED);
         try (DurableNodes nodes = new DurableNodes(folder)) {
             nodes.start(0, 1, 2);

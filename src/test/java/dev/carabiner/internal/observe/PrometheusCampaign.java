@@ -6,9 +6,9 @@ import dev.carabiner.Carabiner;
 import dev.carabiner.Entities;
 import dev.carabiner.EntityOptions;
 import dev.carabiner.HttpMember;
-import dev.carabiner.ProgramRun;
 import dev.carabiner.SlowDisk;
 import dev.carabiner.TestJvm;
+import dev.carabiner.build.Programs;
 import dev.carabiner.cluster.TestCluster;
 import dev.carabiner.config.CarabinerOptions;
 import dev.carabiner.internal.cli.ChildProcess;
@@ -84,7 +84,7 @@ class PrometheusCampaign {
 
     @BeforeEach
     void start() throws Exception {
-        ProgramRun.assumeInstalled("prometheus");
+        Programs.require("prometheus");
         for (Object item : new JsonObject(Files.readString(Path.of("docker/grafana.json"))).getJsonArray("panels")) {
             JsonObject panel = (JsonObject) item;
             panels.put(

@@ -1,7 +1,7 @@
 package dev.carabiner.internal.gateway.http;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import dev.carabiner.client.JavaScript;
+import dev.carabiner.build.Programs;
 import dev.carabiner.internal.gateway.Await;
 import dev.carabiner.internal.gateway.RawPeer;
 import io.vertx.core.Promise;
@@ -48,8 +48,8 @@ public final class Browser {
         socket.textMessageHandler(this::hear);
     }
 
-    public static boolean isInstalled() {
-        return JavaScript.find(PROGRAM).isPresent();
+    public static void require() {
+        Programs.require(PROGRAM);
     }
 
     /**

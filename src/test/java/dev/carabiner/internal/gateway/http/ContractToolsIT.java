@@ -1,9 +1,9 @@
 package dev.carabiner.internal.gateway.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.carabiner.ThreeMembers;
+import dev.carabiner.build.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,7 +25,7 @@ final class ContractToolsIT {
 
     @Test
     void documents_haveNoErrorForRedocly() throws Exception {
-        assumeTrue(Files.exists(REDOCLY), "needs Redocly; run .ci/install");
+        Programs.require(Files.exists(REDOCLY), "Redocly in .ci/node_modules");
         Path messages = Files.write(
                 directory.resolve("asyncapi.yaml"), CONTRACT.messages().bytes().getBytes());
 
@@ -38,8 +38,8 @@ final class ContractToolsIT {
     @Test
     void pythonClient_generatedWithDefaultOptions_usesLocksAndReadsErrors() throws Exception {
         String python = Files.exists(OWN_PYTHON) ? OWN_PYTHON.toString() : "python3";
-        assumeTrue(Files.exists(GENERATOR), "needs openapi-generator; run .ci/install");
-        assumeTrue(hasPackages(python), "needs python3 with pydantic 2, urllib3 and dateutil; run .ci/install");
+        Programs.require(Files.exists(GENERATOR), "openapi-generator in .ci/tools");
+        Programs.require(hasPackages(python), "python3 with pydantic 2, urllib3 and dateutil");
         Ended generator = run(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-XX:TieredStopAtLevel=1",

@@ -1,7 +1,6 @@
 package dev.carabiner.internal.gateway.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.internal.access.NewToken;
@@ -44,7 +43,7 @@ class DashboardBrowserIT {
 
     @BeforeAll
     static void startBrowser(Vertx unclustered) throws Exception {
-        assumeTrue(Browser.isInstalled(), "no chromium on the PATH, so the dashboard is not tested");
+        Browser.require();
         vertx = unclustered;
         browser = Browser.start(vertx, profile);
     }

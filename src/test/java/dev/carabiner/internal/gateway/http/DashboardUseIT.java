@@ -2,7 +2,6 @@ package dev.carabiner.internal.gateway.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
@@ -44,7 +43,7 @@ class DashboardUseIT {
 
     @BeforeAll
     static void startBrowser(Vertx unclustered) throws Exception {
-        assumeTrue(Browser.isInstalled(), "no chromium on the PATH, so nobody looks at the dashboard");
+        Browser.require();
         vertx = unclustered;
         browser = Browser.start(vertx, profile);
     }
