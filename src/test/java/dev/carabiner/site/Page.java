@@ -57,6 +57,14 @@ record Page(Path path, String text) {
                 .toList();
     }
 
+    /** The output that follows a block of commands, after at most one line of prose; empty if there is none. */
+    String outputOf(String commands) {
+        Matcher output = Pattern.compile(
+                        Pattern.quote(commands) + "```\\n\\n(?:.+\\n\\n)?```(?:json|text|yaml)\\n(?s)(.*?)```")
+                .matcher(text);
+        return output.find() ? output.group(1) : "";
+    }
+
     /** The text without its blocks of code. */
     String prose() {
         return BLOCK.matcher(text).replaceAll("");

@@ -6,10 +6,13 @@ import dev.carabiner.Platform;
 import dev.carabiner.SharedMembers;
 import dev.carabiner.TestJvm;
 import dev.carabiner.ThreeMembers;
+import dev.carabiner.build.Programs;
 import dev.carabiner.cluster.TestCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -31,6 +34,16 @@ final class ShellBlocksIT {
     private static final Pattern ELSEWHERE = Pattern.compile(
             "\\b(?:mvn|docker) |node --raft 3|@jvm\\.flags|/(?:etc|opt)/carabiner|init shop|admin\\.env");
 
+    private static final Pattern ERROR_CODE = Pattern.compile("\"code\":\"(\\w+)\"");
+
+    /** The errors that the comments beside a page's commands announce. */
+    private static final Map<String, List<String>> ANNOUNCED_ERRORS =
+            Map.of("getting-started", List.of("held"), "security", List.of("unauthenticated", "forbidden"));
+
+    /** What differs between runs: fencing tokens, waits, names of members, and hashes of access tokens. */
+    private static final Pattern VARYING =
+            Pattern.compile("\\b\\d{16}\\b|(?<=\"waited\":)\\d+|127\\.0\\.0\\.1:59\\d\\d|(?<=sha256:)\\w+");
+
     @TempDir
     private Path directory;
 
@@ -38,16 +51,22 @@ final class ShellBlocksIT {
     @ValueSource(strings = {"README", "getting-started", "http", "cli", "ring", "security"})
     void commands_doWhatThePageSays(String name, ThreeMembers members) throws Exception {
         Platform.assumePosix("bash and symbolic links");
-        String commands = Page.named(name).blocks("sh").stream()
+        Programs.require("curl");
+        Page page = Page.named(name);
+        List<String> blocks = page.blocks("sh").stream()
                 .filter(block -> !ELSEWHERE.matcher(block).find())
-                .map(ShellBlocksIT::awaitingServer)
-                .collect(Collectors.joining("\n"));
+                .toList();
 
-        String output = run(commands, members);
+        String output =
+                run(blocks.stream().map(ShellBlocksIT::awaitingServer).collect(Collectors.joining("\n")), members);
 
-        assertThat(output)
-                .isNotBlank()
-                .doesNotContainPattern("\"code\":\"(?:bad_request|not_found|method_not_allowed|lost|internal)\"");
+        assertThat(output).isNotBlank();
+        assertThat(ERROR_CODE.matcher(output).results().map(found -> found.group(1)))
+                .as(output)
+                .containsExactlyElementsOf(ANNOUNCED_ERRORS.getOrDefault(name, List.of()));
+        assertThat(blocks.stream().flatMap(block -> page.outputOf(block).lines()))
+                .isNotEmpty()
+                .allSatisfy(line -> assertThat(output).containsPattern(inAnyRun(line)));
     }
 
     @Test
@@ -62,12 +81,17 @@ final class ShellBlocksIT {
         assertThat(run(command, members)).containsPattern("(?m)^billing with token \\d+$");
     }
 
+    private static String inAnyRun(String line) {
+        return Stream.of(VARYING.split(line, -1)).map(Pattern::quote).collect(Collectors.joining("[\\w.:-]+"));
+    }
+
     /** A reader waits until a server that a block leaves running is ready. */
     private static String awaitingServer(String block) {
         return block.endsWith("&\n") ? block + "until curl -s localhost:8090/health/ready; do sleep 0.2; done" : block;
     }
 
     private String run(String commands, ThreeMembers members) throws IOException, InterruptedException {
+        Programs.require("bash");
         Files.createSymbolicLink(directory.resolve("target"), Path.of("target").toAbsolutePath());
         Path output = directory.resolve("output");
         String script = "trap 'kill $(jobs -p) 2> /dev/null || true' EXIT\n" + withFreePorts(commands, members);
