@@ -38,7 +38,7 @@
     <repository.url/>
     <skipTests>false</skipTests>
     <maven.test.skip>false</maven.test.skip>
-    <invoker.skip>${skipTests}</invoker.skip>
+    <invoker.skip>true</invoker.skip>
     <classes.directory>${project.build.directory}/classes</classes.directory>
     <test.classes.directory>${project.build.directory}/test-classes</test.classes.directory>
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
@@ -76,8 +76,13 @@
          processors. -Dtest.jvm= runs them with the JVM's defaults. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+UseSerialGC -XX:MetaspaceSize=256m</test.jvm>
     <it.archive>${project.build.directory}/carabiner.jsa</it.archive>
-    <it.excluded>alone | slow</it.excluded>
-    <quick.excluded>simulate | heavy</quick.excluded>
+    <!-- The tests that run, as tag expressions of JUnit. The profile slow runs the others. -->
+    <unit.tags>!slow &amp; !simulate</unit.tags>
+    <it.tags>core</it.tags>
+    <!-- Whether tests run only a fixed sample of their seeds: see Seeds. -->
+    <test.sample>true</test.sample>
+    <!-- The time limit of each test, in seconds: see also Watchdog. -->
+    <test.timeout>300</test.timeout>
     <!-- The failures and times of the tests of this build: see RunReport. -->
     <test.run>${project.build.directory}/test-run</test.run>
     <it.repository>${project.build.directory}/it-repository</it.repository>
@@ -461,14 +466,6 @@
             <endWithNewline/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <phase>process-sources</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -539,27 +536,13 @@
         <configuration>
           <showWarnings>true</showWarnings>
           <parameters>true</parameters>
+          <proc>none</proc>
           <compilerArgs>
             <arg>-Xlint:all,-processing</arg>
             <arg>-Werror</arg>
             <!-- Other string concatenation takes classes made at run time, and longer at each start. -->
             <arg>-XDstringConcat=inline</arg>
-            <arg>-XDcompilePolicy=simple</arg>
-            <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:ReturnValueIgnored:ERROR -Xep:FutureReturnValueIgnored:ERROR</arg>
           </compilerArgs>
-          <annotationProcessorPaths>
-            <path>
-              <groupId>com.google.errorprone</groupId>
-              <artifactId>error_prone_core</artifactId>
-              <version>${errorprone.version}</version>
-            </path>
-            <path>
-              <groupId>com.uber.nullaway</groupId>
-              <artifactId>nullaway</artifactId>
-              <version>${nullaway.version}</version>
-            </path>
-          </annotationProcessorPaths>
         </configuration>
       </plugin>
       <!-- Prepares the contract of the gateways: see ContractCompiler. -->
@@ -653,10 +636,13 @@
         <configuration>
           <argLine>${jvm.opens} ${test.jvm} -Xmx1g -Djava.util.logging.config.file=${project.basedir}/src/test/resources/logging.properties</argLine>
           <forkCount>2</forkCount>
-          <excludedGroups>simulate</excludedGroups>
+          <groups>${unit.tags}</groups>
           <trimStackTrace>false</trimStackTrace>
           <systemPropertyVariables>
             <carabiner.run>${test.run}</carabiner.run>
+            <carabiner.sample>${test.sample}</carabiner.sample>
+            <carabiner.timeout>${test.timeout}</carabiner.timeout>
+            <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
           </systemPropertyVariables>
         </configuration>
       </plugin>
@@ -933,6 +919,9 @@
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
             <carabiner.run>${test.run}</carabiner.run>
+            <carabiner.sample>${test.sample}</carabiner.sample>
+            <carabiner.timeout>${test.timeout}</carabiner.timeout>
+            <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
             <carabiner.archive>${it.archive}</carabiner.archive>
             <!-- For MavenRun. -->
             <maven.home>${maven.home}</maven.home>
@@ -946,7 +935,7 @@
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <excludedGroups>${it.excluded}</excludedGroups>
+              <groups>(${it.tags}) &amp; !alone</groups>
               <forkCount>3</forkCount>
               <!-- Starts with the root package. Its tests mostly wait, which leaves room for the two tests of upgrades. -->
               <runOrder>alphabetical</runOrder>
@@ -961,7 +950,7 @@
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <groups>alone</groups>
+              <groups>(${it.tags}) &amp; alone</groups>
               <!-- A class may have tests in both executions. -->
               <reportNameSuffix>alone</reportNameSuffix>
             </configuration>
@@ -1057,7 +1046,7 @@
   </build>
 
   <profiles>
-    <!-- With -DskipTests, only the jars: no format check, no linter, and no test is compiled. -->
+    <!-- With -DskipTests, only the jars: no warning fails the build, and no test is compiled. -->
     <profile>
       <id>unchecked</id>
       <activation>
@@ -1070,7 +1059,6 @@
         <!-- A directory of its own, or the next full build would find nothing to compile, and so nothing to lint. -->
         <classes.directory>${project.build.directory}/unchecked-classes</classes.directory>
         <maven.test.skip>true</maven.test.skip>
-        <spotless.check.skip>true</spotless.check.skip>
       </properties>
       <build>
         <plugins>
@@ -1090,11 +1078,9 @@
                   <goal>compile</goal>
                 </goals>
                 <configuration>
-                  <proc>none</proc>
                   <compilerArgs combine.self="override">
                     <arg>-XDstringConcat=inline</arg>
                   </compilerArgs>
-                  <annotationProcessorPaths combine.self="override"/>
                 </configuration>
               </execution>
             </executions>
@@ -1102,31 +1088,23 @@
         </plugins>
       </build>
     </profile>
-    <!-- mvn -Pquick test: the plain unit tests, without the format check and the linters. It compiles only changed files. -->
+    <!-- mvn -Pquick test: the plain unit tests. It compiles only changed files. -->
     <profile>
       <id>quick</id>
       <properties>
         <!-- ArchUnit recognizes test classes by the ending target/test-classes. -->
         <test.classes.directory>${project.build.directory}/target/test-classes</test.classes.directory>
+        <unit.tags>!slow &amp; !simulate &amp; !heavy</unit.tags>
       </properties>
       <build>
         <defaultGoal>test</defaultGoal>
         <!-- A directory of its own, so that no other build takes these classes, which are unchecked and may be stale. -->
         <directory>${project.basedir}/target/quick</directory>
         <plugins>
-          <!-- Unbound rather than skipped, so that Maven does not load the two plugins. -->
+          <!-- Unbound rather than skipped, so that Maven does not load the plugin. -->
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <executions>
-              <execution>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
             <executions>
               <execution>
                 <phase>none</phase>
@@ -1142,14 +1120,12 @@
               <!-- In a process of its own, javac can take the flags for a quick start. -->
               <fork>true</fork>
               <executable>${java.home}/bin/javac</executable>
-              <proc>none</proc>
               <compilerArgs combine.self="override">
                 <arg>-J-XX:TieredStopAtLevel=1</arg>
                 <arg>-J-XX:+UseSerialGC</arg>
                 <arg>-J-Xms600m</arg>
                 <arg>-XDstringConcat=inline</arg>
               </compilerArgs>
-              <annotationProcessorPaths combine.self="override"/>
               <testExcludes>
                 <testExclude>**/*IT.java</testExclude>
                 <testExclude>**/*Campaign.java</testExclude>
@@ -1169,13 +1145,106 @@
                 <exclude>**/ArchitectureTest.java</exclude>
                 <exclude>**/*$*</exclude>
               </excludes>
-              <excludedGroups>${quick.excluded}</excludedGroups>
             </configuration>
           </plugin>
         </plugins>
       </build>
     </profile>
-    <!-- The profile quick runs a heavy test too if -Dtest names it. -->
+    <!-- All that a plain verify leaves out: the format check, the linters, and the other tests and seeds. -->
+    <profile>
+      <id>slow</id>
+      <properties>
+        <unit.tags>(slow | seeded) &amp; !simulate</unit.tags>
+        <it.tags>!core</it.tags>
+        <test.sample>false</test.sample>
+        <test.timeout>900</test.timeout>
+        <invoker.skip>${skipTests}</invoker.skip>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <!-- Or after a plain verify there would be nothing to compile, and so nothing to lint. -->
+              <execution>
+                <id>unlinted-classes</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${classes.directory}</directory>
+                    </fileset>
+                    <fileset>
+                      <directory>${test.classes.directory}</directory>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+                <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -Xep:ReturnValueIgnored:ERROR -Xep:FutureReturnValueIgnored:ERROR</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path>
+                  <groupId>com.google.errorprone</groupId>
+                  <artifactId>error_prone_core</artifactId>
+                  <version>${errorprone.version}</version>
+                </path>
+                <path>
+                  <groupId>com.uber.nullaway</groupId>
+                  <artifactId>nullaway</artifactId>
+                  <version>${nullaway.version}</version>
+                </path>
+              </annotationProcessorPaths>
+            </configuration>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <executions>
+              <!-- Every property has a seed, so none needs a tag. -->
+              <execution>
+                <id>properties</id>
+                <goals>
+                  <goal>test</goal>
+                </goals>
+                <configuration>
+                  <groups combine.self="override"/>
+                  <includeJUnit5Engines>jqwik</includeJUnit5Engines>
+                  <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+                  <reportNameSuffix>properties</reportNameSuffix>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- A test that -Dtest names runs even if it is heavy or slow. It may be given hours of seeds. -->
     <profile>
       <id>named-tests</id>
       <activation>
@@ -1184,37 +1253,24 @@
         </property>
       </activation>
       <properties>
-        <quick.excluded>simulate</quick.excluded>
+        <unit.tags>!simulate</unit.tags>
+        <test.sample>false</test.sample>
+        <test.timeout>86400</test.timeout>
       </properties>
     </profile>
-    <!-- The slow tests of the build, the benchmark and proxies, and no others. .ci/run runs them after verify. -->
+    <!-- The same for an integration test or a campaign that -Dit.test names. -->
     <profile>
-      <id>slow</id>
+      <id>named-integration-tests</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
       <properties>
-        <invoker.skip>true</invoker.skip>
-        <it.excluded>!slow</it.excluded>
+        <it.tags>any() | none()</it.tags>
+        <test.timeout>86400</test.timeout>
+        <invoker.skip>${skipTests}</invoker.skip>
       </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <skipTests>true</skipTests>
-            </configuration>
-          </plugin>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-failsafe-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>alone</id>
-                <phase>none</phase>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
     </profile>
     <!-- Simulations alone, and every mutant is compiled: -Dcarabiner.seeds=N, and -Dcarabiner.mutants=N to hunt mutants too. -->
     <profile>
@@ -1222,6 +1278,9 @@
       <properties>
         <!-- Long runs gain from the optimizing compiler. -->
         <test.jvm>-XX:+UseSerialGC</test.jvm>
+        <unit.tags>any() | none()</unit.tags>
+        <test.sample>false</test.sample>
+        <test.timeout>86400</test.timeout>
       </properties>
       <build>
         <plugins>
@@ -1233,7 +1292,6 @@
                 <include>**/*SimulationTest.java</include>
                 <include>**/MutantsTest.java</include>
               </includes>
-              <excludedGroups combine.self="override"/>
             </configuration>
           </plugin>
         </plugins>
@@ -1260,7 +1318,8 @@
               <testIncludes>
                 <testInclude>dev/carabiner/ring/bench/**</testInclude>
               </testIncludes>
-              <annotationProcessorPaths combine.self="override">
+              <proc combine.self="override"/>
+              <annotationProcessorPaths>
                 <path>
                   <groupId>org.openjdk.jmh</groupId>
                   <artifactId>jmh-generator-annprocess</artifactId>
@@ -1325,7 +1384,8 @@
     <profile>
       <id>live</id>
       <properties>
-        <invoker.skip>true</invoker.skip>
+        <it.tags>alone</it.tags>
+        <test.timeout>86400</test.timeout>
       </properties>
       <build>
         <plugins>

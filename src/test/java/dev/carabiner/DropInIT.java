@@ -20,12 +20,14 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests the locks of applications that changed one line:
  * {@code withClusterManager(new CarabinerClusterManager())}.
  */
+@Tag("core")
 final class DropInIT {
     private static final int WORKERS = 3;
 

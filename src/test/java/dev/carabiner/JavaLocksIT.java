@@ -20,11 +20,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests the Java API of locks, on three real members with Raft. */
 @ExtendWith(SharedMembers.class)
+@Tag("core")
 final class JavaLocksIT {
     private static final LockOptions WAITING = LockOptions.defaults().waitingFor(Duration.ofSeconds(30));
 

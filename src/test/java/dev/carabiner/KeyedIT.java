@@ -23,11 +23,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests keyed messages between three real members that stay. */
 @ExtendWith(SharedMembers.class)
+@Tag("core")
 final class KeyedIT {
     private static final String ADDRESS = "keyed-it";
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(60);

@@ -19,11 +19,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests the promises of the lock service, on three real members with Raft. */
 @ExtendWith(SharedMembers.class)
+@Tag("core")
 final class LockServiceIT {
     private static ThreeMembers cluster;
     private static TestClients clients;

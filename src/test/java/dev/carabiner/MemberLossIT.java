@@ -12,9 +12,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests what remains of leases, waits and the ring when a member dies without notice. */
+@Tag("core")
 final class MemberLossIT {
     private static final int LOCKS = 24;
 

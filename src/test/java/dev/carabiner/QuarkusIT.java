@@ -16,12 +16,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds the application of {@code src/it/quarkus} outside the checkout, and runs it. */
-@Tag("slow")
 final class QuarkusIT {
     private static final String WORKS = "works with token ";
 

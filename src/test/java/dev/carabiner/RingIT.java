@@ -24,9 +24,11 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests the ring of a cluster, as an application in one of its members sees it. */
+@Tag("core")
 final class RingIT {
     private static final List<String> KEYS =
             IntStream.range(0, 200).mapToObj(i -> "customer/" + i).toList();

@@ -8,12 +8,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Builds a few classes, one of them faulty, with the {@code pom.xml} of this project. */
-@Tag("slow")
 final class UncheckedBuildIT {
     private static final String LINT_FAULT = """
             final class Faulty {
@@ -39,7 +37,7 @@ final class UncheckedBuildIT {
     @Test
     void verify_rightAfterABuildThatSkipsTests_findsALintFault() throws Exception {
         MavenRun unchecked = maven("-DskipTests", "package");
-        MavenRun checked = maven("verify");
+        MavenRun checked = maven("verify", "-Pslow");
 
         assertThat(unchecked.status()).as(unchecked.output()).isZero();
         assertThat(unchecked.output()).contains("Compiling 1 source file");
@@ -54,10 +52,20 @@ final class UncheckedBuildIT {
         assertThat(project.resolve("target/quick/classes/Faulty.class")).exists();
         assertThat(project.resolve("target").toFile().list()).containsExactly("quick");
 
-        MavenRun checked = maven("verify");
+        MavenRun checked = maven("verify", "-Pslow");
 
         assertThat(checked.status()).as(checked.output()).isEqualTo(1);
         assertThat(checked.output()).contains("Spotless.Java is keeping 1 files clean", "[SelfEquals]");
+    }
+
+    @Test
+    void slowRun_rightAfterAPlainOne_findsALintFault() throws Exception {
+        MavenRun plain = maven("test");
+        MavenRun slow = maven("verify", "-Pslow");
+
+        assertThat(plain.status()).as(plain.output()).isZero();
+        assertThat(slow.status()).as(slow.output()).isEqualTo(1);
+        assertThat(slow.output()).contains("[SelfEquals]");
     }
 
     @Test

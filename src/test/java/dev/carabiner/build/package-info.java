@@ -1,5 +1,6 @@
 /**
- * Judges a whole test run. {@link RunRecorder} notes each failure and the time of each class, and
+ * What holds for a whole test run: its {@link Seeds}, the {@link Programs} that it needs, and its
+ * {@link Watchdog}. {@link RunRecorder} notes failures, skips and the time of each class, and
  * {@link RunReport} reads that at the end of {@code verify}.
  */
 @NullMarked

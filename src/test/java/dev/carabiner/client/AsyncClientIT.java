@@ -28,11 +28,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests {@link AsyncClient} on real threads. {@code LinkedAsyncLocksTest} has the interleavings. */
 @ExtendWith({VertxExtension.class, SharedMembers.class})
+@Tag("core")
 final class AsyncClientIT {
     private static final LockOptions WAITING = LockOptions.defaults().waitingForEver();
 

@@ -29,9 +29,11 @@ import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests one member alone. */
+@Tag("core")
 class SingleMemberIT {
     private static TestCluster cluster;
     private static Vertx vertx;

@@ -28,13 +28,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Mixes this build with the jar and the JavaScript client of 0.3.0, in partitions and entities. */
-@Tag("slow")
 final class MixedGroupsIT {
     private static final Path RELEASE =
             Path.of("src/test/resources/releases/format-6.jar").toAbsolutePath();

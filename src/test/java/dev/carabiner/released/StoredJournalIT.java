@@ -22,10 +22,12 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Every release opens the journals of all earlier ones: see {@code src/test/resources/journals}. */
+@Tag("core")
 class StoredJournalIT {
     private static final long FIRST_TOKEN = 1885636590043137L;
     private static final long LAST_TOKEN = 1885636600528898L;

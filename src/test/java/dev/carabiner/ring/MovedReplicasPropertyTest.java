@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.domains.Domain;
+import org.junit.jupiter.api.Test;
 
 @Domain(RingDomain.class)
 class MovedReplicasPropertyTest {
@@ -82,7 +82,7 @@ class MovedReplicasPropertyTest {
         assertThat(ring.diffReplicas(next, 3)).isEqualTo(ring.diffReplicas(apart, 3));
     }
 
-    @Example
+    @Test
     void share_andCopied_ofRanges_areSums() {
         MovedReplicas half = new MovedReplicas(0, Long.MIN_VALUE, List.of("a", "b"), List.of("c", "d"));
         MovedReplicas quarter = new MovedReplicas(0xC000000000000000L, 0, List.of("a", "b"), List.of("b", "a"));
@@ -92,7 +92,7 @@ class MovedReplicasPropertyTest {
         assertThat(quarter.fresh()).isEmpty();
     }
 
-    @Example
+    @Test
     void constructor_sameReplicas_isRefused() {
         assertThatThrownBy(() -> new MovedReplicas(1, 2, List.of("a"), List.of("a")))
                 .isInstanceOf(IllegalArgumentException.class)

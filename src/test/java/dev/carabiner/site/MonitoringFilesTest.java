@@ -53,7 +53,7 @@ class MonitoringFilesTest {
     }
 
     @Test
-    @Tag("heavy")
+    @Tag("slow")
     void alerts_passTheirUnitTests_andEachFiresInOne() throws Exception {
         String tests = Files.readString(Path.of("docker/alerts-test.yaml"));
         assertThat(Pattern.compile("- alert: (\\w+)")

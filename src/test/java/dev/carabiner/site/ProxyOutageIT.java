@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -21,7 +20,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Stops, kills and reloads real proxies under a JavaScript client that holds a lock, while a rival
  * waits for that lock at the member itself.
  */
-@Tag("slow")
 final class ProxyOutageIT {
     private static ThreeMembers cluster;
 

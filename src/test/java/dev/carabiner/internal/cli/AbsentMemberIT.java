@@ -11,12 +11,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three processes of which one is away while the others restart, or are restored from a backup. */
-@Tag("slow")
 final class AbsentMemberIT {
     @TempDir
     private Path folder;

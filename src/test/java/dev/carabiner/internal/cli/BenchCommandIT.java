@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -18,7 +17,6 @@ class BenchCommandIT {
     private Path directory;
 
     @Test
-    @Tag("slow")
     void bench_withoutPeers_printsEachAim_andEnds() throws Exception {
         // The other loads differ from these only in their clusters, which take long to start.
         String loads =

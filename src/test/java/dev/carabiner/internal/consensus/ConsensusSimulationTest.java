@@ -2,8 +2,10 @@ package dev.carabiner.internal.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.build.Seeds;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -12,9 +14,10 @@ import org.junit.jupiter.api.Test;
  */
 class ConsensusSimulationTest {
     private static final long FIRST = Long.getLong("carabiner.first", 1);
-    private static final long SEEDS = Long.getLong("carabiner.seeds", 20);
+    private static final long SEEDS = Seeds.count("carabiner.seeds", 4, 20);
 
     @Test
+    @Tag("seeded")
     void anyFaults_allMembersSeeOneHistory() {
         Long seed = Long.getLong("carabiner.seed");
         if (seed != null) {

@@ -2,6 +2,7 @@ package dev.carabiner.internal.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.build.Seeds;
 import dev.carabiner.internal.consensus.GroupSimulation.Outcome;
 import dev.carabiner.internal.consensus.GroupSimulation.Setup;
 import dev.carabiner.internal.consensus.voters.VoterPlan;
@@ -12,6 +13,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,8 +22,11 @@ import org.junit.jupiter.api.Test;
  * on; {@code -Dcarabiner.seed=S} repeats one seed and prints its events.
  */
 class GroupSimulationTest {
+    /** So many seeds reach every rare event. */
+    private static final int COVERING_SEEDS = 300;
+
     private static final long FIRST = Long.getLong("carabiner.first", 1);
-    private static final long SEEDS = Long.getLong("carabiner.groups", 300);
+    private static final long SEEDS = Seeds.count("carabiner.groups", 30, COVERING_SEEDS);
 
     @BeforeAll
     static void hush() {
@@ -41,6 +46,7 @@ class GroupSimulationTest {
     }
 
     @Test
+    @Tag("seeded")
     void anyFaults_loseNoLivingGroup_andLeaveNoneStuck() {
         Long one = Long.getLong("carabiner.seed");
         if (one != null) {
@@ -59,8 +65,10 @@ class GroupSimulationTest {
 
         System.out.printf("group simulation: %d runs, %d failed, %s%n", SEEDS, failed.size(), reached);
         assertThat(failed).as("seeds, each for -Dcarabiner.seed=S").isEmpty();
-        assertThat(reached)
-                .containsKeys("begun anew", "failed applies", "followers far behind", "given way", "gone on alone");
+        if (SEEDS >= COVERING_SEEDS) {
+            assertThat(reached)
+                    .containsKeys("begun anew", "failed applies", "followers far behind", "given way", "gone on alone");
+        }
     }
 
     private static boolean fails(long seed, Map<String, Integer> reached) {

@@ -2,6 +2,7 @@ package dev.carabiner.internal.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.build.Seeds;
 import dev.carabiner.internal.consensus.GroupSimulation.Outcome;
 import dev.carabiner.sim.service.SimulationRun;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,9 +20,13 @@ import org.junit.jupiter.api.Test;
  * {@code -Dcarabiner.power=N} runs N seeds from {@code -Dcarabiner.first=S}
  * on; {@code -Dcarabiner.seed=S} repeats one seed and prints its events.
  */
+@Tag("seeded")
 class PowerSimulationTest {
+    /** So many seeds reach every rare event. */
+    private static final int COVERING_SEEDS = 400;
+
     private static final long FIRST = Long.getLong("carabiner.first", 1);
-    private static final long SEEDS = Long.getLong("carabiner.power", 400);
+    private static final long SEEDS = Seeds.count("carabiner.power", 40, COVERING_SEEDS);
 
     @BeforeAll
     static void hush() {
@@ -41,15 +47,16 @@ class PowerSimulationTest {
             assertThat(simulation.run().violations()).isEmpty();
             return;
         }
-        assertThat(runAll("power", seed -> new PowerSimulation(seed).run()))
-                .containsKeys(
-                        "begun anew",
-                        "damaged journals",
-                        "deleted directories",
-                        "failed disks and applies",
-                        "losses of power",
-                        "old copies",
-                        "torn tails");
+        assertClean(
+                "power",
+                seed -> new PowerSimulation(seed).run(),
+                "begun anew",
+                "damaged journals",
+                "deleted directories",
+                "failed disks and applies",
+                "losses of power",
+                "old copies",
+                "torn tails");
     }
 
     @Test
@@ -61,20 +68,20 @@ class PowerSimulationTest {
             assertThat(simulation.run().violations()).isEmpty();
             return;
         }
-        assertThat(runAll("operator", seed -> new OperatorSimulation(seed).run()))
-                .containsKeys(
-                        "added directories",
-                        "begun anew",
-                        "begun anew from a copy",
-                        "changed numbers of voters",
-                        "deleted directories",
-                        "forks that the restored won",
-                        "kept seats",
-                        "reported forks");
+        assertClean(
+                "operator",
+                seed -> new OperatorSimulation(seed).run(),
+                "added directories",
+                "begun anew",
+                "begun anew from a copy",
+                "changed numbers of voters",
+                "deleted directories",
+                "forks that the restored won",
+                "kept seats",
+                "reported forks");
     }
 
-    /** Returns how often each event was reached. */
-    private static Map<String, Integer> runAll(String name, LongFunction<Outcome> simulation) {
+    private static void assertClean(String name, LongFunction<Outcome> simulation, String... rareEvents) {
         Map<String, Integer> reached = new ConcurrentSkipListMap<>();
         List<Long> failed = LongStream.range(FIRST, FIRST + SEEDS)
                 .parallel()
@@ -83,7 +90,9 @@ class PowerSimulationTest {
                 .toList();
         System.out.printf("%s simulation: %d runs, %d failed, %s%n", name, SEEDS, failed.size(), reached);
         assertThat(failed).as("seeds, each for -Dcarabiner.seed=S").isEmpty();
-        return reached;
+        if (SEEDS >= COVERING_SEEDS) {
+            assertThat(reached).containsKeys(rareEvents);
+        }
     }
 
     private static boolean fails(LongFunction<Outcome> simulation, long seed, Map<String, Integer> reached) {

@@ -2,6 +2,7 @@ package dev.carabiner.internal.keyed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.build.Seeds;
 import dev.carabiner.internal.ports.ManualRing;
 import dev.carabiner.internal.ports.ManualTime;
 import dev.carabiner.internal.ports.RingView;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,8 +26,9 @@ import org.junit.jupiter.api.Test;
  * and connections keep the order between two members but delay messages at random. Decisions and
  * lanes are the production classes.
  */
+@Tag("seeded")
 final class KeyedOrderSimulationTest {
-    private static final int SEEDS = 40 * Integer.getInteger("carabiner.seeds", 50);
+    private static final int SEEDS = 40 * Seeds.count("carabiner.seeds", 5, 50);
     private static final List<String> MEMBERS = List.of("a", "b", "c");
     private static final List<String> KEYS = List.of("k1", "k2", "k3");
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.Member;
 import dev.carabiner.MemberState;
+import dev.carabiner.build.Seeds;
 import dev.carabiner.ring.HashRing;
 import dev.carabiner.sim.SimMembers;
 import dev.carabiner.sim.SimMembers.SimMember;
@@ -21,6 +22,7 @@ import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,8 +30,7 @@ import org.junit.jupiter.api.Test;
  * exactly the living ones.
  */
 class MembershipSimulationTest {
-    /** The number of seeds that a build can wait for; a nightly run can use more. */
-    private static final int SEEDS = Integer.getInteger("carabiner.seeds", 400);
+    private static final int SEEDS = Seeds.count("carabiner.seeds", 40, 400);
 
     private static final Duration STORM = Duration.ofSeconds(25);
     private static final Duration HEALING = Duration.ofSeconds(12);
@@ -48,6 +49,7 @@ class MembershipSimulationTest {
     }
 
     @Test
+    @Tag("seeded")
     void anyFaults_thenNone_convergesOnTheLiving() {
         long writes = 0;
         for (long seed = 1; seed <= SEEDS; seed++) {

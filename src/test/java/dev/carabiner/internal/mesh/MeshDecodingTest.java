@@ -3,12 +3,14 @@ package dev.carabiner.internal.mesh;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.carabiner.build.Seeds;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests what the mesh reads from a connection, also if a stranger has written it. */
@@ -75,8 +77,9 @@ class MeshDecodingTest {
     }
 
     @Test
+    @Tag("seeded")
     void anyBytes_areReadOrRefusedInTheOneForm() {
-        long first = Long.getLong("carabiner.fuzz.seed", System.nanoTime());
+        long first = Seeds.forInputs();
         int inputs = Integer.getInteger("carabiner.fuzz.inputs", 20_000);
         int read = 0;
         for (long seed = first; seed < first + inputs; seed++) {

@@ -24,11 +24,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Tests connections between members on loopback, and what strangers can do at the port. */
 @ExtendWith(VertxExtension.class)
+@Tag("core")
 class MeshIT {
     private static final Map<String, String> AGREED = Map.of("locks.shards", "32");
 

@@ -9,11 +9,13 @@ import dev.carabiner.internal.gateway.GatewayGauges;
 import dev.carabiner.internal.member.MemberStats;
 import io.vertx.core.Future;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the metrics page against the conventions of Prometheus. */
 class MetricNamesTest {
     @Test
+    @Tag("slow")
     void promtool_objectsOnlyToTwoReleasedNamesOfMicrometer() throws Exception {
         ProgramRun run = ProgramRun.of(page(), Map.of(), "promtool", "check", "metrics");
 

@@ -88,6 +88,7 @@ class MutantsTest {
     }
 
     @Test
+    @Tag("slow")
     void unchangedCode_isNotCaught() {
         assertThat(MutantHunt.hunt(Map.of(), 20)).isEmpty();
         MutantLoader unchanged = new MutantLoader(Map.of());
@@ -99,6 +100,7 @@ class MutantsTest {
     }
 
     @Test
+    @Tag("slow")
     void everyMutantThatNamesAUnitTest_isCaughtByIt() {
         List<Mutant> named = Mutants.all().stream()
                 .filter(mutant -> mutant.test().isPresent())
@@ -108,6 +110,7 @@ class MutantsTest {
     }
 
     @Test
+    @Tag("slow")
     void earlyExpiryAfterACheckpoint_isCaughtWithinFiftySeeds() {
         try (MutantCompiler compiler = new MutantCompiler()) {
             assertThat(MutantHunt.hunt(compiler.compile(RestartMutants.STALE_CHECKPOINT), 50))

@@ -2,8 +2,10 @@ package dev.carabiner.sim.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.build.Seeds;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -11,7 +13,7 @@ import org.junit.jupiter.api.Test;
  * promise of the lock service. It takes the properties of {@link LockSimulationTest}.
  */
 class DirectorySimulationTest {
-    private static final int SEEDS = Integer.getInteger("carabiner.seeds", 100);
+    private static final int SEEDS = Seeds.count("carabiner.seeds", 20, 100);
     private static final long FIRST = Long.getLong("carabiner.first", 1);
 
     @BeforeAll
@@ -25,6 +27,7 @@ class DirectorySimulationTest {
     }
 
     @Test
+    @Tag("seeded")
     void anyOutages_allPromisesHold() {
         Long one = Long.getLong("carabiner.seed");
         if (one != null) {

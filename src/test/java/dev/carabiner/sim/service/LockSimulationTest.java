@@ -2,6 +2,7 @@ package dev.carabiner.sim.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.build.Seeds;
 import dev.carabiner.sim.SimThreads;
 import dev.carabiner.sim.locks.Situations.Situation;
 import java.util.Arrays;
@@ -13,6 +14,7 @@ import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,11 +26,10 @@ import org.junit.jupiter.api.Test;
  * {@code -Dcarabiner.seed=S} runs one and prints its events.
  */
 class LockSimulationTest {
-    /** The number of seeds that a build can wait for. They reach every {@link Situation}. */
+    /** The number of seeds of {@code -Pslow}. They reach every {@link Situation}. */
     private static final int COVERING_SEEDS = 400;
 
-    /** A nightly run can use more. */
-    private static final int SEEDS = Integer.getInteger("carabiner.seeds", COVERING_SEEDS);
+    private static final int SEEDS = Seeds.count("carabiner.seeds", 40, COVERING_SEEDS);
 
     /** The first seed, so that a nightly run can continue where the last one ended. */
     private static final long FIRST = Long.getLong("carabiner.first", 1);
@@ -54,6 +55,7 @@ class LockSimulationTest {
     }
 
     @Test
+    @Tag("slow")
     void mixedLimits_allPromisesHold() {
         assertThat(SimulationTally.of(SimulationTally.Kind.ANY, SimulationClient.FIRST_SEED_WITH_MIXED_LIMITS, 30)
                         .failures())
@@ -61,6 +63,7 @@ class LockSimulationTest {
     }
 
     @Test
+    @Tag("seeded")
     void anyFaults_allPromisesHold() {
         Long one = Long.getLong("carabiner.seed");
         if (one != null) {
@@ -97,6 +100,7 @@ class LockSimulationTest {
      * repeat. The test shows that nothing else breaks, because holders rely on monotonic clocks.
      */
     @Test
+    @Tag("seeded")
     void registersLostAndWallClockBack_breaksTokensAndNothingElse() {
         int seeds = SEEDS / 10;
         List<Callable<List<String>>> runs = LongStream.rangeClosed(1, seeds)

@@ -2,6 +2,7 @@ package dev.carabiner.sim.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.build.Seeds;
 import dev.carabiner.sim.SimThreads;
 import java.util.List;
 import java.util.Optional;
@@ -9,11 +10,12 @@ import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks partitions and entities. {@code -Dcarabiner.spreads=N} runs N seeds from {@code -Dcarabiner.first=S} on. */
 class SpreadSimulationTest {
-    private static final int SEEDS = Integer.getInteger("carabiner.spreads", 96);
+    private static final int SEEDS = Seeds.count("carabiner.spreads", 16, 96);
     private static final long FIRST = Long.getLong("carabiner.first", 1);
 
     @BeforeAll
@@ -27,6 +29,7 @@ class SpreadSimulationTest {
     }
 
     @Test
+    @Tag("seeded")
     void anyChangesAndFaults_keepOneInstanceOrderAndEvenShares() {
         List<Callable<Optional<String>>> runs = LongStream.range(FIRST, FIRST + SEEDS)
                 .<Callable<Optional<String>>>mapToObj(seed -> () -> failureOf(seed))

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Locale;
-import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import org.junit.jupiter.api.Test;
 
 /** Tests the smallest elements of the compact form. */
 final class BinaryReaderTest {
@@ -19,14 +19,14 @@ final class BinaryReaderTest {
         in.end();
     }
 
-    @Example
+    @Test
     void number_smallOnes_takeOneByte() {
         assertThat(new BinaryWriter(1).number(127).toBuffer().length()).isEqualTo(1);
         assertThat(new BinaryWriter(1).number(128).toBuffer().length()).isEqualTo(2);
         assertThat(new BinaryWriter(1).number(-1).toBuffer().length()).isEqualTo(10);
     }
 
-    @Example
+    @Test
     void id_ofAMember_comesBackAndIsShortIfItIsAUuid() {
         String uuid = "0d9e1c64-7a67-4f0e-9d8c-3a6ad1f0a7b2";
         for (int format = Format.OLDEST; format <= Format.NEWEST; format++) {
@@ -42,14 +42,14 @@ final class BinaryReaderTest {
                 .isEqualTo(18);
     }
 
-    @Example
+    @Test
     void number_thatNeverEnds_isRefused() {
         byte[] endless = new byte[64];
         java.util.Arrays.fill(endless, (byte) 0x80);
         assertThatIllegalArgumentException().isThrownBy(() -> new BinaryReader(Buffer.buffer(endless)).number());
     }
 
-    @Example
+    @Test
     void list_wildCount_failsBeforeItAllocates() {
         Buffer bytes = new BinaryWriter(8).number(Integer.MAX_VALUE).tag(1).toBuffer();
         assertThatIllegalArgumentException().isThrownBy(() -> new BinaryReader(bytes).list(BinaryReader::tag));
@@ -69,7 +69,7 @@ final class BinaryReaderTest {
                 .noneMatch(c -> c >= 0xD800 && c <= 0xDFFF));
     }
 
-    @Example
+    @Test
     void writers_thatShareAThread_keepTheirOwnBytes() {
         Buffer first = new BinaryWriter(8).text("first").toBuffer();
         BinaryWriter outer = new BinaryWriter(8).text("Zoë");

@@ -2,6 +2,7 @@ package dev.carabiner.internal.gateway.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.carabiner.build.Seeds;
 import dev.carabiner.internal.gateway.Await;
 import dev.carabiner.internal.gateway.ScriptedOperations;
 import io.vertx.core.Vertx;
@@ -27,7 +28,7 @@ class HostileIT {
 
     @Test
     void strangers_doNoHarm() throws Exception {
-        long seed = Long.getLong("carabiner.fuzz.seed", System.nanoTime());
+        long seed = Seeds.forInputs();
         HostileRun run = HostileRun.against(
                 gateways.actualPort(), Duration.ofSeconds(Integer.getInteger("carabiner.hostile.seconds", 5)), seed);
         System.out.println(run);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.ErrorCode;
 import dev.carabiner.OperationFailure;
+import dev.carabiner.build.Seeds;
 import dev.carabiner.internal.consensus.journal.JournalNoise;
 import dev.carabiner.internal.gateway.Chance;
 import dev.carabiner.internal.gateway.ClientSide;
@@ -46,6 +47,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -80,8 +82,9 @@ class DecoderFuzzTest {
     }
 
     @Test
+    @Tag("seeded")
     void anyInput_isReadOrRefusedInTheOneForm() {
-        long first = Long.getLong("carabiner.fuzz.seed", System.nanoTime());
+        long first = Seeds.forInputs();
         int inputs = Integer.getInteger("carabiner.fuzz.inputs", 20_000);
         for (int i = 0; i < inputs; i++) {
             long seed = first + i;
