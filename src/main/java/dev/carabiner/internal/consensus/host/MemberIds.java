@@ -76,6 +76,11 @@ final class MemberIds {
                 .toList();
     }
 
+    /** Whether the id of each connected peer is known. */
+    boolean knowsAllConnected() {
+        return mesh.connected().stream().allMatch(process -> of(process).isPresent());
+    }
+
     /** Returns the incarnation for a consensus id; empty for a disconnected durable member. */
     Optional<Incarnation> incarnationOf(String id) {
         if (id.equals(self)) {

@@ -302,7 +302,9 @@ public final class MemberRegisters implements LiveMembers {
 
         @Override
         public boolean hasFinishedDiscovery() {
-            return mesh.hasSearched() && (directory.isEmpty() || !isRefused());
+            // The consensus sees a peer only once its id has arrived, a round trip after the handshake.
+            // That peer may have a group already.
+            return mesh.hasSearched() && ids.knowsAllConnected() && (directory.isEmpty() || !isRefused());
         }
 
         /** Whether this member's start is about to fail. It must then store no group of its own. */
