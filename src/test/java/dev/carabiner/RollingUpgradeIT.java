@@ -22,9 +22,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Rolls this build through a cluster of the latest release, and back, while a client works. The
+ * Rolls this build through a cluster of each compatible release, and back, while a client works. The
  * tests hold whether this build has the format of that release or the next one.
  *
  * <p>An outdated release has no format in common with this build, and so shares no cluster with it.
@@ -65,37 +67,44 @@ final class RollingUpgradeIT {
         }
     }
 
-    @Test
-    void release_withDirectories_rollsBackAndThrough_withoutALossOrAFailure() throws Throwable {
+    static IntStream compatibleFormats() {
+        return IntStream.rangeClosed(Format.OLDEST, RELEASED);
+    }
+
+    @ParameterizedTest
+    @MethodSource("compatibleFormats")
+    void release_withDirectories_rollsBackAndThrough_withoutALossOrAFailure(int format) throws Throwable {
         cluster.giveDirectories(0, 1, 2);
-        StandingLease standing = cluster.form(3, release(RELEASED));
+        StandingLease standing = cluster.form(3, release(format));
         cluster.stopInTurn(ChildProcess::terminate);
 
-        cluster.assertAllRollBack(RELEASED);
+        cluster.assertAllRollBack(format);
         cluster.whileAClientWorks(() -> {
             cluster.replace(0, THIS);
-            cluster.replace(0, release(RELEASED));
-            cluster.roll(THIS, RELEASED);
+            cluster.replace(0, release(format));
+            cluster.roll(THIS, format);
             cluster.awaitNewestFormat();
         });
 
         standing.assertHeldAt(cluster.member(0));
     }
 
-    @Test
-    void release_withoutDirectories_rollsThroughAndBack_andGetsThem_withoutALossOrAFailure() throws Throwable {
-        StandingLease standing = cluster.form(3, release(RELEASED));
+    @ParameterizedTest
+    @MethodSource("compatibleFormats")
+    void release_withoutDirectories_rollsThroughAndBack_andGetsThem_withoutALossOrAFailure(int format)
+            throws Throwable {
+        StandingLease standing = cluster.form(3, release(format));
 
         cluster.whileAClientWorks(() -> {
             cluster.preventSwitch();
-            cluster.roll(THIS, RELEASED);
+            cluster.roll(THIS, format);
             StandingLease written = StandingLease.acquire(cluster.member(1), "written");
-            cluster.roll(release(RELEASED), RELEASED);
+            cluster.roll(release(format), format);
             written.assertHeldAt(cluster.member(2));
 
             cluster.allowSwitch();
             cluster.giveDirectories(0, 1, 2);
-            cluster.roll(THIS, RELEASED);
+            cluster.roll(THIS, format);
             cluster.awaitNewestFormat();
         });
         cluster.restartAll(ChildProcess::close, THIS);
