@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ShellBlocksIT {
     /** Commands that build the project, that a reader runs in other terminals, or that need other hosts. */
     private static final Pattern ELSEWHERE = Pattern.compile(
-            "\\b(?:mvn|docker) |node --raft 3|@jvm\\.flags|/(?:etc|opt)/carabiner|init shop|admin\\.env");
+            "\\b(?:mvn|docker) |node --raft 3|@jvm\\.flags|/(?:etc|opt)/carabiner|carabiner init |admin\\.env");
 
     private static final Pattern ERROR_CODE = Pattern.compile("\"code\":\"(\\w+)\"");
 
