@@ -25,6 +25,8 @@ jobs:
           - { test: SpreadSimulationTest, seeds: carabiner.spreads=10000 }
           - { test: LoadSimulationTest, seeds: carabiner.loads=200 }
           - { test: SlowDiskSimulationTest, seeds: carabiner.disks=200 }
+          - { test: MembershipSimulationTest, seeds: carabiner.seeds=10000 }
+          - { test: KeyedOrderSimulationTest, seeds: carabiner.seeds=1000 }
           - { test: MutantsTest, seeds: carabiner.mutants=10000 }
     steps:
       - uses: actions/checkout@v6
@@ -37,12 +39,15 @@ jobs:
           java-version: 17
           cache: maven
 
-      # Each run simulates new seeds. The tests that mutants name must keep theirs.
+      # The seeds repeat after 200 runs. Odd runs take them from 1000000 on, where semaphores have mixed limits.
+      # The tests that mutants name must keep theirs.
       - name: Choose the first seed
         if: matrix.test != 'MutantsTest'
-        run: echo "FIRST=$((GITHUB_RUN_NUMBER * 10000 + 1))" >> "$GITHUB_ENV"
+        run: echo "FIRST=$((GITHUB_RUN_NUMBER % 2 * 1000000 + GITHUB_RUN_NUMBER / 2 % 100 * 10000 + 1))" >> "$GITHUB_ENV"
 
-      - run: mvn -B -ntp -Psimulate test -Dtest=${{ matrix.test }} -D${{ matrix.seeds }} -Dcarabiner.first="${FIRST:-1}"
+      - run: >-
+          mvn -B -ntp -Psimulate test -Dtest.timeout=6600
+          -Dtest=${{ matrix.test }} -D${{ matrix.seeds }} -Dcarabiner.first="${FIRST:-1}"
         timeout-minutes: 230
 
       - name: Upload the reports
