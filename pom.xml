@@ -417,6 +417,13 @@
                 <fileset>
                   <directory>${test.run}</directory>
                 </fileset>
+                <!-- Failsafe adds to its summary, so an earlier build's failure would fail this one. -->
+                <fileset>
+                  <directory>${project.build.directory}/failsafe-reports</directory>
+                  <includes>
+                    <include>failsafe-summary.xml</include>
+                  </includes>
+                </fileset>
               </filesets>
             </configuration>
           </execution>
@@ -928,6 +935,18 @@
           </systemPropertyVariables>
         </configuration>
         <executions>
+          <!-- Those that measure how soon and how quietly members take over have the machine to themselves. -->
+          <execution>
+            <id>alone</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <groups>(${it.tags}) &amp; alone</groups>
+              <!-- A class may have tests in both executions. -->
+              <reportNameSuffix>alone</reportNameSuffix>
+            </configuration>
+          </execution>
           <!-- Tests on real members mostly wait. But idle members take processor time too, so more processes are slower. -->
           <execution>
             <id>side-by-side</id>
@@ -941,18 +960,6 @@
               <runOrder>alphabetical</runOrder>
               <!-- They compete for ports and processors. RunReport fails the build for a retry with any other cause. -->
               <rerunFailingTestsCount>1</rerunFailingTestsCount>
-            </configuration>
-          </execution>
-          <!-- Those that measure how soon and how quietly members take over have the machine to themselves. -->
-          <execution>
-            <id>alone</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-            <configuration>
-              <groups>(${it.tags}) &amp; alone</groups>
-              <!-- A class may have tests in both executions. -->
-              <reportNameSuffix>alone</reportNameSuffix>
             </configuration>
           </execution>
           <execution>
@@ -1268,6 +1275,7 @@
       </activation>
       <properties>
         <it.tags>any() | none()</it.tags>
+        <test.sample>false</test.sample>
         <test.timeout>86400</test.timeout>
         <invoker.skip>${skipTests}</invoker.skip>
       </properties>

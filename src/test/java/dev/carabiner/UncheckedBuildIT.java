@@ -59,6 +59,18 @@ final class UncheckedBuildIT {
     }
 
     @Test
+    void plainRun_rightAfterABuildThatSkipsTests_failsOnAWarning() throws Exception {
+        write("src/main/java/Raw.java", "final class Raw { java.util.List list; }");
+
+        MavenRun unchecked = maven("-DskipTests", "compile");
+        MavenRun plain = maven("verify");
+
+        assertThat(unchecked.status()).as(unchecked.output()).isZero();
+        assertThat(plain.status()).as(plain.output()).isEqualTo(1);
+        assertThat(plain.output()).contains("found raw type", "-Werror");
+    }
+
+    @Test
     void slowRun_rightAfterAPlainOne_findsALintFault() throws Exception {
         MavenRun plain = maven("test");
         MavenRun slow = maven("verify", "-Pslow");
