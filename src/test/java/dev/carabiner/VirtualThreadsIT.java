@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs programs with virtual threads, on the Java in {@code JAVA_21_HOME} or else {@code JAVA_NEWER_HOME}.
- * Java 21 is the stricter test: from Java 24 on, a monitor pins no thread.
+ * Runs programs with virtual threads, on the Java in {@code JAVA_21_HOME}.
+ * A newer one would prove less: from Java 24 on, a monitor pins no thread.
  */
 final class VirtualThreadsIT {
     @TempDir
@@ -30,8 +30,7 @@ final class VirtualThreadsIT {
     }
 
     private void assertPasses(Class<?> program) throws Exception {
-        Optional<String> home = Optional.ofNullable(System.getenv("JAVA_21_HOME"))
-                .or(() -> Optional.ofNullable(System.getenv("JAVA_NEWER_HOME")));
+        Optional<String> home = Optional.ofNullable(System.getenv("JAVA_21_HOME"));
         Programs.require(home.isPresent(), "Java 21 in JAVA_21_HOME");
         List<String> command = TestJvm.java();
         command.set(0, Path.of(home.orElseThrow(), "bin", "java").toString());

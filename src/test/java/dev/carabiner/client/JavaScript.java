@@ -20,7 +20,7 @@ public final class JavaScript {
         ON_PATH,
         VERSION_22;
 
-        /** Returns the program. Skips the test if it is missing. */
+        /** Returns the program. Ends the test if it is missing. */
         public Path program() {
             return this == VERSION_22
                     ? node22().orElseThrow(() -> Programs.missing("Node 22 in NODE_22_HOME"))
@@ -29,7 +29,7 @@ public final class JavaScript {
     }
 
     /**
-     * Returns the program for tests that take too long to run twice: Node 22 if there is one. Skips
+     * Returns the program for tests that take too long to run twice: Node 22 if there is one. Ends
      * the test if there is no Node.
      */
     public static Path node() {

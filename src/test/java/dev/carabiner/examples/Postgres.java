@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A PostgreSQL server of one test, on loopback. Skips the test if the programs are missing. */
+/** A PostgreSQL server of one test, on loopback. Ends the test if the programs are missing. */
 final class Postgres implements AutoCloseable {
     private static final boolean IS_ROOT = "root".equals(System.getProperty("user.name"));
 

@@ -3,7 +3,7 @@
  * clock jumps and orderly stops, while clients use locks over WebSockets. An observer with true
  * time (one host has one monotonic clock) records what the clients see. Start at
  * {@link dev.carabiner.live.LiveRun}; {@code LiveCampaign} is the long run of the Maven profile
- * {@code live}, {@code LiveIT} the short one of every build. {@code SlowMemberCampaign} measures
+ * {@code live}, {@code LiveIT} the short one of {@code -Pslow}. {@code SlowMemberCampaign} measures
  * what a member that is only slow costs the users of the Java client.
  *
  * <p>May use {@code sim.locks}, whose checks judge what clients saw, and of the product only its

@@ -33,7 +33,7 @@ final class ProxyProcess implements AutoCloseable {
         this.process = process;
     }
 
-    /** Starts a proxy with its files in this directory. Skips the test if the program is missing. */
+    /** Starts a proxy with its files in this directory. Ends the test if the program is missing. */
     static ProxyProcess start(ProxyProgram program, Path directory, int member) throws Exception {
         int port = TestCluster.freePorts(1).element();
         Path file = Files.writeString(directory.resolve(CONFIGURATION), program.configuration(List.of(port), member));

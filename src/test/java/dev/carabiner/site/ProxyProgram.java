@@ -83,7 +83,7 @@ enum ProxyProgram {
         this.reloadSignal = reloadSignal;
     }
 
-    /** Returns the command for this configuration file. Skips the test if the program is missing. */
+    /** Returns the command for this configuration file. Ends the test if the program is missing. */
     abstract List<String> command(Path file) throws IOException;
 
     /** Returns a configuration that forwards these ports to the port of a member. */

@@ -44,7 +44,7 @@ record SingleNode(ChildProcess process) implements AutoCloseable {
                 ChildProcess.startUnder(launcher, folder, environment, "node", "--data-dir", directory.toString()));
     }
 
-    /** Skips the test unless this launcher can run a program here. */
+    /** Ends the test unless this launcher can run a program here. */
     static void assumeWorks(List<String> launcher, String need) throws InterruptedException {
         Programs.require(launcher.get(0));
         boolean works;

@@ -5,7 +5,7 @@
  * loader of its own, so no jar ever contains it and the code needs no switches.
  * {@link dev.carabiner.sim.mutants.MutantsTest} runs simulations on each mutant until one of them
  * finds a violation. Some coincidences are rare there. Their mutants also name the unit test that
- * fails with them, and every build runs it on them. A mutant that survives shows a gap in the
+ * fails with them, and {@code -Pslow} runs it on them. A mutant that survives shows a gap in the
  * checks, or a requirement of the design that is not needed.
  */
 @NullMarked
