@@ -79,7 +79,7 @@ final class OrderingRuleTest {
     }
 
     /** Tries each request alone, each pair, and each pair behind an acquire. */
-    @Tag("heavy")
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("queuesOfRequests")
     void requests_inACongestedQueue_followTheRule(CongestedQueue queue) throws Exception {
@@ -99,6 +99,7 @@ final class OrderingRuleTest {
      */
     @ParameterizedTest
     @MethodSource("queuesOfHolders")
+    @Tag("slow")
     void holder_withACongestedQueue_followsTheRule(CongestedQueue queue) throws Exception {
         List<List<LeaseOp>> sequences = List.of(
                 List.of(ACQUIRE_X, CANCEL_X),
