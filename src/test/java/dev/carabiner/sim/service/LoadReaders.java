@@ -10,6 +10,9 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -17,12 +20,21 @@ import java.util.function.Supplier;
 final class LoadReaders {
     private static final Duration PAUSE = Duration.ofMillis(100);
 
+    /** How long a read of over 64 KiB waits for its turn, as the manual says. */
+    private static final Duration TURN_TIMEOUT = Duration.ofSeconds(3);
+
+    private static final int LARGE_HOLDERS = 400;
+
+    /** How many large reads a member serves at once. */
+    private static final int LARGE_READS = 4;
+
     private final SimContext context;
     private final LoadTraffic traffic;
     private final BiConsumer<String, String> violations;
     private final LockReads reads;
 
     // Owned by the simulation, which has one thread.
+    private final List<Client> served = new ArrayList<>();
     private boolean stopped;
     private int requests;
     private int open;
@@ -30,7 +42,7 @@ final class LoadReaders {
     /**
      * What a client reads, and expects.
      *
-     * @param atOnce how many reads it has in flight. Only a client with several may be refused
+     * @param atOnce how many reads it has in flight. A client with several may be refused at any time
      */
     record Client(String name, String lock, int holders, int atOnce) {}
 
@@ -67,18 +79,37 @@ final class LoadReaders {
         }
         requests++;
         open++;
+        long askedNanos = context.nanoTime();
+        int servedBefore = served.size();
         get(client).onComplete((document, failure) -> {
             open--;
             if (failure == null) {
+                served.add(client);
                 int holders = document.getJsonArray("holders").size();
                 if (holders != client.holders()) {
                     violations.accept("WholeDocument", client + " saw " + holders + " holders");
                 }
-            } else if (client.atOnce() == 1 || LockFailures.retryAfter(failure).isEmpty()) {
+            } else if (LockFailures.retryAfter(failure).isEmpty()
+                    || (client.atOnce() == 1 && !hasMissedItsTurn(client, askedNanos, servedBefore))) {
                 violations.accept("ReadIsServed", client + ": " + failure);
             }
             context.runAfter(PAUSE, () -> read(client));
         });
+    }
+
+    /**
+     * Whether a large read has waited in vain because one round took too long: other clients were
+     * served, and none began two reads meanwhile.
+     */
+    private boolean hasMissedItsTurn(Client client, long askedNanos, int servedBefore) {
+        List<Client> ahead = served.subList(servedBefore, served.size()).stream()
+                .filter(other -> other.lock().equals(client.lock()))
+                .toList();
+        return client.holders() > LARGE_HOLDERS
+                && context.nanoTime() - askedNanos
+                        >= TURN_TIMEOUT.minusMillis(1).toNanos()
+                && !ahead.isEmpty()
+                && ahead.size() <= LARGE_READS + Set.copyOf(ahead).size();
     }
 
     private Future<JsonObject> get(Client client) {

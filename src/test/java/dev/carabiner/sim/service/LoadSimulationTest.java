@@ -40,6 +40,11 @@ class LoadSimulationTest {
                 .isEmpty();
     }
 
+    @Test
+    void modestReader_behindARoundOfOverThreeSeconds_mayBeRefused() {
+        assertThat(failureOf(11)).isEmpty();
+    }
+
     private static Optional<String> failureOf(long seed) {
         try (SimulationRun run = new SimulationRun()) {
             System.out.println("load simulation: seed " + seed + ", " + run.watch(new LoadSimulation(seed)::run));
