@@ -7,6 +7,22 @@ import java.util.List;
 
 /** Mutants of flow control. They show only under load, so each names a unit test. */
 final class LoadMutants {
+    static final Mutant BULK_CONFIRMS_ENDED = Mutant.of(
+            "a bulk renewal confirms what its batch ends",
+            "Each renewed lease stands in what was committed.",
+            failing("LockRulesCrowdTest#renewAll_checksEachLease_andRenewsNoneThatTheBatchEnds"),
+            edit("Batch", "instanceof LockReply.Each each", "instanceof LockReply.Each each && false"));
+
+    static final Mutant BULK_REPEATS_FIRST_REPLY = Mutant.of(
+            "a bulk renewal gives each lease the first one's reply",
+            "Each lease of a bulk renewal has its own outcome.",
+            failing("LockRulesCrowdTest#renewAll_checksEachLease_andRenewsNoneThatTheBatchEnds"),
+            edit(
+                    "LockRules",
+                    "command.each().stream().map(renewals::renew).toList()",
+                    "java.util.Collections.nCopies(command.grants().size(),"
+                            + " command.each().stream().map(renewals::renew).toList().get(0))"));
+
     static final List<Mutant> ALL = List.of(
             Mutant.of(
                     "acquires pass each other in the backlog",
@@ -43,11 +59,13 @@ final class LoadMutants {
                     "No timer multiplies requests while an owner is slow.",
                     failing("LockRouterTest#calls_toASlowOwner_areNotRepeatedButForOneProbeASecond"),
                     edit("LossProbe", "if (attempt < newestReplied)", "if (true)")),
+            BULK_CONFIRMS_ENDED,
+            BULK_REPEATS_FIRST_REPLY,
             Mutant.of(
-                    "a bulk renewal confirms what its batch ends",
-                    "Each renewed lease stands in what was committed.",
-                    failing("LockRulesCrowdTest#renewAll_checksEachLease_andRenewsNoneThatTheBatchEnds"),
-                    edit("Batch", "instanceof LockReply.Each each", "instanceof LockReply.Each each && false")),
+                    "an overtaken release is taken for a copy",
+                    "No release is dropped.",
+                    failing("LaneInboxTest#offer_ofAllReleasesThatCanBeInFlight_inReverse_dropsNone"),
+                    edit("Watermarks", "REPLAY_WINDOWS = 16", "REPLAY_WINDOWS = 1")),
             Mutant.of(
                     "registers never shrink",
                     "Shards are gathered after a large table was emptied.",

@@ -47,6 +47,7 @@ final class LoadCallers {
     private int requests;
     private int open;
     private long longestWaitNanos;
+    private long longestReleaseNanos;
 
     /** @param violations gets the name of each violated invariant, and what happened */
     LoadCallers(SimScheduler scheduler, LoadCluster.Host host, int count, BiConsumer<String, String> violations) {
@@ -102,7 +103,10 @@ final class LoadCallers {
     }
 
     private void release(Lease lease) {
-        request(lease::release);
+        long askedNanos = scheduler.nowNanos();
+        request(() -> lease.release()
+                .onSuccess(released ->
+                        longestReleaseNanos = Math.max(longestReleaseNanos, scheduler.nowNanos() - askedNanos)));
     }
 
     private void request(Supplier<Future<?>> call) {
@@ -120,6 +124,10 @@ final class LoadCallers {
 
     boolean isServed() {
         return open == 0;
+    }
+
+    Duration longestRelease() {
+        return Duration.ofNanos(longestReleaseNanos);
     }
 
     Duration longestWait() {

@@ -22,6 +22,9 @@ final class LoadSimulation {
     private static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(3);
     private static final Duration BYSTANDER_TIMEOUT = Duration.ofSeconds(3);
 
+    /** Half the time after which a coordinator repeats a command that got no reply. */
+    private static final Duration IDLE_RELEASE_TIMEOUT = Duration.ofMillis(500);
+
     /** What the windows of all members may add up to, however large the crowd is. */
     private static final long WINDOW_BYTES_LIMIT = 128 << 10;
 
@@ -55,7 +58,7 @@ final class LoadSimulation {
     private boolean bystanderWorks;
     private long mostQueuedBytes;
     private int mostQueuedWaits;
-    private int reads;
+    private int otherRequests;
 
     LoadSimulation(long seed) {
         this.load = Load.values()[Math.floorMod(seed, Load.values().length)];
@@ -94,7 +97,21 @@ final class LoadSimulation {
         long commands = cluster.traffic.commands();
         pass(Duration.ofSeconds(5));
         check("Rest", cluster.traffic.commands() - commands, 0L);
+        releaseManyAtOnce();
         return judge();
+    }
+
+    /** Fills one message with releases for all shards, while the members have nothing else to do. */
+    private void releaseManyAtOnce() {
+        LoadCallers holder = new LoadCallers(scheduler, cluster.running().get(between(0, 1)), 1, this::violated);
+        for (int i = between(40, 80); i > 0; i--) {
+            holder.hold("idle/" + i, DILIGENT);
+        }
+        await("the last leases", holder::isServed);
+        holder.releaseAll();
+        await("the last releases", holder::isServed);
+        check("IdleRelease", holder.longestRelease(), IDLE_RELEASE_TIMEOUT);
+        otherRequests += holder.requests();
     }
 
     private void burst() {
@@ -174,7 +191,7 @@ final class LoadSimulation {
         pass(DILIGENT.ttl().plusSeconds(2));
         readers.stop();
         await("the reads", readers::isServed);
-        reads = readers.requests();
+        otherRequests += readers.requests();
     }
 
     private void startBystander() {
@@ -224,10 +241,12 @@ final class LoadSimulation {
     }
 
     private Summary judge() {
-        double commands = (double) cluster.traffic.commands() / (crowd.requests() + bystander.requests() + reads);
+        double commands =
+                (double) cluster.traffic.commands() / (crowd.requests() + bystander.requests() + otherRequests);
         check("QueuedBytes", mostQueuedBytes, WINDOW_BYTES_LIMIT + mostQueuedWaits * WAIT_BYTES_LIMIT);
         check("CommandsARequest", commands, COMMANDS_A_REQUEST_LIMIT);
         check("BystanderWait", bystander.longestWait(), BYSTANDER_TIMEOUT);
+        check("BystanderRelease", bystander.longestRelease(), BYSTANDER_TIMEOUT);
         crowd.checkOrder();
         if (!violations.isEmpty()) {
             throw new LockSimulation.Violation(

@@ -1,24 +1,34 @@
 package dev.carabiner.internal.lock.owner;
 
 import dev.carabiner.internal.lock.rules.AttemptId;
-import java.util.Arrays;
+import dev.carabiner.internal.lock.rules.LockLimits;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeSet;
 
 /**
  * Tracks the watermark of each coordinator. An attempt below it is <i>closed</i>, and the owner
  * drops its command. So a late copy has no effect after its caller has received another response.
- * Above the watermark, a window against replays recognizes copies.
+ * Above the watermark, it remembers which attempts have arrived, to recognize copies.
  */
 public final class Watermarks {
-    /** An attempt that is overtaken by this many of its coordinator's may be taken for a copy. */
-    static final int REPLAY_WINDOW = 256;
+    /**
+     * How many attempts to remember, in windows of acquires. It exceeds what a coordinator has in
+     * flight, because each shard takes its part of a message in turn, and not in the order of numbers.
+     */
+    private static final int REPLAY_WINDOWS = 16;
+
+    private final int replayLimit;
 
     // Owned by the coordination context.
     private final Map<String, Long> closedBelow = new HashMap<>();
 
-    /** For each coordinator, the highest number that has arrived, by its remainder modulo the window. */
-    private final Map<String, long[]> arrived = new HashMap<>();
+    /** For each coordinator, the highest numbers of open attempts that have arrived. */
+    private final Map<String, TreeSet<Long>> arrived = new HashMap<>();
+
+    public Watermarks(LockLimits limits) {
+        this.replayLimit = REPLAY_WINDOWS * limits.window();
+    }
 
     public void update(String coordinator, long lowest) {
         closedBelow.merge(coordinator, lowest, Math::max);
@@ -29,21 +39,18 @@ public final class Watermarks {
         return lowest != null && origin.number() < lowest;
     }
 
-    /** Records an attempt. Returns false for each further copy of it, however late. */
+    /**
+     * Records an open attempt. Returns false for each further copy of it, however late, and for an
+     * attempt that is too old to tell.
+     */
     boolean arrivesFirst(AttemptId origin) {
-        long[] highest = arrived.computeIfAbsent(origin.coordinator(), first -> emptyWindow());
-        int slot = Math.floorMod(origin.number(), REPLAY_WINDOW);
-        if (origin.number() <= highest[slot]) {
-            return false;
+        TreeSet<Long> numbers = arrived.computeIfAbsent(origin.coordinator(), first -> new TreeSet<>());
+        boolean isNew = numbers.add(origin.number());
+        long watermark = closedBelow.getOrDefault(origin.coordinator(), Long.MIN_VALUE);
+        while (numbers.size() > replayLimit || numbers.first() < watermark) {
+            numbers.pollFirst();
         }
-        highest[slot] = origin.number();
-        return true;
-    }
-
-    private static long[] emptyWindow() {
-        long[] highest = new long[REPLAY_WINDOW];
-        Arrays.fill(highest, Long.MIN_VALUE);
-        return highest;
+        return isNew && origin.number() >= numbers.first();
     }
 
     public void forget(String coordinator) {

@@ -67,7 +67,7 @@ public final class LockMember {
     private final LockPorts ports;
     private final SharedRing ring;
     private final Shards shards;
-    private final Watermarks watermarks = new Watermarks();
+    private final Watermarks watermarks;
     private final List<ShardLane> lanes = new ArrayList<>();
     private final LaneContext context;
     private final LockRouter router;
@@ -89,6 +89,7 @@ public final class LockMember {
         this.ports = ports;
         this.ring = ring;
         this.shards = new Shards(settings.shards());
+        this.watermarks = new Watermarks(settings.limits());
         this.interested = new InterestedCoordinators(ports.ticker());
         this.watches = new Watches(ports, ring, this::send);
         this.subscriptions = new LossSubscriptions(ports.memberId(), ports.ticker());

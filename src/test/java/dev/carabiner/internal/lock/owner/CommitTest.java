@@ -38,7 +38,7 @@ final class CommitTest {
             new LockPorts("m1", time, time, new ScriptedBus(), shard -> register),
             new ManualRing(),
             new LockSettings(1, true, false, Duration.ZERO, LockLimits.DEFAULT, 10, Long.MAX_VALUE),
-            new Watermarks(),
+            new Watermarks(LockLimits.DEFAULT),
             new Silence(),
             new RequestLogContext("m1"));
 

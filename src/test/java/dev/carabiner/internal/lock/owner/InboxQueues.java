@@ -3,6 +3,7 @@ package dev.carabiner.internal.lock.owner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.lock.rules.AttemptId;
+import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.ordering.LeaseOp;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,7 +26,7 @@ public final class InboxQueues {
     }
 
     private static LaneInbox filled(List<LeaseOp> arrivals) {
-        LaneInbox inbox = new LaneInbox(new Watermarks(), new InboxMemory(0), () -> 0);
+        LaneInbox inbox = new LaneInbox(new Watermarks(LockLimits.DEFAULT), new InboxMemory(0), () -> 0);
         for (int i = 0; i < arrivals.size(); i++) {
             assertThat(inbox.offer(arrivals.get(i).command(new AttemptId("c", i + 1))))
                     .isEmpty();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.lock.rules.AttemptId;
 import dev.carabiner.internal.lock.rules.LockCommand;
+import dev.carabiner.internal.lock.rules.LockLimits;
 import dev.carabiner.internal.lock.rules.MessagePart;
 import dev.carabiner.internal.lock.rules.Principal;
 import dev.carabiner.internal.lock.service.LockTestCluster;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 final class LaneInboxTest {
     private final ManualTime time = new ManualTime();
     private final InboxMemory memory = new InboxMemory(0);
-    private final LaneInbox inbox = new LaneInbox(new Watermarks(), memory, time::nanoTime);
+    private final LaneInbox inbox = new LaneInbox(new Watermarks(LockLimits.DEFAULT), memory, time::nanoTime);
     private long attempts;
 
     private AttemptId next() {
@@ -72,14 +73,28 @@ final class LaneInboxTest {
     void offer_ofACopyFromBeforeTheReplayWindow_dropsItButTakesARetry() {
         LockCommand first = release("a");
         offer(first);
-        IntStream.range(0, 2 * Watermarks.REPLAY_WINDOW).forEach(i -> offer(release("other" + i)));
-        assertThat(inbox.next(1_000)).hasSize(1 + 2 * Watermarks.REPLAY_WINDOW);
+        assertThat(inbox.next(1_000)).containsExactly(first);
+        for (int i = 0; i < 10_000; i++) {
+            offer(release("other" + i));
+            assertThat(inbox.next(1_000)).hasSize(1);
+        }
 
         LockCommand retry = release("a");
         offer(first);
         offer(retry);
 
         assertThat(inbox.next(1_000)).containsExactly(retry);
+    }
+
+    @Test
+    void offer_ofAllReleasesThatCanBeInFlight_inReverse_dropsNone() {
+        List<LockCommand> releases =
+                IntStream.range(0, 1_536).mapToObj(i -> release("a" + i)).toList();
+
+        for (int i = releases.size() - 1; i >= 0; i--) {
+            offer(releases.get(i));
+            assertThat(inbox.next(1_000)).containsExactly(releases.get(i));
+        }
     }
 
     @Test
@@ -108,7 +123,7 @@ final class LaneInboxTest {
         assertThat(taken * 1_000L).isBetween(memory.limitBytes / 2, memory.limitBytes);
 
         offer(release("other"));
-        assertThat(new LaneInbox(new Watermarks(), memory, time::nanoTime).offer(acquire(0, 0)))
+        assertThat(new LaneInbox(new Watermarks(LockLimits.DEFAULT), memory, time::nanoTime).offer(acquire(0, 0)))
                 .isEmpty();
         assertThat(inbox.drain()).hasSize(taken + 1);
         assertThat(memory.bytes).isLessThan(2_000);
