@@ -126,7 +126,10 @@ final class RuleMutants {
             Mutant.of(
                     "drop the ticket",
                     "A wait is always inserted by the ticket of its first queueing.",
-                    edit(ADMISSION, "command.ticket().orElseGet(soft::nextTicket)", "soft.nextTicket()")),
+                    edit(
+                            ADMISSION,
+                            "command.ticket().orElseGet(() -> soft.nextTicket(lock))",
+                            "soft.nextTicket(lock)")),
             Mutant.of(
                     "a reclaimed wait goes to the end",
                     "A wait that moves to a new owner keeps its ticket.",
@@ -134,7 +137,7 @@ final class RuleMutants {
                     edit(
                             ADMISSION,
                             "enqueue(wait.request(), wait.ticket(),",
-                            "enqueue(wait.request(), soft.nextTicket(),")),
+                            "enqueue(wait.request(), soft.nextTicket(lock),")),
             Mutant.of(
                     "newcomers of another mode end an older wait",
                     "First come, first granted, for all waits reclaimed within the reclaim period.",

@@ -241,7 +241,10 @@ final class Acquires {
             return soft.waits.memory().refusal();
         }
         Ticket ticket = enqueue(
-                request, command.ticket().orElseGet(soft::nextTicket), command.waitedMillis(), command.invocationId());
+                request,
+                command.ticket().orElseGet(() -> soft.nextTicket(lock)),
+                command.waitedMillis(),
+                command.invocationId());
         // With an old ticket, the wait may be at the head now, and fit beside the holders.
         grants.grantNext(lock);
         return new LockReply.Queued(ticket);

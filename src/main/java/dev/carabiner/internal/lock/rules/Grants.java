@@ -35,12 +35,9 @@ final class Grants {
     @CanIgnoreReturnValue
     Ticket enqueue(LeaseRequest request, Ticket requested, long waitedMillis, InvocationId invocation) {
         // Two waits share a ticket only if a register rolled back and so used an epoch twice, or if
-        // a coordinator made up a ticket. Then the later wait gets a new ticket, and the loop skips
-        // those that are taken.
-        Ticket ticket = requested;
-        while (soft.waits.holds(request.key().lock(), ticket)) {
-            ticket = soft.nextTicket();
-        }
+        // a coordinator made up a ticket. Then the later wait gets a new ticket.
+        LockName lock = request.key().lock();
+        Ticket ticket = soft.waits.holds(lock, requested) ? soft.nextTicket(lock) : requested;
         long sinceNanos = now.nanos() - waitedMillis * 1_000_000;
         soft.waits.add(new Waiter(request, ticket, sinceNanos, invocation, now.nanos()));
         return ticket;

@@ -23,7 +23,9 @@ public final class Ownership {
     public record OwnerEpoch(String owner, long epoch) {}
 
     /**
-     * The state that a claim commits.
+     * The state that a claim commits. Its epoch is at least the last token. Tokens rise even when
+     * the register is lost, restored or replaced by that of another group. So epochs do too, and a
+     * wait that outlives the register stays ahead of later ones.
      *
      * @param found what the register holds; empty if it was never written
      * @param raiseTokens whether tokens start at least at the base for the present time; required where
@@ -32,14 +34,15 @@ public final class Ownership {
     public static ShardState claim(Optional<ShardState> found, String owner, boolean raiseTokens, ClockReading now) {
         FencingToken base = FencingToken.baseAt(now.wallMillis());
         if (found.isEmpty()) {
-            return new ShardState(1, Optional.of(owner), "", base, Map.of(), Map.of());
+            return new ShardState(Math.max(1, base.value()), Optional.of(owner), "", base, Map.of(), Map.of());
         }
         ShardState last = found.get();
         FencingToken token =
                 raiseTokens ? last.lastToken().atLeast(last.lastToken().movedTo(base)) : last.lastToken();
+        long epoch = Math.max(last.epoch() + 1, token.value());
         // Drop the remaining times with this very commit: the next owner to claim must not use them
         // a second time.
-        return new ShardState(last.epoch() + 1, Optional.of(owner), "", token, last.leases(), Map.of());
+        return new ShardState(epoch, Optional.of(owner), "", token, last.leases(), Map.of());
     }
 
     /**

@@ -18,7 +18,7 @@ import org.pcollections.TreePMap;
 /**
  * One shard of the lock table, as its register holds it. Immutable.
  *
- * @param epoch grows by one with every claim
+ * @param epoch grows with every claim
  * @param owner the id of the member that claimed the shard; empty once it was handed over
  * @param commitId unique to one write, so that a reader knows whose write it sees
  * @param lastToken the newest token of the shard

@@ -67,8 +67,16 @@ public final class SoftState {
         waits.clear();
     }
 
-    Ticket nextTicket() {
-        return new Ticket(epoch, ++sequence);
+    /**
+     * Returns a place behind all waits for this lock. One of them has a later ticket than this
+     * epoch gives only if the register was lost, and the wall clock has not advanced.
+     */
+    Ticket nextTicket(LockName lock) {
+        Ticket own = new Ticket(epoch, ++sequence);
+        return waits.lastTicket(lock)
+                .filter(last -> last.compareTo(own) >= 0)
+                .map(last -> new Ticket(last.epoch(), last.sequence() + 1))
+                .orElse(own);
     }
 
     LeaseTimer addTimer(HeldLease lease) {

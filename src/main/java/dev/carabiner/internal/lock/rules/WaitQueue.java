@@ -61,6 +61,10 @@ final class WaitQueue {
         return queue == null ? Optional.empty() : Optional.of(queue.firstEntry().getValue());
     }
 
+    Optional<Ticket> lastTicket(LockName lock) {
+        return Optional.ofNullable(byLock.get(lock)).map(TreeMap::lastKey);
+    }
+
     /** Inserts a wait by its ticket, not at the end: a wait that has moved here keeps its place. */
     void add(Waiter waiter) {
         LeaseKey key = waiter.request.key();

@@ -233,6 +233,7 @@ final class ShardLaneTest {
     void batch_lostToAnotherOwner_isMovedAndNeverAppliedAgain() {
         LockTestCluster cluster = LockTestCluster.served();
         FencingToken before = cluster.register.state().lastToken();
+        long epoch = cluster.register.state().epoch();
         cluster.register.beforeNextWrite(() -> cluster.register.overwrite(anothers(cluster)));
         List<MemberMessage> answers = new ArrayList<>();
         Future<Grant> acquire = cluster.acquire("m1", "a", 0);
@@ -246,7 +247,7 @@ final class ShardLaneTest {
         // a new one in that epoch.
         cluster.time.passMillis(1_500);
         assertThat(acquire.result().token().value()).isEqualTo(before.value() + 1);
-        assertThat(cluster.register.state().epoch()).isEqualTo(3);
+        assertThat(cluster.register.state().epoch()).isEqualTo(epoch + 2);
     }
 
     @Test

@@ -11,6 +11,7 @@ import static dev.carabiner.internal.lock.rules.Commands.renew;
 import static dev.carabiner.internal.lock.rules.Commands.tryFor;
 import static dev.carabiner.internal.lock.rules.Commands.waitFor;
 import static dev.carabiner.internal.lock.rules.Commands.waiting;
+import static dev.carabiner.internal.lock.rules.ShardBench.EPOCH;
 import static dev.carabiner.internal.lock.rules.ShardBench.refusal;
 import static dev.carabiner.internal.lock.rules.ShardBench.ticket;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -191,7 +192,7 @@ class LockRulesBatchTest {
         owner.say(waitFor(exclusive("b")));
         // This attempt does not know the place that a former owner had assigned; the next one does.
         owner.say(waitFor(exclusive("c")));
-        Ticket older = new Ticket(1, 7);
+        Ticket older = new Ticket(EPOCH, 7);
         LockReply again = owner.say(new LockCommand.Acquire(
                 Commands.from(Commands.COORDINATOR), 1, exclusive("c"), true, Optional.of(older), 0));
         assertThat(ticket(again)).isEqualTo(older);
@@ -237,15 +238,15 @@ class LockRulesBatchTest {
     @Test
     void reclaim_ofAFreeLockByTwoCoordinators_grantsByTicket() {
         bench.step(
-                reclaim("one", waiting(exclusive("later"), 1, new Ticket(1, 2))),
-                reclaim("two", waiting(exclusive("older"), 1, new Ticket(1, 1))));
+                reclaim("one", waiting(exclusive("later"), 1, new Ticket(EPOCH, 2))),
+                reclaim("two", waiting(exclusive("older"), 1, new Ticket(EPOCH, 1))));
         assertThat(bench.holders()).containsExactly("older");
     }
 
     /** Returns the reclaim of an older wait, which the owner does not know. */
     private LockCommand laterWaitsBehindAHolder() {
         bench.say(tryFor(exclusive("a", 1_000)));
-        bench.say(Commands.waitAgain(exclusive("later"), new Ticket(1, 2)));
-        return reclaim("other", waiting(exclusive("older"), 1, new Ticket(1, 1)));
+        bench.say(Commands.waitAgain(exclusive("later"), new Ticket(EPOCH, 2)));
+        return reclaim("other", waiting(exclusive("older"), 1, new Ticket(EPOCH, 1)));
     }
 }

@@ -10,6 +10,7 @@ import static dev.carabiner.internal.lock.rules.Commands.shared;
 import static dev.carabiner.internal.lock.rules.Commands.tryFor;
 import static dev.carabiner.internal.lock.rules.Commands.waitFor;
 import static dev.carabiner.internal.lock.rules.Commands.waiting;
+import static dev.carabiner.internal.lock.rules.ShardBench.EPOCH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.values.GrantId;
@@ -48,7 +49,7 @@ final class LockRulesCrowdTest {
     @Test
     void reclaim_ofManyFreeLocks_grantsInSeveralStepsWithoutAFurtherCommand() {
         LockCommand.Wait[] waits = IntStream.range(0, 100)
-                .mapToObj(i -> waiting(exclusive(new LockName("l" + i), "a", 5_000), i, new Ticket(1, i + 1)))
+                .mapToObj(i -> waiting(exclusive(new LockName("l" + i), "a", 5_000), i, new Ticket(EPOCH, i + 1)))
                 .toArray(LockCommand.Wait[]::new);
 
         assertThat(bench.step(reclaim("c", waits)).pushes()).hasSize(16);
@@ -73,7 +74,7 @@ final class LockRulesCrowdTest {
         assertThat(next.after(Duration.ofSeconds(1)).holders()).isEmpty();
 
         next.soft().unreadReclaims(0);
-        next.step(reclaim("slow", waiting(exclusive("older"), 1, new Ticket(1, 1))));
+        next.step(reclaim("slow", waiting(exclusive("older"), 1, new Ticket(EPOCH, 1))));
         assertThat(next.holders()).containsExactly("older");
     }
 

@@ -12,6 +12,7 @@ import static dev.carabiner.internal.lock.rules.Commands.shared;
 import static dev.carabiner.internal.lock.rules.Commands.tryFor;
 import static dev.carabiner.internal.lock.rules.Commands.waitAgain;
 import static dev.carabiner.internal.lock.rules.Commands.waitFor;
+import static dev.carabiner.internal.lock.rules.ShardBench.EPOCH;
 import static dev.carabiner.internal.lock.rules.ShardBench.message;
 import static dev.carabiner.internal.lock.rules.ShardBench.refusal;
 import static dev.carabiner.internal.lock.rules.ShardBench.ticket;
@@ -44,7 +45,7 @@ final class LockRulesGrantTest {
         LockReply refused = bench.say(tryFor(exclusive("b")));
         assertThat(refusal(refused)).isEqualTo(Refusal.HELD);
         assertThat(((LockReply.Refused) refused).view().orElseThrow().holders()).hasSize(1);
-        assertThat(ticket(bench.say(waitFor(exclusive("c"))))).isEqualTo(new Ticket(1, 1));
+        assertThat(ticket(bench.say(waitFor(exclusive("c"))))).isEqualTo(new Ticket(EPOCH, 1));
         assertThat(bench.waiters()).containsExactly("c");
     }
 
@@ -54,7 +55,7 @@ final class LockRulesGrantTest {
         bench.say(waitFor(exclusive("b")));
         bench.say(waitFor(exclusive("c")));
         LockStep step = bench.step(release("a"));
-        assertThat(step.pushes()).containsExactly(ShardBench.grantedFromQueue("b", 2, new Ticket(1, 1)));
+        assertThat(step.pushes()).containsExactly(ShardBench.grantedFromQueue("b", 2, new Ticket(EPOCH, 1)));
         assertThat(bench.holders()).containsExactly("b");
         bench.say(confirm("b", 2));
         bench.say(release("b"));
@@ -86,8 +87,8 @@ final class LockRulesGrantTest {
         bench.say(tryFor(exclusive("a")));
         // A register that rolls back can return to an epoch that existed before, so tickets of that
         // epoch already exist.
-        bench.say(waitAgain(exclusive("b"), new Ticket(1, 1)));
-        bench.say(waitAgain(exclusive("c"), new Ticket(1, 2)));
+        bench.say(waitAgain(exclusive("b"), new Ticket(EPOCH, 1)));
+        bench.say(waitAgain(exclusive("c"), new Ticket(EPOCH, 2)));
         bench.say(waitFor(exclusive("d")));
         bench.say(waitFor(exclusive("e")));
         assertThat(bench.waiters()).hasSize(4).contains("d", "e");

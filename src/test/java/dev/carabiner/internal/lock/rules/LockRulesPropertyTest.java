@@ -1,5 +1,6 @@
 package dev.carabiner.internal.lock.rules;
 
+import static dev.carabiner.internal.lock.rules.ShardBench.EPOCH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.carabiner.internal.values.FencingToken;
@@ -310,7 +311,7 @@ final class LockRulesPropertyTest {
         }
 
         private Ticket ticket() {
-            return new Ticket(1 + random.nextInt(owners), 1 + random.nextInt(12));
+            return new Ticket(EPOCH + random.nextInt(owners), 1 + random.nextInt(12));
         }
 
         private LockCommand command() {

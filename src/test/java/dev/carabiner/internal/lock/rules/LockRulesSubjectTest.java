@@ -3,6 +3,7 @@ package dev.carabiner.internal.lock.rules;
 import static dev.carabiner.internal.lock.rules.Commands.exclusive;
 import static dev.carabiner.internal.lock.rules.Commands.tryFor;
 import static dev.carabiner.internal.lock.rules.Commands.waitFor;
+import static dev.carabiner.internal.lock.rules.ShardBench.EPOCH;
 import static dev.carabiner.internal.lock.rules.ShardBench.refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -163,7 +164,7 @@ class LockRulesSubjectTest {
     @Test
     void wait_reclaimedUnderAnothersId_isEndedAsForbidden() {
         bench.say(tryFor(of(ALICE, "a")));
-        LockStep step = bench.step(Commands.reclaim("d2", Commands.waiting(of(BOB, "a"), 1, new Ticket(1, 7))));
+        LockStep step = bench.step(Commands.reclaim("d2", Commands.waiting(of(BOB, "a"), 1, new Ticket(EPOCH, 7))));
         assertThat(step.pushes()).singleElement().isInstanceOfSatisfying(Push.WaitEnded.class, ended -> assertThat(
                         ended.reason())
                 .isEqualTo(Refusal.FORBIDDEN));

@@ -12,6 +12,7 @@ import static dev.carabiner.internal.lock.rules.Commands.tryFor;
 import static dev.carabiner.internal.lock.rules.Commands.waitFor;
 import static dev.carabiner.internal.lock.rules.Commands.waiting;
 import static dev.carabiner.internal.lock.rules.Commands.withdraw;
+import static dev.carabiner.internal.lock.rules.ShardBench.EPOCH;
 import static dev.carabiner.internal.lock.rules.ShardBench.grantedFromQueue;
 import static dev.carabiner.internal.lock.rules.ShardBench.message;
 import static dev.carabiner.internal.lock.rules.ShardBench.refusal;
@@ -47,7 +48,7 @@ final class LockRulesWaitTest {
         assertThat(before.changed()).isFalse();
         LockStep lapse = bench.after(NANO).step();
         // No client is told of a loss, because no client had taken up the grant.
-        assertThat(lapse.pushes()).containsExactly(grantedFromQueue("c", 3, new Ticket(1, 2)));
+        assertThat(lapse.pushes()).containsExactly(grantedFromQueue("c", 3, new Ticket(EPOCH, 2)));
         assertThat(bench.holders()).containsExactly("c");
         assertThat(refusal(bench.say(confirm("b", 2)))).isEqualTo(Refusal.LOST);
     }
@@ -132,7 +133,7 @@ final class LockRulesWaitTest {
 
     @Test
     void reclaim_ofAnIdHeldWithOtherArguments_isAConflict() {
-        LockStep step = bench.step(reclaim("other", waiting(exclusive("a", 1), 1, new Ticket(1, 1))));
+        LockStep step = bench.step(reclaim("other", waiting(exclusive("a", 1), 1, new Ticket(EPOCH, 1))));
         assertThat(step.pushes()).hasSize(1).first().isInstanceOf(Push.WaitEnded.class);
         assertThat(((Push.WaitEnded) step.pushes().get(0)).reason()).isEqualTo(Refusal.CONFLICT);
     }
@@ -188,7 +189,7 @@ final class LockRulesWaitTest {
         // three seconds.
         assertThat(step.pushes())
                 .containsExactly(new Push.GrantedFromQueue(
-                        new InvocationId("here", 1), key("s"), readers.token(2), new Ticket(1, 101)));
+                        new InvocationId("here", 1), key("s"), readers.token(2), new Ticket(EPOCH, 101)));
         assertThat(readers.holders()).containsExactly("r", "s");
     }
 
@@ -207,7 +208,7 @@ final class LockRulesWaitTest {
         assertThat(bench.say(withdraw("b", "d", 5))).isEqualTo(Commands.cancelled(true, false));
         assertThat(refusal(bench.say(waitFor(exclusive("b"), "d", 5)))).isEqualTo(Refusal.LOST);
         assertThat(refusal(bench.say(waitFor(exclusive("b"), "d", 4)))).isEqualTo(Refusal.LOST);
-        LockStep step = bench.step(reclaim("d", waiting(exclusive("b"), 5, new Ticket(1, 1))));
+        LockStep step = bench.step(reclaim("d", waiting(exclusive("b"), 5, new Ticket(EPOCH, 1))));
         assertThat(step.pushes()).hasSize(1).first().isInstanceOf(Push.WaitEnded.class);
         assertThat(bench.waiters()).isEmpty();
     }

@@ -10,6 +10,7 @@ import static dev.carabiner.internal.lock.rules.Commands.tryFor;
 import static dev.carabiner.internal.lock.rules.Commands.waitFor;
 import static dev.carabiner.internal.lock.rules.Commands.waiting;
 import static dev.carabiner.internal.lock.rules.Commands.withdraw;
+import static dev.carabiner.internal.lock.rules.ShardBench.EPOCH;
 import static dev.carabiner.internal.lock.rules.ShardBench.refusal;
 import static dev.carabiner.internal.lock.rules.ShardBench.ticket;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -109,7 +110,7 @@ final class OwnershipTest {
         bench.after(Duration.ofSeconds(8));
         ShardBench next = bench.handOverWithoutMessageTo("m2", "d");
         assertThat(ticket(next.say(waitFor(exclusive(new LockName("other"), "x", 1_000)))))
-                .isEqualTo(new Ticket(2, 1));
+                .isEqualTo(new Ticket(EPOCH + 1, 1));
         next.run(Duration.ofMillis(2_002));
         assertThat(next.holders()).isEmpty();
     }
@@ -192,7 +193,7 @@ final class OwnershipTest {
         ShardBench next = bench.crashTo("m2", "d", "silent");
         next.say(waitFor(Commands.permits("new", 1, 3), "e", 1));
         next.say(waitFor(Commands.permits("newer", 1, 3), "e", 2));
-        LockStep step = next.step(reclaim("d", waiting(exclusive("old"), 1, new Ticket(1, 1))));
+        LockStep step = next.step(reclaim("d", waiting(exclusive("old"), 1, new Ticket(EPOCH, 1))));
         assertThat(step.pushes())
                 .extracting(push -> ((Push.WaitEnded) push).key())
                 .containsExactly(Commands.key("new"), Commands.key("newer"));
@@ -204,7 +205,7 @@ final class OwnershipTest {
     void reclaimPeriod_anOlderAcquireOfAnotherMode_endsTheNewcomers() {
         ShardBench next = bench.crashTo("m2", "silent");
         next.say(waitFor(Commands.permits("new", 1, 3), "e", 1));
-        next.say(Commands.waitAgain(exclusive("old"), new Ticket(1, 1)));
+        next.say(Commands.waitAgain(exclusive("old"), new Ticket(EPOCH, 1)));
         next.run(RECLAIM_PERIOD);
         assertThat(next.holders()).containsExactly("old");
     }
@@ -212,8 +213,8 @@ final class OwnershipTest {
     @Test
     void reclaimPeriod_aYoungerWaitOfAnotherMode_isRefused() {
         ShardBench next = bench.crashTo("m2", "d", "e");
-        next.step(reclaim("d", waiting(exclusive("old"), 1, new Ticket(1, 1))));
-        LockStep step = next.step(reclaim("e", waiting(Commands.permits("young", 1, 3), 1, new Ticket(1, 2))));
+        next.step(reclaim("d", waiting(exclusive("old"), 1, new Ticket(EPOCH, 1))));
+        LockStep step = next.step(reclaim("e", waiting(Commands.permits("young", 1, 3), 1, new Ticket(EPOCH, 2))));
         assertThat(step.pushes())
                 .filteredOn(push -> push instanceof Push.WaitEnded)
                 .extracting(push -> ((Push.WaitEnded) push).key())
@@ -236,7 +237,7 @@ final class OwnershipTest {
     void reclaimPeriod_aTryBehindAnOlderWait_isHeld() {
         ShardBench next = bench.crashTo("m2", "d");
         next.step(tryFor(exclusive("a")));
-        LockStep step = next.step(reclaim("d", waiting(exclusive("b"), 1, new Ticket(1, 1))));
+        LockStep step = next.step(reclaim("d", waiting(exclusive("b"), 1, new Ticket(EPOCH, 1))));
         assertThat(step.replies()).hasSize(1);
         assertThat(refusal(step.replies().get(0).reply())).isEqualTo(Refusal.HELD);
         assertThat(next.holders()).containsExactly("b");
@@ -255,9 +256,9 @@ final class OwnershipTest {
     @Test
     void reclaimPeriod_aReclaimInParts_isWaitedForToItsLastPart() {
         ShardBench next = bench.crashTo("m2", "d");
-        next.step(partOfTwo(0, waiting(exclusive("second"), 2, new Ticket(1, 2))));
+        next.step(partOfTwo(0, waiting(exclusive("second"), 2, new Ticket(EPOCH, 2))));
         assertThat(next.holders()).isEmpty();
-        next.step(partOfTwo(1, waiting(exclusive("first"), 1, new Ticket(1, 1))));
+        next.step(partOfTwo(1, waiting(exclusive("first"), 1, new Ticket(EPOCH, 1))));
         assertThat(next.holders()).containsExactly("first");
     }
 
@@ -378,10 +379,45 @@ final class OwnershipTest {
     }
 
     @Test
+    void ticket_ofALostRegister_staysAheadOfLaterOnes() {
+        Ticket old = placeAtTheThirdOwner();
+        ShardBench anew = bench.loseRegisterAt(ShardBench.WALL + 1_000);
+        anew.say(tryFor(exclusive("a")));
+
+        assertThat(placeAt(anew)).isGreaterThan(old);
+    }
+
+    @Test
+    void ticket_ofOwnersThatARestoredRegisterLacks_staysAheadOfLaterOnes() {
+        Ticket old = placeAtTheThirdOwner();
+
+        assertThat(placeAt(bench.beginAnew(Duration.ofSeconds(1)))).isGreaterThan(old);
+    }
+
+    @Test
+    void ticket_ofALostRegister_withTheClockSetBack_staysAheadOnceItIsReclaimed() {
+        Ticket old = placeAtTheThirdOwner();
+        ShardBench anew = bench.loseRegisterAt(ShardBench.WALL - 3_600_000);
+        anew.say(tryFor(exclusive("a")));
+        anew.step(reclaim("d", waiting(exclusive("old"), 1, old)));
+
+        assertThat(placeAt(anew)).isGreaterThan(old);
+    }
+
+    private Ticket placeAtTheThirdOwner() {
+        bench.say(tryFor(exclusive("a")));
+        return placeAt(bench.crashTo("m2").crashTo("m3"));
+    }
+
+    private static Ticket placeAt(ShardBench owner) {
+        return ((LockReply.Queued) owner.say(waitFor(exclusive("b")))).ticket();
+    }
+
+    @Test
     void claim_newRegister_startsTokensAtTheSecondsSince1970() {
         ShardState created = Ownership.claim(Optional.empty(), "m1", false, new ClockReading(0, ShardBench.WALL));
         assertThat(created.lastToken().value()).isEqualTo((ShardBench.WALL / 1000) << 20);
-        assertThat(created.epoch()).isEqualTo(1);
+        assertThat(created.epoch()).isEqualTo(EPOCH);
     }
 
     @Test
@@ -392,7 +428,7 @@ final class OwnershipTest {
         for (ClockReading now : java.util.List.of(past, future)) {
             ShardState claimed = Ownership.claim(Optional.of(bench.state()), "m2", false, now);
             assertThat(claimed.lastToken()).isEqualTo(bench.token(1));
-            assertThat(claimed.epoch()).isEqualTo(2);
+            assertThat(claimed.epoch()).isEqualTo(EPOCH + 1);
         }
     }
 
@@ -423,7 +459,7 @@ final class OwnershipTest {
     @Test
     void claim_fullShardAfterACrash_takesTheWaitsBack() {
         ShardBench small = ShardBench.open(new LockLimits(9, 9, 1, 9, 9));
-        Ticket ticket = new Ticket(1, 1);
+        Ticket ticket = new Ticket(EPOCH, 1);
         small.say(tryFor(exclusive("a")));
         ShardBench next = small.crashTo("m2", "d");
         LockStep step = next.step(reclaim("d", waiting(exclusive("b"), 1, ticket)));

@@ -17,6 +17,9 @@ final class ShardBench {
     static final long WALL = 1_800_000_000_000L;
     static final FencingToken BASE = FencingToken.baseAt(WALL);
 
+    /** The epoch of the first owner. */
+    static final long EPOCH = BASE.value();
+
     private final LockLimits limits;
     private final LockRules rules;
     private long nanos;
@@ -56,6 +59,15 @@ final class ShardBench {
     /** Another member claims the shard without a handover from this one, on a clock of its own. */
     ShardBench crashTo(String owner, String... coordinators) {
         return claim(Optional.of(state), Optional.empty(), owner, coordinators);
+    }
+
+    /** The register is lost, and another member creates it again at this time. */
+    ShardBench loseRegisterAt(long wallMillis) {
+        ClockReading now = new ClockReading(nanos, wallMillis);
+        ShardState claimed = Ownership.claim(Optional.empty(), "m9", false, now).withCommitId("m9:1");
+        SoftState begun =
+                Ownership.begin(Optional.empty(), claimed, Optional.empty(), Set.of(), Duration.ZERO, memory(), now);
+        return new ShardBench(limits, claimed, begun, nanos);
     }
 
     /** The cluster begins anew with this state, which may lack commits, and another member claims the shard. */
