@@ -21,6 +21,9 @@ public final class GhostCheck implements LockCheck {
      */
     private static final long BOUND_NANOS = 4_000_000_000L;
 
+    /** A member that ends so soon after a call may have had no time to undo its grant. */
+    private static final long UNDO_NANOS = 10_000_000_000L;
+
     private final boolean promptly;
 
     /** @param promptly whether members and messages do their work */
@@ -33,7 +36,9 @@ public final class GhostCheck implements LockCheck {
         Map<LeaseKey, Long> ended = new LinkedHashMap<>();
         for (Call call : history.calls()) {
             if (call.kind == Call.Kind.ACQUIRE) {
-                ended.merge(call.key, endedWithoutGrant(history, call), Math::max);
+                long endNanos = endedWithoutGrant(call);
+                boolean mustUndo = endNanos < Long.MAX_VALUE && !history.isGone(call.member, endNanos + UNDO_NANOS);
+                ended.merge(call.key, mustUndo ? endNanos : Long.MAX_VALUE, Math::max);
             }
         }
         Map<LeaseKey, List<Asked>> commands = history.commandsByKey();
@@ -86,10 +91,7 @@ public final class GhostCheck implements LockCheck {
      * When the call ended for its caller without a grant; {@link Long#MAX_VALUE} if it was granted
      * or the outcome is unknown.
      */
-    private static long endedWithoutGrant(LockHistory history, Call call) {
-        if (history.isGone(call.member, Long.MAX_VALUE - 1)) {
-            return Long.MAX_VALUE;
-        }
+    private static long endedWithoutGrant(Call call) {
         if (call.outcome.isPresent()) {
             Outcome outcome = call.outcome.get();
             // EndedCheck covers leases that had ended: after the loss of an owner they may come

@@ -57,6 +57,7 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
     private final List<Handed> handed = new ArrayList<>();
     private final Map<Handed, Set<Integer>> handedParts = new HashMap<>();
     private final Map<String, Long> gone = new HashMap<>();
+    private final Map<String, Long> expelled = new HashMap<>();
     private final Set<Told> told = new HashSet<>();
     private final List<Long> losses = new ArrayList<>();
     private final NavigableMap<Long, Boolean> parkedSince = new TreeMap<>();
@@ -173,6 +174,15 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
         gone.putIfAbsent(member, scheduler.nowNanos());
     }
 
+    /** Notes that a member was seen to vanish from the ring without a drain. Owners drop its waits then. */
+    public void expelled(String member) {
+        expelled.putIfAbsent(member, scheduler.nowNanos());
+    }
+
+    boolean isExpelled(String member, long nanos) {
+        return expelled.getOrDefault(member, Long.MAX_VALUE) <= nanos;
+    }
+
     /** Whether the owner that made the claim counted this member as part of the ring. */
     boolean isTold(Stand claim, String member) {
         return told.contains(new Told(claim.shard(), claim.epoch(), member));
@@ -238,11 +248,6 @@ public final class LockHistory implements SimBus.Tap, SimGroup.Events {
     /** The first time from then on at which all registers were lost. */
     Optional<Long> lossAfter(long nanos) {
         return losses.stream().filter(loss -> loss >= nanos).findFirst();
-    }
-
-    /** When all registers were first lost; {@link Long#MAX_VALUE} if they never were. */
-    long firstLossNanos() {
-        return losses.isEmpty() ? Long.MAX_VALUE : losses.get(0);
     }
 
     @Override

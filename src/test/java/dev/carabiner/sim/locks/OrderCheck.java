@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * just before a wait with an older ticket is reclaimed in time.
  *
  * <p>The check considers only waits that are certain to stand in the queue: reclaimed lately, never
- * granted before, never undone, and at a coordinator that never left.
+ * granted before, never undone, and at a coordinator that was never counted as dead.
  */
 public final class OrderCheck implements LockCheck {
     private static final long RECLAIM_PERIOD_NANOS = 290_000_000L;
@@ -34,8 +34,7 @@ public final class OrderCheck implements LockCheck {
         QueueEntries entries = QueueEntries.of(history);
         for (List<Stand> stands : history.stands()) {
             Reign reign = new Reign(stands.get(0), Optional.empty());
-            // Tickets from another life of the registers look the same.
-            for (int i = 1; i < stands.size() && stands.get(i).life() == 0; i++) {
+            for (int i = 1; i < stands.size(); i++) {
                 Stand before = stands.get(i - 1);
                 Stand stand = stands.get(i);
                 if (stand.epoch() != before.epoch()) {
@@ -287,9 +286,9 @@ public final class OrderCheck implements LockCheck {
         }
 
         private boolean isCertain(Entry entry, Stand stand) {
-            boolean atOneThatLeft = byKey.getOrDefault(entry.key(), List.of()).stream()
-                    .anyMatch(other -> history.isGone(other.coordinator(), stand.atNanos()));
-            return !atOneThatLeft
+            boolean atAnExpelledOne = byKey.getOrDefault(entry.key(), List.of()).stream()
+                    .anyMatch(other -> history.isExpelled(other.coordinator(), stand.atNanos()));
+            return !atAnExpelledOne
                     && commands.getOrDefault(entry.key(), List.of()).stream()
                             .noneMatch(asked -> isEnding(asked) && asked.sentNanos <= stand.atNanos())
                     && history.stands(entry.key(), 0, stand.atNanos()).stream()

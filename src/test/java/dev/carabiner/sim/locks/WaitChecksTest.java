@@ -95,6 +95,46 @@ class WaitChecksTest {
     }
 
     @Test
+    void passedWait_isNotExcusedByAnEarlierLossOfTheRegisters() {
+        script.restore();
+        queue(PASSED, Optional.of(OLDEST), MIDDLE);
+        script.commit(PASSING);
+
+        assertThat(new OrderCheck().violation(history)).get().asString().contains("past");
+        assertThat(new PlaceCheck().violation(history)).get().asString().contains("was given");
+    }
+
+    @Test
+    void passedWait_isNotExcusedByTheDrainOfItsMember() {
+        queue(PASSED, Optional.empty(), MIDDLE);
+        history.gone(COORDINATOR);
+        script.commit(PASSING);
+
+        assertThat(new OrderCheck().violation(history)).get().asString().contains("past");
+    }
+
+    @Test
+    void newRequest_aheadOfAWaitFromLostRegisters_isFound() {
+        reclaim(OLDER, new Ticket(3, 1));
+        script.restore();
+        queue(PASSING.request(), Optional.empty(), OLDEST);
+        reclaim(OLDER, new Ticket(3, 1));
+
+        assertThat(new PlaceCheck().violation(history)).get().asString().contains("ahead of");
+    }
+
+    @Test
+    void orphanedLease_isNotExcusedByAMuchLaterEndOfItsMember() {
+        history.call("client", Call.Kind.ACQUIRE, PASSING.key(), COORDINATOR).abandonedNanos =
+                Optional.of(history.now());
+        script.commit(PASSING);
+        script.pass(Duration.ofSeconds(11));
+        history.gone(COORDINATOR);
+
+        assertThat(new GhostCheck(true).violation(history)).get().asString().contains("stands in");
+    }
+
+    @Test
     void cancel_ofAWait_needsAPush() {
         queue(PASSED, Optional.empty(), MIDDLE);
         cancel();
@@ -117,8 +157,7 @@ class WaitChecksTest {
 
     private void queueAndReclaimAnOlderWait() {
         queue(PASSED, Optional.empty(), MIDDLE);
-        LockCommand.Wait wait = new LockCommand.Wait(INVOCATION.number(), OLDER, OLDEST, 0);
-        AttemptId unused = script.send(by -> new LockCommand.Reclaim(by, MessagePart.WHOLE, List.of(wait)));
+        reclaim(OLDER, OLDEST);
         script.pass(Duration.ofSeconds(1));
         queue(PASSING.request(), Optional.empty(), NEWEST);
     }
@@ -127,6 +166,11 @@ class WaitChecksTest {
         AttemptId acquire =
                 script.send(by -> new LockCommand.Acquire(by, INVOCATION.number(), request, true, brought, 0));
         script.reply(acquire, new LockReply.Queued(given));
+    }
+
+    private void reclaim(LeaseRequest request, Ticket ticket) {
+        LockCommand.Wait wait = new LockCommand.Wait(INVOCATION.number(), request, ticket, 0);
+        AttemptId unused = script.send(by -> new LockCommand.Reclaim(by, MessagePart.WHOLE, List.of(wait)));
     }
 
     private void cancel() {

@@ -120,6 +120,19 @@ class MutantsTest {
     }
 
     @Test
+    @Tag("slow")
+    void wrongRepliesToABulkRenewal_areCaughtWithinFiftySeeds() {
+        try (MutantCompiler compiler = new MutantCompiler()) {
+            for (Mutant mutant : List.of(LoadMutants.BULK_CONFIRMS_ENDED, LoadMutants.BULK_REPEATS_FIRST_REPLY)) {
+                assertThat(MutantHunt.hunt(compiler.compile(mutant), 50))
+                        .as(mutant.name())
+                        .hasValueSatisfying(
+                                caught -> assertThat(caught.invariants()).contains("CommittedRenewalCheck"));
+            }
+        }
+    }
+
+    @Test
     @Tag("simulate")
     @EnabledIfSystemProperty(named = "carabiner.mutants", matches = "\\d+")
     void everyMutant_isCaught() throws IOException {

@@ -12,6 +12,7 @@ import dev.carabiner.sim.locks.BreakCheck;
 import dev.carabiner.sim.locks.Call;
 import dev.carabiner.sim.locks.CancelCheck;
 import dev.carabiner.sim.locks.CheckpointCheck;
+import dev.carabiner.sim.locks.CommittedRenewalCheck;
 import dev.carabiner.sim.locks.CountCheck;
 import dev.carabiner.sim.locks.DowngradeCheck;
 import dev.carabiner.sim.locks.EarlyEndCheck;
@@ -38,6 +39,7 @@ import dev.carabiner.sim.locks.SingleGrantCheck;
 import dev.carabiner.sim.locks.Situations;
 import dev.carabiner.sim.locks.Situations.Situation;
 import dev.carabiner.sim.locks.SoundWorkCheck;
+import dev.carabiner.sim.locks.Stand;
 import dev.carabiner.sim.locks.TokenCheck;
 import dev.carabiner.sim.locks.TruthCheck;
 import dev.carabiner.sim.locks.UnconfirmedCheck;
@@ -69,6 +71,9 @@ final class LockSimulation {
      */
     private static final Duration QUIET = Duration.ofSeconds(90);
 
+    /** After the longest grace period, and before the end of the shortest storm. */
+    private static final Duration BULK_RENEWAL_DELAY = Duration.ofSeconds(15);
+
     private static final int LONG_HOLDERS = 4;
 
     private static final List<LockCheck> ALWAYS = List.of(
@@ -76,6 +81,7 @@ final class LockSimulation {
             new SingleGrantCheck(),
             new TruthCheck(),
             new RenewalCheck(),
+            new CommittedRenewalCheck(),
             new GrantedAsAskedCheck(),
             new BreakCheck(),
             new ExpiryCheck(),
@@ -156,6 +162,9 @@ final class LockSimulation {
         }
         Future<Void> rivalsServed = cluster.applications().startRivals();
 
+        scheduler.world().runAfter(BULK_RENEWAL_DELAY, () -> cluster.anyRunning()
+                .filter(SimulationNode::hasJoined)
+                .ifPresent(node -> SimulationBulkRenewal.start(cluster.history(), node)));
         storm.rage();
         calmNanos = scheduler.nowNanos();
         storm.end();
@@ -337,7 +346,11 @@ final class LockSimulation {
                 .filter(call -> call.kind == Call.Kind.ACQUIRE && call.heard(Outcome.OK))
                 .count();
         long claims = history.stands().stream()
-                .mapToLong(stands -> stands.get(stands.size() - 1).epoch())
+                .mapToLong(stands -> stands.stream()
+                        .filter(stand -> stand.state().isPresent())
+                        .map(Stand::epoch)
+                        .distinct()
+                        .count())
                 .sum();
         Map<String, Integer> reached = new HashMap<>(history.reached());
         reached.putAll(Situations.of(history));

@@ -1,6 +1,6 @@
 package dev.carabiner.sim.service;
 
-import dev.carabiner.Member;
+import dev.carabiner.MemberState;
 import dev.carabiner.internal.lock.LockPorts;
 import dev.carabiner.internal.lock.LockSettings;
 import dev.carabiner.internal.lock.Shards;
@@ -26,10 +26,10 @@ import dev.carabiner.sim.service.SimulationProfile.Fault;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** A whole cluster that serves locks, on simulated clocks, timers, bus and registers. */
 final class SimulationCluster {
@@ -195,14 +195,17 @@ final class SimulationCluster {
     }
 
     private void watchForTheGone(SimMember member) {
-        Set<String> seen = new HashSet<>();
+        Map<String, MemberState> seen = new HashMap<>();
         member.membership().onChange(view -> {
-            Set<String> now = new HashSet<>();
-            for (Member other : view.members()) {
-                now.add(other.id());
-            }
-            seen.stream().filter(id -> !now.contains(id)).forEach(history::gone);
-            seen.addAll(now);
+            view.members().forEach(other -> seen.remove(other.id()));
+            seen.forEach((id, lastState) -> {
+                history.gone(id);
+                if (lastState != MemberState.LEAVING) {
+                    history.expelled(id);
+                }
+            });
+            seen.clear();
+            view.members().forEach(other -> seen.put(other.id(), other.state()));
         });
     }
 
@@ -232,5 +235,15 @@ final class SimulationCluster {
             members.register().lose();
             registers.forEach(SimRegister::lose);
         }
+    }
+
+    /** Loses the lock table, and ends all members but one, as when all voters die beside a member that does not vote. */
+    void loseTableBeside(SimulationNode survivor) {
+        started().stream()
+                .filter(node -> node != survivor && !node.context().isKilled())
+                .forEach(this::kill);
+        history.reached("a member that outlives the lock table");
+        history.lost();
+        registers.forEach(SimRegister::lose);
     }
 }

@@ -76,7 +76,7 @@ record SimulationProfile(
         DRAIN,
         /** All members stop, and start again on the same registers. */
         RESTART,
-        /** All members stop, and start again with empty registers. */
+        /** All members stop, or all but one, and start again with empty registers. */
         LOSS,
         /** After such a loss all wall clocks are an hour behind. This fault has runs of its own. */
         CLOCK_BACK,

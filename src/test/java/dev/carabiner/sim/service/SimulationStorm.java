@@ -416,8 +416,12 @@ final class SimulationStorm {
         if (random.nextInt(4) != 0) {
             return;
         }
-        List<SimulationNode> all = cluster.running();
-        cluster.stopAll(kept);
+        List<SimulationNode> all = new ArrayList<>(cluster.running());
+        if (!kept && !profile.has(Fault.CLOCK_BACK) && all.size() > 1 && random.nextBoolean()) {
+            cluster.loseTableBeside(all.remove(all.size() - 1));
+        } else {
+            cluster.stopAll(kept);
+        }
         if (!kept && profile.has(Fault.CLOCK_BACK)) {
             scheduler.shiftWallClocks(Duration.ofHours(-1));
         }
