@@ -34,7 +34,7 @@ final class LoadReaders {
     private final LockReads reads;
 
     // Owned by the simulation, which has one thread.
-    private final List<Client> served = new ArrayList<>();
+    private final List<Served> served = new ArrayList<>();
     private boolean stopped;
     private int requests;
     private int open;
@@ -45,6 +45,8 @@ final class LoadReaders {
      * @param atOnce how many reads it has in flight. A client with several may be refused at any time
      */
     record Client(String name, String lock, int holders, int atOnce) {}
+
+    private record Served(Client client, long atNanos) {}
 
     /** @param violations gets the name of each violated invariant, and what happened */
     LoadReaders(LoadCluster cluster, LoadCluster.Host host, BiConsumer<String, String> violations) {
@@ -80,17 +82,16 @@ final class LoadReaders {
         requests++;
         open++;
         long askedNanos = context.nanoTime();
-        int servedBefore = served.size();
         get(client).onComplete((document, failure) -> {
             open--;
             if (failure == null) {
-                served.add(client);
+                served.add(new Served(client, context.nanoTime()));
                 int holders = document.getJsonArray("holders").size();
                 if (holders != client.holders()) {
                     violations.accept("WholeDocument", client + " saw " + holders + " holders");
                 }
             } else if (LockFailures.retryAfter(failure).isEmpty()
-                    || (client.atOnce() == 1 && !hasMissedItsTurn(client, askedNanos, servedBefore))) {
+                    || (client.atOnce() == 1 && !hasMissedItsTurn(client, askedNanos))) {
                 violations.accept("ReadIsServed", client + ": " + failure);
             }
             context.runAfter(PAUSE, () -> read(client));
@@ -101,13 +102,15 @@ final class LoadReaders {
      * Whether a large read has waited in vain because one round took too long: other clients were
      * served, and none began two reads meanwhile.
      */
-    private boolean hasMissedItsTurn(Client client, long askedNanos, int servedBefore) {
-        List<Client> ahead = served.subList(servedBefore, served.size()).stream()
+    private boolean hasMissedItsTurn(Client client, long askedNanos) {
+        long queuedNanos = context.nanoTime() - TURN_TIMEOUT.minusMillis(1).toNanos();
+        List<Client> ahead = served.stream()
+                .filter(read -> read.atNanos() - queuedNanos > 0)
+                .map(Served::client)
                 .filter(other -> other.lock().equals(client.lock()))
                 .toList();
         return client.holders() > LARGE_HOLDERS
-                && context.nanoTime() - askedNanos
-                        >= TURN_TIMEOUT.minusMillis(1).toNanos()
+                && queuedNanos - askedNanos >= 0
                 && !ahead.isEmpty()
                 && ahead.size() <= LARGE_READS + Set.copyOf(ahead).size();
     }
