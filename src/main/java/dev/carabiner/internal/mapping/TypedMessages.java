@@ -3,7 +3,11 @@ package dev.carabiner.internal.mapping;
 import dev.carabiner.ErrorCode;
 import dev.carabiner.KeyedException;
 import dev.carabiner.OperationFailure;
+import java.lang.ref.WeakReference;
+import java.util.Collections;
+import java.util.Map;
 import java.util.Objects;
+import java.util.WeakHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -14,9 +18,8 @@ import org.jspecify.annotations.Nullable;
  * @param <R> the type of the replies
  */
 public final class TypedMessages<M, R> {
-    // Callers may ask for the entities of a type with each request.
-    private static final ClassValue<JsonMapping<?>> MESSAGES = cache("message");
-    private static final ClassValue<JsonMapping<?>> REPLIES = cache("reply");
+    private static final Cache MESSAGES = new Cache("message");
+    private static final Cache REPLIES = new Cache("reply");
 
     private final Class<M> messageType;
     private final JsonMapping<M> messages;
@@ -39,15 +42,6 @@ public final class TypedMessages<M, R> {
     public TypedMessages<M, R> only(Class<? extends M> branch) {
         Predicate<Class<?>> known = leaf -> branch.isAssignableFrom(leaf) || !messageType.isAssignableFrom(leaf);
         return new TypedMessages<>(messageType, JsonMapping.of("message", messageType, known), replies);
-    }
-
-    private static ClassValue<JsonMapping<?>> cache(String field) {
-        return new ClassValue<>() {
-            @Override
-            protected JsonMapping<?> computeValue(Class<?> type) {
-                return JsonMapping.of(field, type);
-            }
-        };
     }
 
     /** Returns the JSON. Throws {@link IllegalArgumentException} if a component is null or out of range. */
@@ -74,6 +68,30 @@ public final class TypedMessages<M, R> {
                     KeyedException.Reason.HANDLER,
                     ErrorCode.INTERNAL.status(),
                     "the message was handled, but its reply cannot be read: " + unreadable.getMessage());
+        }
+    }
+
+    /**
+     * Callers may ask for the entities of a type with each request. A mapping stays only while it is
+     * in use, because it keeps two class loaders alive: ours, and that of its type.
+     */
+    private static final class Cache {
+        private final String field;
+        private final Map<Class<?>, WeakReference<JsonMapping<?>>> byType =
+                Collections.synchronizedMap(new WeakHashMap<>());
+
+        Cache(String field) {
+            this.field = field;
+        }
+
+        JsonMapping<?> get(Class<?> type) {
+            WeakReference<JsonMapping<?>> known = byType.get(type);
+            JsonMapping<?> mapping = known == null ? null : known.get();
+            if (mapping == null) {
+                mapping = JsonMapping.of(field, type);
+                byType.put(type, new WeakReference<>(mapping));
+            }
+            return mapping;
         }
     }
 }

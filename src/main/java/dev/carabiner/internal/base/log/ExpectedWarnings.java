@@ -33,12 +33,22 @@ public final class ExpectedWarnings implements Filter {
             if (logger.getFilter() == null) {
                 logger.setFilter(new ExpectedWarnings(logger));
             }
+            if (!(logger.getFilter() instanceof ExpectedWarnings filter)) {
+                return () -> {};
+            }
+            filter.expectations.add(expected);
+            return () -> filter.remove(expected);
         }
-        if (!(logger.getFilter() instanceof ExpectedWarnings filter)) {
-            return () -> {};
+    }
+
+    /** The logger outlives this class loader, so it must not keep a filter that nobody needs. */
+    private void remove(Predicate<String> expected) {
+        synchronized (logger) {
+            expectations.remove(expected);
+            if (expectations.isEmpty() && equals(logger.getFilter())) {
+                logger.setFilter(null);
+            }
         }
-        filter.expectations.add(expected);
-        return () -> filter.expectations.remove(expected);
     }
 
     @Override
